@@ -32,6 +32,7 @@ export const commands: readonly Entry[] = [
     summary: "notarize files: write FILE.proof beside each",
     load: () => import("./commands/notarize.ts"),
   },
+  { name: "seal", summary: "notarize PDFs, and put each proof inside", load: () => import("./commands/seal.ts") },
   { name: "verify", summary: "verify files against their proofs", load: () => import("./commands/verify.ts") },
   { name: "inspect", summary: "show what a proof file says", load: () => import("./commands/inspect.ts") },
   { name: "find", summary: "search the notary's entries", load: () => import("./commands/find.ts") },

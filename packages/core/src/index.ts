@@ -85,6 +85,8 @@ export {
   handOverKind,
   parseCustodyEvent,
 } from "./custody/event.ts";
+export { checkSealable, maxSealedPdfLength, openSealedPdf, type SealRefusal, sealPdf } from "./document/seal.ts";
+export { beginsLikePdf } from "./document/search.ts";
 export * from "./errors.ts";
 export {
   type EvidenceBundle,

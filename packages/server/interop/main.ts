@@ -11,6 +11,7 @@ import { checkEvidence } from "./evidence.ts";
 import { makeScene } from "./make-scene.ts";
 import { killAll } from "./processes.ts";
 import { createReport } from "./report.ts";
+import { checkSealedPdfs } from "./sealed.ts";
 import { checkTlogProof } from "./tlog-proof.ts";
 import { goTools, javaTools, opensslTool, pythonTools, typescriptTools } from "./tools.ts";
 import { checkVault } from "./vault.ts";
@@ -44,6 +45,7 @@ try {
   await checkStatements(report, python, scene);
   await checkSignatures(report, openssl, scene);
   await checkCertificates(report, java, scene);
+  await checkSealedPdfs(report, { python, java }, scene);
   await checkVault(report, python, work);
   await checkEvidence(report, python, work);
   await checkCredentials(report, python, work);

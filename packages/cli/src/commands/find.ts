@@ -1,6 +1,6 @@
 /** `attestry find`: searches the notary's entries by content, issuer, record or time. */
 import { statSync } from "node:fs";
-import { AttestryError, decodeHex, spellingsOf } from "@attestry/core";
+import { AttestryError, decodeHex, sha256, spellingsOf } from "@attestry/core";
 import {
   collectEntries,
   createNotaryClient,
@@ -13,6 +13,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { fault, notAFile } from "../file-fault.ts";
 import { hashFile } from "../files/hash-file.ts";
+import { readSealedPdf } from "../files/pdf.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
@@ -148,6 +149,8 @@ async function digestOf(what: string): Promise<Uint8Array> {
   const hash = what.toLowerCase().replace(/^sha256:/, "");
   const isThere = statSync(what, { throwIfNoEntry: false }) !== undefined;
   if (!isThere && /^[0-9a-f]{64}$/.test(hash)) return decodeHex(hash);
+  const sealed = isThere ? readSealedPdf(what) : undefined;
+  if (sealed !== undefined) return sha256(sealed.original);
   if (isThere) return (await hashFile(what)).digest;
   const message = `"${what}" is neither an existing file nor a SHA-256 hash (64 hexadecimal digits). For a record number, use --subject.`;
   throw new AttestryError("USAGE_FILE", message, { data: { path: what } });

@@ -22,6 +22,7 @@ import {
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
+import { readSealedPdf, replaceSealedProof } from "../files/pdf.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -52,7 +53,7 @@ export function configure(command: Command): void {
         "cannot make a proof worse: an invalid one is refused, and evidence that only the old one has is kept. A status proof shows " +
         "offline as of when nothing had superseded or revoked the entry.",
     )
-    .argument("<proof...>", "proof files, the files beside them, or folders")
+    .argument("<proof...>", "proof files, the files beside them, sealed PDFs, or folders")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--max-age <seconds>", "the greatest age of the status proof; the notary reuses one that young", "10")
@@ -62,6 +63,7 @@ export function configure(command: Command): void {
       "after",
       examples(
         ["attestry proof refresh deed.pdf.proof", "with the first anchor that covers it"],
+        ["attestry proof refresh deed.sealed.pdf", "the proof inside a sealed PDF, in place"],
         ["attestry proof refresh scans/", "every proof in the folder and below it"],
       ),
     );
@@ -117,11 +119,20 @@ export function configure(command: Command): void {
   action<CheckOptions>(check, ({ output }, options, path) => checkProof(path as string, options, output));
 }
 
-/** The proof that a path names, or all in a folder. */
+/**
+ * The proof that a path names, or all in a folder. A sealed PDF with a proof file beside it is left as it is: that
+ * proof may be of the whole file.
+ */
 async function proofsAt(path: string, onProblem: (path: string, error: AttestryError) => void): Promise<string[]> {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [proofPath(path)];
   const proofs: string[] = [];
-  await Array.fromAsync(walkFiles([path], { onProblem, onSkipped() {}, onProof: (proof) => proofs.push(proof) }));
+  for await (const file of walkFiles([path], { onProblem, onSkipped() {}, onProof: (proof) => proofs.push(proof) }))
+    try {
+      if (/\.pdf$/i.test(file.path) && proofPath(file.path) === file.path && readSealedPdf(file.path))
+        proofs.push(file.path);
+    } catch (error) {
+      onProblem(file.path, asAttestryError(error));
+    }
   if (proofs.length === 0) onProblem(path, new AttestryError("USAGE_FILE", `There is no proof in the folder ${path}.`));
   return proofs;
 }
@@ -198,7 +209,8 @@ async function refreshOne(
   const { proof: after, ...status } =
     maxAge === undefined ? { proof: merged } : await addStatus(merged, fresh, { notary, trust, maxAge });
   const changed = after !== bytes;
-  if (changed) writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
+  if (changed && !replaceSealedProof(path, after))
+    writeFileWhole(path, path.endsWith(".tlog-proof") ? asTlogProof(after) : after, { durable: true });
   const { receipts } = parseProofFile(after);
   const sum = (list: "anchors" | "timeStamps"): number =>
     receipts.reduce((total, { evidence }) => total + (evidence[list]?.length ?? 0), 0);

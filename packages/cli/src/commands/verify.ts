@@ -24,11 +24,13 @@ import { trustFrom } from "../trust/read.ts";
 import { createInventory } from "../verify/missing.ts";
 import { patientFetch } from "../verify/patience.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
+import { saveRevision } from "../verify/revision.ts";
 import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyContext } from "../verify/verification.ts";
 
 interface Options {
   readonly proof?: string;
+  readonly revision?: string;
   readonly exclude?: readonly string[];
   readonly server?: string;
   readonly offline?: boolean;
@@ -42,7 +44,7 @@ interface Options {
 export function configure(command: Command): void {
   command
     .description(
-      "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, or the one that the " +
+      "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, the one inside a sealed PDF, or the one that the " +
         "notary has for this content. In a folder, proofs without their files are reported too. Unless --offline is given, " +
         "the notary is also asked whether the record was superseded or revoked; if it cannot be reached, the verdict " +
         "is given without that and says so.\n\n" +
@@ -50,6 +52,7 @@ export function configure(command: Command): void {
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
     .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
+    .option("--revision <file>", "if something was added to a PDF, save its registered revision there")
     .option(...excludeOption)
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--offline", "use no network at all")
@@ -80,6 +83,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", "--offline uses no network, so it excludes --server and --ledger.");
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
+  if (options.revision !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
+    throw new AttestryError("USAGE", "--revision accepts one file.");
   const locateProof = proofLocations(paths, options.proof);
   const verifying = await openVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
   verifying.reach?.(); // while the first file is hashed
@@ -131,7 +136,7 @@ async function openVerifyContext(options: Options, reach: typeof reachNotary, ou
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude }: Options,
+  { proof, exclude, revision }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifying: VerifyContext,
   output: Output,
@@ -168,7 +173,10 @@ async function verifyFiles(
       progress.addFiles(1);
       progress.clear();
       if (isAttestryError(report)) fail(path, report);
-      else summary.add(show(path, report, output, inDetail), report);
+      else {
+        summary.add(show(path, report, output, inDetail), report);
+        if (revision !== undefined) saveRevision(path, report, revision, output);
+      }
     }
   }
   progress.end();

@@ -5,6 +5,7 @@ import {
   decodeSavedProof,
   type ErrorCode,
   isAttestryError,
+  isProofFileName,
   leafHash,
   maxProofFileLength,
   type ProofFile,
@@ -13,13 +14,16 @@ import {
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { quoted } from "../terminal/output.ts";
+import { readSealedPdf } from "./pdf.ts";
 import { beginsLikeProof } from "./walk.ts";
 
 /**
- * A proof file as it was saved, possibly by a mail program. @throws USAGE_FILE, MALFORMED_PROOF_FILE when it is larger
- * than any proof
+ * A proof file as it was saved, possibly by a mail program, or the proof inside a sealed PDF.
+ * @throws USAGE_FILE, MALFORMED_PROOF_FILE when it is larger than any proof
  */
 export function readProofBytes(path: string): Uint8Array {
+  const sealed = isProofFileName(path) ? undefined : readSealedPdf(path);
+  if (sealed !== undefined) return sealed.proof;
   try {
     if (statSync(path).size <= 2 * maxProofFileLength) {
       const bytes = decodeSavedProof(readFileSync(path));

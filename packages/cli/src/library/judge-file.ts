@@ -1,5 +1,6 @@
 /** The report on one hashed file, whatever it is: a document, a credential or a recording. */
 import { existsSync } from "node:fs";
+import { pdfReader } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { standardInput } from "../files/walk.ts";
 import { cameraSignature } from "../recording/camera.ts";
@@ -26,7 +27,7 @@ export async function judgeFile(
   location: ProofLocation | undefined,
   given: VerifyContext,
 ): Promise<FileReport> {
-  const verifying = { ...given, rehash: path === undefined ? undefined : rehasher(path, whole) };
+  const verifying = path === undefined ? given : { ...given, rehash: rehasher(path, whole), readPdf: pdfReader(path) };
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (location === undefined || !(location.required || existsSync(location.path))) {

@@ -156,6 +156,9 @@ test("a share is sold once all parties that the rules require have signed; the e
   const old = await runJson(["verify", "old.pdf", ...notaryArgs], { home });
   assert.equal(old.values[0].verdict, "superseded");
   assert.match(old.values[0].summary, /no longer current: land \S+ has changed since/);
+  writeFileSync(join(home, "alone.pdf"), readFileSync(join(home, "old.pdf")));
+  const alone = await runJson(["verify", "alone.pdf", ...notaryArgs], { home });
+  assert.deepEqual([alone.values[0].verdict, alone.values[0].proof], ["superseded", "the file itself"]);
 
   // The history is part of the proof: it can neither be omitted nor be replaced by another record's.
   writeFileSync(join(home, "swapped.pdf"), readFileSync(join(home, "new.pdf")));

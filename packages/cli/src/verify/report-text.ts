@@ -120,6 +120,7 @@ export function reportJson(file: string, report: FileReport): object {
     ended,
     ownEntry,
     ownProof,
+    revisionLength: report.revisionLength,
     segments,
     ...(source && { source: sourceJson(source) }),
     credential,

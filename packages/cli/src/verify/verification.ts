@@ -7,11 +7,13 @@ import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
   type JudgeContext,
-  judge,
+  judgePdf,
   type LedgerNode,
   maxLookedUp,
+  type PdfAnswer,
   type Question,
   type Reached,
+  type ReadPdf,
   type Warning,
   type Withdrawal,
 } from "@attestry/core/client/judge";
@@ -28,6 +30,8 @@ export interface VerifyContext {
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file again, for a renewal. */
   readonly rehash?: JudgeContext["rehash"];
+  /** Reads the file again, if it is a PDF. */
+  readonly readPdf?: ReadPdf | undefined;
   /** Nodes to check anchors with. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
 }
@@ -49,6 +53,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly ended?: Withdrawal | undefined;
   /** The file's own entry, when the proof belongs to another file. */
   readonly ownEntry?: number | undefined;
+  /** How many of a PDF's first bytes are the registered revision, when something was added to that. */
+  readonly revisionLength?: number | undefined;
   /** The parts of a recording in the file. */
   readonly segments?: SegmentsReport | undefined;
   /** What a credential shows of a register's record. */
@@ -103,10 +109,11 @@ async function reportOn(
 ): Promise<FileReport> {
   const reached = await context.reach?.();
   // The user was given this proof, perhaps from a log that is not known here yet.
-  const answer = await judge(question, { ...context, takesKeysOfProofs: true });
+  const { readPdf = async () => undefined } = context;
+  const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
   const who = `the notary at ${reached?.url}`;
   const warnings = [...answer.warnings.map((one) => warningText(one, context.pins)), ...besideWarnings(answer)];
-  const { report, ended, ownEntry } = answer;
+  const { report, ended, ownEntry, revisionLength } = answer;
   if (report === undefined) {
     const treeSize = reached !== undefined && "status" in reached ? reached.status.treeSize : 0;
     return { ...withoutProof(answer, who, treeSize, sought), warnings };
@@ -117,7 +124,8 @@ async function reportOn(
   const verdict: FileVerdict = answer.outcome === "issuer_revoked" ? "issuer_revoked" : report.verdict;
   const { segments } = question;
   const summary = withSegments(summaryOf(answer, report, who), verdict, segments, report);
-  const told = { ...report, verdict, summary, checks, proof: source ?? who, ended, ownEntry, segments, warnings };
+  const proof = answer.isProofInside ? "the file itself" : (source ?? who);
+  const told = { ...report, verdict, summary, checks, proof, ended, ownEntry, revisionLength, segments, warnings };
   if (verdict !== "verified" || !isUnanswered(answer, report)) return told;
   const caveat = `It may have been revoked or replaced since. ${answer.why ?? ""}`.trimEnd();
   return { ...told, summary: `${summary} ${caveat}`, unanswered: true };
@@ -144,7 +152,9 @@ function withSegments(
   return differences === undefined ? summary : `This is not the recording as it was signed. ${differences}`;
 }
 
-function summaryOf({ ended, ownEntry, outcome }: Answer, { summary }: Report, who: string): string {
+function summaryOf({ ended, ownEntry, outcome, revisionLength }: PdfAnswer, { summary }: Report, who: string): string {
+  if (revisionLength !== undefined)
+    return `Something was added to this PDF after it was registered, which may change what it shows. Its first ${revisionLength} bytes are the registered revision: save them with --revision FILE, and read that.`;
   if (outcome === "other_file")
     return `The proof belongs to another file. This file has its own entry at ${who}: ${ownEntry}.`;
   if (ended === undefined) return summary;

@@ -15,6 +15,7 @@ export {
 export { checkNotary, type Reached, type ReachedNotary, reachNotary, type Warning } from "./check-notary.ts";
 export { findInherited } from "./find-inherited.ts";
 export { type Answer, type JudgeContext, judge, type Obstacle, type Outcome, type Question } from "./judge.ts";
+export { judgePdf, type PdfAnswer, type ReadPdf } from "./judge-pdf.ts";
 export {
   followPin,
   keysToPin,

@@ -8,14 +8,9 @@ import {
   parseTrustFile,
   type Report,
 } from "@attestry/core";
-import {
-  followPin,
-  judge as judgeWithNotary,
-  type LogKeys,
-  reachNotary,
-  type Warning as Told,
-} from "@attestry/core/client";
+import { followPin, judgePdf, type LogKeys, reachNotary, type Warning as Told } from "@attestry/core/client";
 import { findCredential, isByRegistrant } from "./credential.ts";
+import { pdfReader } from "./pdf.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { rehashBlob } from "./rehash.ts";
 
@@ -47,7 +42,7 @@ export async function judge(
   const question = { digest, segments, proof, record: recordOf(link) };
   const rehash = content instanceof Blob ? rehashBlob(content) : undefined;
   const context = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
-  const { warnings, ...judged } = await judgeWithNotary(question, context);
+  const { warnings, ...judged } = await judgePdf(question, context, pdfReader(content));
   const isForeign = credential !== undefined && judged.report !== undefined && !isByRegistrant(credential, judged);
   const answer = isForeign ? { ...judged, outcome: "invalid" as const } : judged;
   const { report } = answer;

@@ -1,5 +1,5 @@
 /** Messages between the page and the verifier in the worker. */
-import type { Answer as Judged, LogKeys, Pin } from "@attestry/core/client";
+import type { LogKeys, PdfAnswer, Pin } from "@attestry/core/client";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { RecordingFound, RemoteContent } from "./recording.ts";
 
@@ -40,7 +40,7 @@ export type TrustBasis = "trust_file" | "noted" | "nothing";
 /** Shown to the user whatever the outcome. */
 export type Warning = "keys_changed" | "proof_keys_changed" | "entry_lost";
 
-export interface Answer extends Omit<Judged, "warnings"> {
+export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly basis: TrustBasis;
   /** When the keys that the trust rests on were pinned. */
   readonly notedOn?: string | undefined;

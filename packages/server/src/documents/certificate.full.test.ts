@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import {
+  AttestryError,
   emptyTrust,
   encodeCheckpoint,
   encodeEvmAnchor,
@@ -16,6 +17,7 @@ import {
   encodeUtf8,
   keyThumbprint,
   leafHash,
+  openSealedPdf,
   parseCheckpoint,
   parseNote,
   parseProofFile,
@@ -35,8 +37,10 @@ import { cordaAnchor, cordaLog } from "../../../core/test-kit/corda-stand-in.ts"
 import { testFabric } from "../../../core/test-kit/fabric.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
 import { bytesOf, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { createCertificateSealer } from "../notary/certificate-sealer.ts";
 import { createCertificate, printable } from "./certificate.ts";
 import { createPrinter } from "./printer.ts";
 
@@ -333,7 +337,7 @@ test("over HTTP an entry's certificate is a PDF with a link to the public addres
   const pdf = Buffer.from(await bytesOf(response)).toString("latin1");
   assert.ok(pdf.startsWith("%PDF-1.7"));
   assert.match(pdf, /\/URI \(https:\/\/notary\.example\.gov\/entry\/0\?lang=es\)/);
-  assert.equal((await server.fetch("/v1/entries/1/certificate.pdf")).status, 404);
+  assert.equal((await server.fetch("/v1/entries/9/certificate.pdf")).status, 404);
   assert.equal((await server.fetch("/v1/entries/0/certificate.pdf?lang=fr")).status, 400);
 });
 
@@ -350,6 +354,21 @@ test("without a public address a certificate links to the request's Host, and an
         .end();
     });
   for (const host of ["a/b", "user@a", "a?b", "a".repeat(300)]) assert.equal(await asHost(host), 400, host);
+  const { size } = server.notary.status.head;
+  assert.equal(await asHost("elsewhere.example"), 200);
+  assert.equal(server.notary.status.head.size, size, "the notary does not sign a link that the client chose");
+});
+
+test("beyond the allowance, and while nothing can be registered, certificates are not sealed", async () => {
+  const log = testLog("log.example.gov/1", time);
+  const pdf = testPdf("Certificate");
+  const notary = { proofFile: (index: number) => log.proof(index) };
+  const register = async (file: Uint8Array) => ({ index: await registered(log, { digest: sha256(file) }) });
+  const seal = createCertificateSealer(notary, { register }, { perSecond: 1e-6, burst: 1 });
+  assert.deepEqual(openSealedPdf(await seal(pdf, 0))?.original, pdf);
+  assert.equal(await seal(pdf, 0), pdf);
+  const refuse = () => Promise.reject(new AttestryError("UNAVAILABLE_LOG"));
+  assert.equal(await createCertificateSealer(notary, { register: refuse })(pdf, 0), pdf);
 });
 
 test("certificates wait in a queue of limited length", async () => {

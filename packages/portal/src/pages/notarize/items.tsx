@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { Icon, type IconName } from "../../parts/icons.tsx";
+import { saveFile } from "../../parts/save-file.ts";
 import { Time } from "../../parts/time.tsx";
 import { may, type Session } from "../../session.ts";
 import { useShell } from "../../shell.ts";
@@ -9,6 +10,7 @@ import { createZip } from "../../zip.ts";
 import type { NotarizeWords } from "./context.ts";
 import type { Item } from "./item.ts";
 import { type ItemStatus, itemStatus } from "./item-status.ts";
+import { SaveAllSealed, SaveSealed } from "./sealed.tsx";
 import { StoreLine } from "./store.tsx";
 import type { WorkView } from "./use-work.ts";
 
@@ -33,7 +35,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
   const ordered = new Set([...refused, ...unfinished, ...undecided, ...items.toReversed()]);
   const saveAll = async (): Promise<void> => {
     const files = registered.map(({ name, proof }) => ({ name: `${name}.proof`, content: proof }));
-    save(await createZip(files), "proofs.zip");
+    saveFile(await createZip(files), "proofs.zip");
   };
   return (
     <>
@@ -47,6 +49,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
             {words.zip}
           </button>
         )}
+        <SaveAllSealed words={words.sealed} items={registered} />
         <progress
           aria-label={words.heading}
           max={items.length + toKeep.length}
@@ -218,10 +221,11 @@ function Line({ words, item, decide, mayRead }: LineProps): VNode {
           <button
             type="button"
             class="usa-button usa-button--unstyled"
-            onClick={() => save(new Blob([item.proof as BlobPart], { type: "application/cose" }), `${name}.proof`)}
+            onClick={() => saveFile(new Blob([item.proof as BlobPart], { type: "application/cose" }), `${name}.proof`)}
           >
             {words.proof} <span class="usa-sr-only">{words.of(name)}</span>
           </button>
+          <SaveSealed words={words.sealed} item={item} />
           {/* In a new tab: the browser displays it, and this tab may be busy. */}
           <a href={`/v1/entries/${item.index}/certificate.pdf?lang=${language}`} target="_blank" rel="noopener">
             {words.certificate} <span class="usa-sr-only">{words.of(name)}</span>
@@ -237,14 +241,4 @@ function describe(item: Item, { states, refusals, refused }: Words): string {
   if (item.state !== "refused") return states[item.state];
   const known: Partial<Record<string, string>> = refusals;
   return known[item.code] ?? `${refused} (${item.code})`;
-}
-
-/** Lets the browser save the bytes as a file. */
-function save(content: Blob, name: string): void {
-  const url = URL.createObjectURL(content);
-  const link = document.createElement("a");
-  link.href = url;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 60_000); // the browser reads it after the click
 }

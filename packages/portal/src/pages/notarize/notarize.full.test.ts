@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { parseProofFile, sha256, verify } from "@attestry/core";
-import type { FileChooser, Page } from "playwright-core";
+import type { FileChooser, Locator, Page } from "playwright-core";
 import { bytesOf, type TestServer, temporaryFolder, trustIn } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
@@ -17,6 +17,7 @@ import {
   startPortal,
   tabTo,
 } from "../../../test-kit/browser.ts";
+import { deedPdf } from "../../../test-kit/documents.ts";
 import { dropPaths } from "../../../test-kit/drag.ts";
 import { type TestFile, testFile } from "../../../test-kit/records.ts";
 
@@ -379,4 +380,30 @@ test("a device whose clock is a day slow registers nothing", async (t) => {
   await drop(page, testFile("late.pdf", randomBytes(10)));
   await state(page, "late.pdf").getByText("clock is wrong").waitFor();
   assert.equal(server.notary.status.head.size, size);
+});
+
+test("a clerk downloads a sealed PDF, which verifies alone, and not once something is added", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const { server, page } = await enter(t);
+  await enrol(page);
+  const deed = await deedPdf("2026-4711");
+  await drop(page, testFile("deed.pdf", deed), testFile("cut.pdf", deed.subarray(0, 500)));
+  await page.getByText("2 of 2 registered").waitFor();
+  const saved = async (button: Locator): Promise<Buffer> => {
+    const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
+    return readFileSync(await download.path());
+  };
+  const sealed = await saved(state(page, "deed.pdf").getByRole("button", { name: "Sealed PDF" }));
+  assert.ok((await saved(page.getByText("Download all sealed PDFs"))).includes(sealed));
+  await page.getByRole("alert").getByText("cut.pdf was not sealed: it is damaged or cut short.").waitFor();
+  await screenshot(page, "notarize-sealed");
+
+  await page.goto(server.url);
+  const input = page.locator(":is(.verify, .next) > .file-drop input");
+  await input.setInputFiles(testFile("sealed.pdf", sealed));
+  await page.locator(".verdict[data-outcome=verified]").waitFor();
+  await input.setInputFiles(testFile("longer.pdf", Buffer.concat([sealed, Buffer.from("% Price: $1\n")])));
+  await page.getByRole("heading", { name: "Altered: something was added" }).waitFor();
+  await screenshot(page, "verify-added");
+  assert.deepEqual(await saved(page.getByRole("button", { name: "Download the registered version" })), sealed);
 });

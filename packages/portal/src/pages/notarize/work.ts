@@ -15,6 +15,7 @@ import type { Decision, Journal, JournalEntry, Registered, StoreRequest } from "
 import { createList, type List } from "./list.ts";
 import { createNotarizer, type NotarizerParts } from "./notarizer.ts";
 import type { OwnKey } from "./own-key.ts";
+import { rememberPdf } from "./pdfs.ts";
 import { otherTabs } from "./tab.ts";
 import { createUploader } from "./uploader.ts";
 
@@ -86,7 +87,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
           notary: createSignerClient({ url: location.origin, checkKeys: (shown) => checkKeys(shown, trust()) }),
           uploader: uploader ?? noUploader,
           trust,
-          hash,
+          hash: async (file, onShare) => rememberPdf(file, await hash(file, onShare)),
           find: (digest, subject) => findContent(list.items, digest, subject),
           onItem: (item) => list.show(item.id, item),
           onGone: (id) => list.show(id, undefined),

@@ -16,9 +16,11 @@ export interface Headline {
 /** The most stretches that the sentence names; the list below the verdict has the others. */
 const named = 3;
 
-export function headlineOf(words: VerifyWords, { outcome, report, recording }: Answer, language: Language): Headline {
+export function headlineOf(words: VerifyWords, answer: Answer, language: Language): Headline {
+  const { outcome, report, recording } = answer;
   const usual = words.verdicts.outcomes[outcome];
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
+  if (answer.revisionLength !== undefined) return words.added;
   if (recording === undefined) return usual;
   if (outcome === "altered" && !recording.isIntact && !isStrange(recording)) return changed(words, recording, language);
   if (outcome !== "verified") return usual;

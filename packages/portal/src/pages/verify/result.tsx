@@ -7,6 +7,7 @@ import { Facts } from "../../parts/facts.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Later } from "../../parts/later.tsx";
+import { saveFile } from "../../parts/save-file.ts";
 import { formatBytes } from "../../parts/size.ts";
 import { Summary } from "../../parts/summary.tsx";
 import { Time } from "../../parts/time.tsx";
@@ -43,14 +44,35 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         heading={heading}
       >
         <Beside words={words} answer={answer} />
+        {file !== undefined && answer.revisionLength !== undefined && (
+          <Revision words={words} file={file.content} length={answer.revisionLength} />
+        )}
       </Verdict>
       <Warnings words={words} answer={answer} />
-      <Summary words={verdictWords} answer={answer} file={file} proofName={proof === undefined ? name : undefined} />
+      <Summary
+        words={verdictWords}
+        answer={answer}
+        file={file}
+        proofName={proof === undefined && !answer.isProofInside ? name : undefined}
+      />
       {answer.credential !== undefined && <Shown words={words} credential={answer.credential} />}
       {answer.recording !== undefined && subject.file !== undefined && (
         <FileRecording recording={answer.recording} content={subject.file.content} />
       )}
     </>
+  );
+}
+
+/** Offers the beginning of a PDF that was registered, without what was added to it. */
+function Revision({ words, file, length }: { words: VerifyWords; file: File; length: number }): VNode {
+  const onClick = (): void =>
+    saveFile(file.slice(0, length, "application/pdf"), `${file.name.replace(/\.pdf$/i, "")}.registered.pdf`);
+  return (
+    <p>
+      <button type="button" class="usa-button" onClick={onClick}>
+        {words.added.save}
+      </button>
+    </p>
   );
 }
 
@@ -163,7 +185,7 @@ function Compared({
       {answer.report !== undefined && (
         <>
           <dt>{words.proofFile}</dt>
-          <dd>{proof?.name ?? words.proofFromNotary}</dd>
+          <dd>{proof?.name ?? (answer.isProofInside ? words.proofInside : words.proofFromNotary)}</dd>
         </>
       )}
       {file !== undefined && (

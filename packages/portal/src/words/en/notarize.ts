@@ -115,6 +115,18 @@ export const words = {
     refused: "Refused",
     entry: (index: number): string => `Registration ${index}`,
     proof: "Proof",
+    sealed: {
+      one: "Sealed PDF",
+      all: "Download all sealed PDFs (ZIP)",
+      refused: (name: string, why: string): string => `${name} was not sealed: ${why} Keep its proof file with it.`,
+      reasons: {
+        not_pdf: "it is not a PDF.",
+        too_large: "it is larger than 500 MB.",
+        damaged: "it is damaged or cut short.",
+        certified: "its signer has certified it against changes.",
+        unreadable: "it was moved or changed since you dropped it.",
+      },
+    },
     certificate: "Certificate",
     of: (name: string): string => `of ${name}`,
   },

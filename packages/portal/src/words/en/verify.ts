@@ -83,6 +83,13 @@ export const words = {
   cancelled: "Canceled. Nothing was checked.",
   file: "File",
   proofFile: "Proof",
+  proofInside: "inside the file",
+  added: {
+    title: "Altered: something was added",
+    sentence:
+      "Something was added to this PDF after it was registered, which may change what it shows. Rely only on the registered version.",
+    save: "Download the registered version",
+  },
   proofFromNotary: "from this notary",
   cautions: {
     behind:

@@ -123,6 +123,18 @@ export const words: typeof en = {
     refused: "Rechazado",
     entry: (index) => `Asiento ${index}`,
     proof: "Prueba",
+    sealed: {
+      one: "PDF sellado",
+      all: "Descargar todos los PDF sellados (ZIP)",
+      refused: (name, why) => `${name} no se selló: ${why} Guarde su archivo de prueba junto a él.`,
+      reasons: {
+        not_pdf: "no es un PDF.",
+        too_large: "ocupa más de 500 MB.",
+        damaged: "está dañado o incompleto.",
+        certified: "su firmante lo certificó contra cambios.",
+        unreadable: "se movió o cambió desde que lo añadió.",
+      },
+    },
     certificate: "Certificado",
     of: (name) => `de ${name}`,
   },

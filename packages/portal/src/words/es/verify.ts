@@ -81,6 +81,13 @@ export const words: typeof en = {
   cancelled: "Cancelado. No se comprobó nada.",
   file: "Archivo",
   proofFile: "Prueba",
+  proofInside: "dentro del archivo",
+  added: {
+    title: "Alterado: se añadió algo",
+    sentence:
+      "A este PDF se le añadió algo después de registrarlo, y eso puede cambiar lo que muestra. Confíe solo en la versión registrada.",
+    save: "Descargar la versión registrada",
+  },
   proofFromNotary: "de este servicio",
   cautions: {
     behind:

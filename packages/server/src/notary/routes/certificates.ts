@@ -8,31 +8,38 @@ import {
   type IndexParams,
   indexParams,
 } from "../../http/schemas.ts";
+import { isLoopback } from "../../system/loopback.ts";
+import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 export async function certificateRoutes(
   app: FastifyInstance,
-  { notary, publicUrl }: NotaryRouteContext,
+  {
+    notary,
+    publicUrl,
+    access,
+  }: NotaryRouteContext & { readonly access: { readonly ownIssuer: CertificateIssuer } | undefined },
 ): Promise<void> {
+  const seal = access && createCertificateSealer(notary, access.ownIssuer);
   app.get<{ Params: IndexParams; Querystring: CertificateQuery }>("/v1/entries/:index/certificate.pdf", {
     schema: {
       tags: ["entries"],
       produces: ["application/pdf"],
       summary: "An entry's certificate, for printing",
-      description: "Describes what the proof file shows, as a tagged PDF with a QR code to the entry's page.",
+      description: "Describes what the proof file shows, as a sealed, tagged PDF with a QR code to the entry's page.",
       params: indexParams,
       querystring: certificateQuery,
       response: failures,
     },
     async handler(request, reply) {
       const { index } = request.params;
-      const pdf = await notary.certificate(index, {
-        language: request.query.lang ?? "en",
-        base: publicUrl ?? addressOf(request),
-      });
+      const base = publicUrl ?? addressOf(request);
+      const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base });
       reply.type("application/pdf").header("cache-control", "no-cache");
       reply.header("content-disposition", `inline; filename="certificate-${index}.pdf"`);
-      return pdf;
+      // The client chooses the Host header, and the notary must not sign a link to somebody else's site.
+      const isOwnAddress = publicUrl !== undefined || isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
+      return seal !== undefined && isOwnAddress && request.method === "GET" ? seal(pdf, index) : pdf;
     },
   });
 }

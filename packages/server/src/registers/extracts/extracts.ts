@@ -1,6 +1,6 @@
 /**
  * Extracts: documents that show a record's content. They are registered like any file, with a proof file that includes
- * the record's full history. Once the record changes, the log marks the extract as superseded.
+ * the record's full history, and sealed. Once the record changes, the log marks the extract as superseded.
  */
 
 import {
@@ -10,6 +10,7 @@ import {
   encodeProofFile,
   parseProofFile,
   parseThumbprintUri,
+  sealPdf,
   sha256,
   withTreeEvidence,
 } from "@attestry/core";
@@ -66,7 +67,9 @@ export async function issueExtract(
     const issued = await context.transact(async (tx) => {
       const kept = await tx.reader.readRecord(register, number);
       if (kept === undefined) throw noRecord(register, number);
-      return kept.version === record.version ? registerPages(tx, kept, pdf, options.notary) : undefined;
+      return kept.version === record.version
+        ? registerPages(tx, kept, { pdf, shown: record }, options.notary)
+        : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
   }
@@ -137,10 +140,14 @@ export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecor
   throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
 }
 
+/**
+ * An extract has two entries: one of its pages, whose proof it carries, and one of the sealed file, for programs that
+ * hash the whole file and read the proof beside it. A later step supersedes both.
+ */
 async function registerPages(
   tx: Transaction,
   record: RecordState,
-  pdf: Uint8Array,
+  { pdf, shown }: { readonly pdf: Uint8Array; readonly shown: RegisterRecord },
   notary: IssueExtractOptions["notary"],
 ): Promise<IssuedExtract> {
   const { reader, issuer } = tx;
@@ -148,19 +155,30 @@ async function registerPages(
   const last = (await reader.readSteps(register, number)).at(-1);
   if (last === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
   await checkCurrentOnLedger(tx, record);
-  const history = encodeHistory(await gatherHistory(tx, record, notary));
+  const history = await gatherHistory(tx, record, notary);
   const extract = { register, record: number, version, step: sha256(last.step) };
   const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
-  const { index, leafHash } = await issuer.register(pdf, about);
-  await tx.addExtract({ entry: index, leafHash, register, record: number, version });
-  const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
-  const proof = encodeProofFile({
-    statement,
-    evidence: { ...evidence, history },
-    receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
-    later,
-  });
-  return { pdf, proof };
+  const prove = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
+    const { index, leafHash } = await issuer.register(file, about);
+    await tx.addExtract({ entry: index, leafHash, register, record: number, version });
+    const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
+    return encodeProofFile({
+      statement,
+      evidence: { ...evidence, history: encodeHistory({ ...history, values }) },
+      receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
+      later,
+    });
+  };
+  // Whoever hands the PDF on cannot see what is inside, so it opens no value beyond the names on its pages.
+  const names = new Set([...shown.holders, ...shown.entries].map(({ name }) => name));
+  const sealed = sealPdf(
+    pdf,
+    await prove(
+      pdf,
+      history.values.filter(({ value }) => names.has(value)),
+    ),
+  );
+  return { pdf: sealed, proof: await prove(sealed, history.values) };
 }
 
 /** The steps that determine the record's state: its own and those of its predecessors. */

@@ -126,7 +126,7 @@ export function addRegisterRecords(
     schema: {
       tags,
       summary: "Issue a certified extract",
-      description: "A PDF that is registered in the log, and its proof file, which includes the record's full history.",
+      description: "A sealed PDF, and a proof file of the whole PDF, which includes the record's full history.",
       security,
       params: recordParams,
       body: extractBody,

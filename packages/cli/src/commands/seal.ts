@@ -1,0 +1,117 @@
+/** `attestry seal`: notarizes PDFs, and writes a copy of each with its proof inside. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { AttestryError, encodeHex, tidyText } from "@attestry/core";
+import { checkClock } from "@attestry/core/client";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { asAttestryError } from "../errors.ts";
+import { excludeOption } from "../files/exclude.ts";
+import { type FoundFile, walkFiles } from "../files/walk.ts";
+import { examples } from "../help.ts";
+import type { Connection } from "../notarize/notarize.ts";
+import { endsTheRun } from "../notarize/registration.ts";
+import { type Sealed, sealFile } from "../notarize/seal.ts";
+import { contactNotary } from "../settings/contact.ts";
+import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
+import { type Output, plain, printError } from "../terminal/output.ts";
+
+interface Options extends IdentityOptions {
+  readonly server?: string;
+  readonly data?: string;
+  readonly out?: string;
+  readonly subject?: string;
+  readonly exclude?: readonly string[];
+  readonly force?: boolean;
+}
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Notarizes each PDF, and writes NAME.sealed.pdf: the original, byte for byte, with its proof inside. " +
+        "That one file is all that a verifier needs. The original is not changed, and never leaves this machine.\n\n" +
+        "A PDF with a proof file beside it is sealed with that proof, and not registered again. In folders, only " +
+        "files named *.pdf are sealed.",
+    )
+    .argument("<path...>", "PDFs, folders, or quoted globs")
+    .option("--out <path>", "the sealed file; for several, the folder to write them into under their own names")
+    .option("--subject <id>", "number of the record; no personal data (default: the file's hash)", tidyText)
+    .option(...excludeOption)
+    .option("--force", "replace existing files")
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", "print one JSON object per file, each on its own line");
+  addIdentityOptions(command).addHelpText(
+    "after",
+    examples(
+      ["attestry seal deed.pdf --subject 2026-4711", "writes deed.sealed.pdf"],
+      ["attestry seal scans/ --out sealed/", "every PDF in the folder and below it"],
+    ),
+  );
+  action<Options>(command, (context, options, paths) => seal(context, options, paths as readonly string[]));
+}
+
+async function seal({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
+  checkText("--subject", options.subject);
+  const exits: ExitCode[] = [];
+  const fail = (file: string, error: AttestryError): void => {
+    exits.push(error.facts.exit);
+    if (output.json) output.value({ file, status: "failed", error: { code: error.code, message: error.message } });
+    else printError(error, output);
+  };
+  // The list is complete before anything is written, since the copies may go into the same folders.
+  const found = await Array.fromAsync(
+    walkFiles(paths, { onProblem: fail, onSkipped() {} }, undefined, options.exclude),
+  );
+  const files = found.filter(({ path }) => paths.includes(path) || /\.pdf$/i.test(path));
+  if (files.length + exits.length === 0) throw new AttestryError("USAGE", "There is no PDF to seal.");
+  const outOf = outputPaths(options.out, paths.length === 1 && files[0]?.path === paths[0]);
+  let connection: Promise<Connection> | undefined;
+  const connect = (): Promise<Connection> => (connection ??= openConnection(options, output));
+  const isIssuerNamed = (options.key ?? options.issuer ?? options.chain) !== undefined;
+  for (const file of files) {
+    try {
+      show(file.path, await sealFile(file.path, outOf(file), { ...options, connect, isIssuerNamed }), output);
+    } catch (thrown) {
+      await connection; // if that failed, it fails for every file
+      const error = asAttestryError(thrown);
+      if (endsTheRun(error)) throw error;
+      fail(file.path, error);
+    }
+  }
+  return Math.max(0, ...new Set(exits)) as ExitCode;
+}
+
+/** The function throws CONFLICT_EXISTS for a second file with the same path, also with --force. */
+function outputPaths(out: string | undefined, isOneFile: boolean): (file: FoundFile) => string {
+  const isFolder = (path: string): boolean =>
+    /[\\/]$/.test(path) || statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (out !== undefined && isOneFile && !isFolder(out)) return () => out;
+  const taken = new Set<string>();
+  return ({ path, relative }) => {
+    const target = out === undefined ? `${path.replace(/\.pdf$/i, "")}.sealed.pdf` : join(out, relative);
+    if (taken.has(target))
+      throw new AttestryError(
+        "CONFLICT_EXISTS",
+        `${path} and another file would both become ${target}. Seal it separately.`,
+      );
+    taken.add(target);
+    return target;
+  };
+}
+
+async function openConnection(options: Options, output: Output): Promise<Connection> {
+  const [server, data] = [serverUrl(options.server), dataFolder(options.data)];
+  const { notary } = await contactNotary(server, data);
+  await checkClock({ url: server });
+  const identity = await openIdentity(options, { data, server, notary }, output);
+  const after = await notary.newestCheckpoint();
+  return { notary, identity, ...(after && { after }) };
+}
+
+function show(file: string, { status, out, digest, index }: Sealed, output: Output): void {
+  output.value({ file, status, out, hash: encodeHex(digest), index });
+  if (status === "sealed") output.line(`${output.style("green", "✓")} ${plain(`${file} → ${out}`)} (entry ${index})`);
+  else output.line(plain(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
+}

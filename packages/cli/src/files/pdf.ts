@@ -1,0 +1,48 @@
+/** Reads PDFs from disk, and the proofs inside sealed ones. */
+import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
+import { beginsLikePdf, maxSealedPdfLength, openSealedPdf, sealPdf } from "@attestry/core";
+import type { ReadPdf } from "@attestry/core/client/judge";
+import { fileError } from "../errors.ts";
+import { writeFileWhole } from "./write-file.ts";
+
+/** The whole file; undefined when it is no PDF, or too large to be a sealed one. @throws USAGE_FILE */
+export function readPdf(path: string): Uint8Array | undefined {
+  let descriptor: number | undefined;
+  try {
+    if (!statSync(path).isFile()) return undefined; // opening a pipe would wait for its writer
+    descriptor = openSync(path, "r");
+    const start = new Uint8Array(8);
+    readSync(descriptor, start, 0, start.length, 0);
+    if (!beginsLikePdf(start) || fstatSync(descriptor).size > maxSealedPdfLength) return undefined;
+    return readFileSync(descriptor);
+  } catch (error) {
+    throw fileError(error, path, "read");
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+export function pdfReader(path: string): ReadPdf {
+  return async (use) => {
+    const pdf = readPdf(path);
+    return pdf && use(pdf);
+  };
+}
+
+/** Undefined for every other file. @throws USAGE_FILE */
+export function readSealedPdf(path: string): ReturnType<typeof openSealedPdf> {
+  const pdf = readPdf(path);
+  return pdf && openSealedPdf(pdf);
+}
+
+/**
+ * Puts a newer proof into a sealed PDF. False when the file is none.
+ * @throws as `writeFileWhole`; VERIFY_DIGEST when the document is not the one that the proof is of
+ */
+export function replaceSealedProof(path: string, proof: Uint8Array): boolean {
+  const sealed = readSealedPdf(path);
+  if (sealed === undefined) return false;
+  const mode = statSync(path).mode & 0o777; // a confidential document stays so
+  writeFileWhole(realpathSync(path), sealPdf(sealed.original, proof), { durable: true, mode });
+  return true;
+}

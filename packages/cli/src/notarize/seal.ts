@@ -1,0 +1,118 @@
+/** Seals one PDF: registers it, unless it has a proof already, and writes a copy with the proof inside. */
+import { existsSync, readFileSync, statSync } from "node:fs";
+import {
+  AttestryError,
+  checkSealable,
+  emptyTrust,
+  equalBytes,
+  isAttestryError,
+  maxSealedPdfLength,
+  openSealedPdf,
+  parseProofFile,
+  sealPdf,
+  sha256,
+  verify,
+} from "@attestry/core";
+import { fileError } from "../errors.ts";
+import { readSealedPdf } from "../files/pdf.ts";
+import { readProofBytes } from "../files/proof.ts";
+import { besideFile } from "../files/proof-location.ts";
+import { checkWritable } from "../files/writable.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { quoted } from "../terminal/output.ts";
+import type { Connection } from "./notarize.ts";
+import { proofStatus } from "./proof-status.ts";
+import { registerOne } from "./registration.ts";
+import { signDigest } from "./thumbprint.ts";
+
+export interface SealOptions {
+  /** Called only when a file has to be registered. */
+  connect(): Promise<Connection>;
+  readonly subject?: string | undefined;
+  /** The user chose the key or the issuer, so an existing proof does not count. */
+  readonly isIssuerNamed: boolean;
+  /** Replace a file at `out`. */
+  readonly force?: boolean | undefined;
+}
+
+export interface Sealed {
+  /** `already`: `out` had this document with a proof, and nothing was written. */
+  readonly status: "sealed" | "already";
+  readonly out: string;
+  /** SHA-256 of the original: what the log has. */
+  readonly digest: Uint8Array;
+  readonly index: number | undefined;
+}
+
+/** Nothing is registered unless the copy can be made. @throws USAGE_FILE, CONFLICT_EXISTS; the notary's refusal */
+export async function sealFile(path: string, out: string, options: SealOptions): Promise<Sealed> {
+  const { pdf, mode } = readWhole(path);
+  const own = openSealedPdf(pdf);
+  if (own !== undefined) return describe("already", path, own.proof);
+  checkPdf(path, pdf);
+  const digest = sha256(pdf);
+  checkWritable(out);
+  if (!options.force && existsSync(out)) {
+    const earlier = readSealedPdf(out)?.proof;
+    if (earlier !== undefined && (await isWanted(earlier, digest, options))) return describe("already", out, earlier);
+    throw new AttestryError(
+      "CONFLICT_EXISTS",
+      `${out} exists. Name another file with --out, or replace it with --force.`,
+    );
+  }
+  const proof = (await proofBeside(path, digest, options)) ?? (await register(digest, options));
+  writeFileWhole(out, sealPdf(pdf, proof), { durable: true, mode });
+  return describe("sealed", out, proof);
+}
+
+/** @returns also the mode of the copy, which no more people may read than the original */
+function readWhole(path: string): { pdf: Uint8Array; mode: number } {
+  try {
+    const { size, mode } = statSync(path);
+    if (size <= maxSealedPdfLength) return { pdf: readFileSync(path), mode: (mode & 0o666) | 0o600 };
+  } catch (error) {
+    throw fileError(error, path, "read");
+  }
+  throw refusal(path, "It is larger than 500 MiB.", "too_large");
+}
+
+function checkPdf(path: string, pdf: Uint8Array): void {
+  try {
+    checkSealable(pdf);
+  } catch (error) {
+    throw isAttestryError(error) ? refusal(path, error.message, error.data["reason"]) : error;
+  }
+}
+
+function refusal(path: string, why: string, reason: unknown): AttestryError {
+  const message = `${path} was not sealed. ${why} Keep its proof in a file beside it: attestry notarize ${quoted(path)}`;
+  return new AttestryError("USAGE_FILE", message, { data: { path, reason } });
+}
+
+async function proofBeside(path: string, digest: Uint8Array, options: SealOptions): Promise<Uint8Array | undefined> {
+  const beside = besideFile({ path });
+  if (proofStatus(beside, digest, {}) !== "proven") return undefined;
+  const proof = readProofBytes(beside);
+  return (await isWanted(proof, digest, options)) ? proof : undefined;
+}
+
+/** Whether the proof is undamaged, of this content, and says what the options ask for. */
+async function isWanted(proof: Uint8Array, digest: Uint8Array, options: SealOptions): Promise<boolean> {
+  const { verdict, statement } = await verify({ proof, trust: emptyTrust });
+  if (verdict === "invalid" || statement === undefined || !equalBytes(statement.digest, digest)) return false;
+  if (statement.relation?.kind === "revokes" || (options.subject ?? statement.subject) !== statement.subject)
+    return false;
+  return !options.isIssuerNamed || statement.issuer === (await options.connect()).identity.issuer;
+}
+
+async function register(digest: Uint8Array, { connect, subject }: SealOptions): Promise<Uint8Array> {
+  const connection = await connect();
+  const claims = { contentType: "application/pdf", ...(subject !== undefined && { subject }) };
+  return (await registerOne(connection.identity, connection.notary, await signDigest(digest, connection, claims)))
+    .proof;
+}
+
+function describe(status: Sealed["status"], out: string, proof: Uint8Array): Sealed {
+  const { statement, receipts } = parseProofFile(proof);
+  return { status, out, digest: statement.digest, index: receipts[0]?.index };
+}

@@ -1,0 +1,18 @@
+/** The earlier revisions of a PDF: each update is appended, so each is a beginning of the file (ISO 32000-1 §7.5.6). */
+import { findBackwards, textAt } from "./search.ts";
+
+const maxRevisions = 8;
+
+/** The lengths that the last eight earlier revisions may have had, the longest first. */
+export function revisionLengths(pdf: Uint8Array): number[] {
+  const lengths: number[] = [];
+  let count = 0;
+  for (const at of findBackwards(pdf, "%%EOF")) {
+    // A line end after the marker may be the revision's last byte, or the next one's first.
+    const end = at + "%%EOF".length;
+    const lineEnd = /^[\r\n]*/.exec(textAt(pdf, end, end + 2))?.[0].length ?? 0;
+    for (let length = end + lineEnd; length >= end; length--) if (length < pdf.length) lengths.push(length);
+    if (count++ === maxRevisions) break;
+  }
+  return lengths;
+}

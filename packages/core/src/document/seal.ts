@@ -1,0 +1,110 @@
+/** Sealed PDFs: the original, byte for byte, followed by its proof (docs/format/sealed-pdf.md). */
+import { concatBytes, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { parseProofFile } from "../statement/proof-file.ts";
+import { beginsLikePdf, findBackwards, textAt } from "./search.ts";
+import { parseTrailer, type Trailer } from "./trailer.ts";
+import { encodeUpdate, type ParsedUpdate, parseUpdate, sealKeyword } from "./update.ts";
+
+/** The largest PDF that is sealed: 500 MiB. It is held in memory, there and wherever it is verified. */
+const maxPdfLength = 500 * 1024 * 1024;
+/** The same with room for the largest proof. */
+export const maxSealedPdfLength: number = 512 * 1024 * 1024;
+
+/** Why a file is not sealed: `data.reason` of the error. */
+export type SealRefusal = "not_pdf" | "too_large" | "damaged" | "certified";
+
+const refusals: Readonly<Record<SealRefusal, string>> = {
+  not_pdf: "It is not a PDF.",
+  too_large: "It is larger than 500 MiB.",
+  damaged: "It is damaged or cut short: it does not end with a cross-reference section and its trailer.",
+  certified: "Its signer has certified it against changes, and a seal could break that signature.",
+};
+
+function sealRefusal(reason: SealRefusal): AttestryError {
+  return new AttestryError("USAGE_FILE", refusals[reason], { data: { reason } });
+}
+
+/** Call it before the file is registered. @throws USAGE_FILE with a `SealRefusal` */
+export function checkSealable(pdf: Uint8Array): void {
+  sealableTrailer(pdf);
+}
+
+function sealableTrailer(pdf: Uint8Array): Trailer {
+  if (!beginsLikePdf(pdf)) throw sealRefusal("not_pdf");
+  if (pdf.length > maxPdfLength) throw sealRefusal("too_large");
+  const trailer = parseTrailer(pdf);
+  if (trailer === undefined) throw sealRefusal("damaged");
+  if (isCertified(pdf)) throw sealRefusal("certified");
+  return trailer;
+}
+
+/**
+ * ISO 32000-1 §12.8.2.2, and ISO 32000-2 §12.7.5.5 for a signature that locks the document. A signature's dictionary is
+ * never compressed. What its `/Reference` points to may be, and then counts as a certification.
+ */
+function isCertified(pdf: Uint8Array): boolean {
+  const has = (keyword: string, following: RegExp): boolean => {
+    for (const at of findBackwards(pdf, keyword))
+      if (following.test(textAt(pdf, at + keyword.length, at + 512))) return true;
+    return false;
+  };
+  if (!has("/ByteRange", /^/)) return false;
+  return has("/DocMDP", /^/) || has("/FieldMDP", /\/P\s+1\s*[/>]/) || has("/Reference", /^[\s[]*\d+\s+\d+\s+R/);
+}
+
+/**
+ * The PDF with its proof inside.
+ * @param proof a proof file of exactly these bytes
+ * @throws as `checkSealable` and `parseProofFile`; VERIFY_DIGEST when the proof is of another file
+ * @example
+ * await writeFile("deed.sealed.pdf", sealPdf(await readFile("deed.pdf"), await readFile("deed.pdf.proof")));
+ */
+export function sealPdf(pdf: Uint8Array, proof: Uint8Array): Uint8Array {
+  const trailer = sealableTrailer(pdf);
+  if (!equalBytes(parseProofFile(proof).statement.digest, sha256(pdf))) throw new AttestryError("VERIFY_DIGEST");
+  return concatBytes(pdf, encodeUpdate(pdf.length, trailer, proof));
+}
+
+/**
+ * The two parts of a sealed PDF, for `verify`. Undefined for any other file, also if a byte was added to the seal.
+ * @example
+ * const sealed = openSealedPdf(bytes);
+ * const report = sealed && (await verify({ proof: sealed.proof, digest: sha256(sealed.original), trust }));
+ */
+export function openSealedPdf(pdf: Uint8Array): { original: Uint8Array; proof: Uint8Array } | undefined {
+  const seal = findSeal(pdf);
+  return seal?.state === "intact" ? { original: pdf.subarray(0, seal.length), proof: seal.proof } : undefined;
+}
+
+export interface FoundSeal extends ParsedUpdate {
+  /**
+   * - `intact`: the file is its first `length` bytes and their seal, and nothing else
+   * - `extended`: it was that, up to `end`, and then something was added
+   * - `broken`: it ends with a seal that does not fit the bytes before it
+   */
+  readonly state: "intact" | "extended" | "broken";
+}
+
+/** A PDF may have sealed ones as attachments, whose seals are not its own. */
+const maxSealsTried = 16;
+
+/** The last seal of a PDF. Whether its proof is of the original is for `verify` to say. */
+export function findSeal(pdf: Uint8Array): FoundSeal | undefined {
+  if (!beginsLikePdf(pdf)) return undefined;
+  let tried = 0;
+  for (const at of findBackwards(pdf, sealKeyword)) {
+    const update = parseUpdate(pdf, at);
+    const isLast = update?.end === pdf.length;
+    if (update !== undefined && fits(pdf, update)) return { ...update, state: isLast ? "intact" : "extended" };
+    if (isLast) return { ...update, state: "broken" };
+    if (++tried === maxSealsTried) break;
+  }
+  return undefined;
+}
+
+function fits(pdf: Uint8Array, { length, proof, end }: ParsedUpdate): boolean {
+  const trailer = length < end ? parseTrailer(pdf.subarray(0, length)) : undefined;
+  return trailer !== undefined && equalBytes(pdf.subarray(length, end), encodeUpdate(length, trailer, proof));
+}

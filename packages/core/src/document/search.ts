@@ -1,0 +1,21 @@
+/** Finds and reads the ASCII keywords of a PDF among its bytes. */
+import { encodeUtf8 } from "../bytes.ts";
+
+/** One character for each byte, so that positions in the text are positions in the file. */
+export function textAt(bytes: Uint8Array, start: number, end: number): string {
+  return new TextDecoder("latin1").decode(bytes.subarray(Math.max(0, start), end));
+}
+
+/** Where the keyword starts, from the end of the file to its beginning. */
+export function* findBackwards(bytes: Uint8Array, keyword: string): Generator<number> {
+  const sought = encodeUtf8(keyword);
+  for (let at = bytes.length; at > 0; ) {
+    at = bytes.lastIndexOf(sought[0] ?? 0, at - 1);
+    if (at >= 0 && bytes[at + 1] === sought[1] && sought.every((byte, offset) => bytes[at + offset] === byte)) yield at;
+  }
+}
+
+/** Whether the bytes begin as a PDF does (ISO 32000-1 §7.5.2). Five bytes are enough. */
+export function beginsLikePdf(bytes: Uint8Array): boolean {
+  return textAt(bytes, 0, 5) === "%PDF-";
+}

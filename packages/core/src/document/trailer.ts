@@ -1,0 +1,99 @@
+/** Reads the last trailer of a PDF (ISO 32000-1 §7.5.5, §7.5.8): all that an incremental update needs to know. */
+import { textAt } from "./search.ts";
+
+export interface Trailer {
+  /** Where the last cross-reference section starts. */
+  readonly offset: number;
+  /** Whether that section is a stream, and not a table. */
+  readonly isStream: boolean;
+  /** `/Size`: the first object number that is free. */
+  readonly size: number;
+  /** In their order; `bytes` has the key and the value as they are written. */
+  readonly entries: readonly { readonly key: string; readonly bytes: Uint8Array }[];
+}
+
+const space = "[\\0\\t\\n\\f\\r ]"; // §7.2.2
+const ending = new RegExp(`startxref${space}+(\\d{1,10})${space}+%%EOF${space}*$`);
+const section = new RegExp(`^${space}*(?:(xref)|\\d+${space}+\\d+${space}+obj)`);
+const gap = new RegExp(`(?:${space}|%[^\\r\\n]*)*`, "y");
+const token = /<<|>>|<[^<>]*>|[[\]]|\/[^\0\t\n\f\r ()<>[\]{}/%]*|[^\0\t\n\f\r ()<>[\]{}/%]+/y;
+const maxDictionary = 65_536;
+
+/** Undefined when the file does not end with a trailer that names its catalog. */
+export function parseTrailer(pdf: Uint8Array): Trailer | undefined {
+  const offset = Number(ending.exec(textAt(pdf, pdf.length - 1024, pdf.length))?.[1] ?? pdf.length);
+  const found = section.exec(textAt(pdf, offset, offset + 64));
+  if (found === null) return undefined;
+  const isStream = found[1] === undefined;
+  const start = isStream ? offset + found[0].length : afterTable(pdf, offset);
+  if (start === undefined) return undefined;
+  const text = textAt(pdf, start, start + maxDictionary);
+  const spans = splitDictionary(text) ?? [];
+  const value = (key: string): string => {
+    const span = spans.find((one) => one.key === key);
+    return span === undefined ? "" : text.slice(span.from + key.length, span.to).trim();
+  };
+  if (value("/Root") === "" || !/^[1-9]\d{0,8}$/.test(value("/Size"))) return undefined;
+  if (isStream && value("/Type") !== "/XRef") return undefined;
+  if (spans.some(({ key }) => key.includes("#"))) return undefined; // §7.3.5: it could spell a key that the update sets
+  const entries = spans.map(({ key, from, to }) => ({ key, bytes: pdf.subarray(start + from, start + to) }));
+  return { offset, isStream, size: Number(value("/Size")), entries };
+}
+
+/** The position after the keyword `trailer`. A table has only digits, spaces, `f` and `n` (§7.5.4). */
+function afterTable(pdf: Uint8Array, offset: number): number | undefined {
+  const at = pdf.indexOf("t".charCodeAt(0), offset);
+  return textAt(pdf, at, at + 7) === "trailer" ? at + 7 : undefined;
+}
+
+interface Span {
+  readonly key: string;
+  readonly from: number;
+  to: number;
+}
+
+/** The entries of the dictionary that the text begins with (§7.3.7). */
+function splitDictionary(text: string): Span[] | undefined {
+  const spans: Span[] = [];
+  let depth = 0;
+  let hasValue = true;
+  for (const { word, from, to } of tokensOf(text)) {
+    const last = spans.at(-1);
+    if (depth === 0) {
+      if (word !== "<<") return undefined;
+    } else if (depth === 1 && word === ">>") return hasValue ? spans : undefined;
+    else if (depth === 1 && hasValue && word.startsWith("/")) {
+      spans.push({ key: word, from, to });
+      hasValue = false;
+    } else if (last === undefined || (depth === 1 && word === "]")) return undefined;
+    else [last.to, hasValue] = [to, true];
+    if (word === "<<" || word === "[") depth++;
+    if (word === ">>" || word === "]") depth--;
+  }
+  return undefined;
+}
+
+/** Ends at the first character that begins no token. */
+function* tokensOf(text: string): Generator<{ word: string; from: number; to: number }> {
+  const endOf = (pattern: RegExp, from: number): number => {
+    pattern.lastIndex = from;
+    return pattern.test(text) ? pattern.lastIndex : from;
+  };
+  for (let to = 0; ; ) {
+    const from = endOf(gap, to);
+    to = text[from] === "(" ? endOfString(text, from) : endOf(token, from);
+    if (to === from) return;
+    yield { word: text.slice(from, to), from, to };
+  }
+}
+
+/** §7.3.4.2: parentheses nest, and a backslash escapes. `from` if the string does not end. */
+function endOfString(text: string, from: number): number {
+  let depth = 0;
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === "\\") at++;
+    else if (text[at] === "(") depth++;
+    else if (text[at] === ")" && --depth === 0) return at + 1;
+  }
+  return from;
+}

@@ -1,0 +1,42 @@
+/** The PDFs that were dropped in this tab, and their sealed copies. A page cannot store files, so a reload forgets them. */
+import {
+  encodeHex,
+  isAttestryError,
+  maxSealedPdfLength,
+  parseProofFile,
+  type SealRefusal,
+  sealPdf,
+} from "@attestry/core";
+import type { Registered } from "./journal.ts";
+
+const byHash = new Map<string, File>();
+const hashes = new WeakMap<Uint8Array, string>();
+
+/** @param hash its SHA-256, hexadecimal, which is returned */
+export function rememberPdf(file: File, hash: string): string {
+  if (/\.pdf$/i.test(file.name)) byHash.set(hash, file);
+  return hash;
+}
+
+/** The item's file, if it is a PDF that this tab still has. */
+export function pdfOf({ name, proof, holds }: Registered): File | undefined {
+  if (!holds || byHash.size === 0 || !/\.pdf$/i.test(name)) return undefined;
+  const hash = hashes.get(proof) ?? encodeHex(parseProofFile(proof).statement.digest);
+  hashes.set(proof, hash);
+  return byHash.get(hash);
+}
+
+export type Unsealed = SealRefusal | "unreadable";
+
+export async function sealedCopy(item: Registered): Promise<Blob | Unsealed> {
+  const file = pdfOf(item);
+  if (file !== undefined && file.size > maxSealedPdfLength) return "too_large";
+  const bytes = await file?.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return "unreadable";
+  try {
+    return new Blob([sealPdf(new Uint8Array(bytes), item.proof) as BlobPart], { type: "application/pdf" });
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return (error.data["reason"] as SealRefusal | undefined) ?? "unreadable";
+  }
+}

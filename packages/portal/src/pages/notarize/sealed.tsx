@@ -1,0 +1,59 @@
+/** The buttons that save registered PDFs with their proofs inside. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { saveFile } from "../../parts/save-file.ts";
+import { createZip, type ZipFile } from "../../zip.ts";
+import type { NotarizeWords } from "./context.ts";
+import type { Registered } from "./journal.ts";
+import { pdfOf, sealedCopy } from "./pdfs.ts";
+
+type Words = NotarizeWords["files"]["sealed"];
+
+const sealedName = (name: string): string => name.replace(/\.pdf$/i, ".sealed.pdf");
+
+export function SaveSealed({ words, item }: { readonly words: Words; readonly item: Registered }): VNode | null {
+  const [problem, setProblem] = useState<string>();
+  if (pdfOf(item) === undefined) return null;
+  if (problem !== undefined) return <span role="alert">{problem}</span>;
+  const save = async (): Promise<void> => {
+    const copy = await sealedCopy(item);
+    if (typeof copy === "string") setProblem(words.refused(item.name, words.reasons[copy]));
+    else saveFile(copy, sealedName(item.name));
+  };
+  return (
+    <button type="button" class="usa-button usa-button--unstyled" onClick={save}>
+      {words.one} <span class="usa-sr-only">({item.name})</span>
+    </button>
+  );
+}
+
+export function SaveAllSealed({
+  words,
+  items,
+}: {
+  readonly words: Words;
+  readonly items: readonly Registered[];
+}): VNode | null {
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const pdfs = items.filter((item) => pdfOf(item) !== undefined);
+  if (pdfs.length < 2) return null;
+  const save = async (): Promise<void> => {
+    const files: ZipFile[] = [];
+    const refused: string[] = [];
+    for (const item of pdfs) {
+      const content = await sealedCopy(item);
+      if (typeof content === "string") refused.push(words.refused(item.name, words.reasons[content]));
+      else files.push({ name: sealedName(item.name), content });
+    }
+    setProblems(refused);
+    if (files.length > 0) saveFile(await createZip(files), "sealed.zip");
+  };
+  return (
+    <>
+      <button type="button" class="usa-button" onClick={save}>
+        {words.all}
+      </button>
+      {problems.length > 0 && <p role="alert">{problems.join(" ")}</p>}
+    </>
+  );
+}

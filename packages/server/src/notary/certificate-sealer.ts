@@ -1,0 +1,31 @@
+/** Seals certificates as they are issued, so that each verifies like any other document of this notary. */
+import { isAttestryError, sealPdf } from "@attestry/core";
+import { createRateLimiter, type RateLimit } from "../http/rate-limit.ts";
+import type { Notary } from "./notary.ts";
+
+/** Signs with the notary's own key, and registers. */
+export interface CertificateIssuer {
+  register(file: Uint8Array, about: { contentType: string; subject: string }): Promise<{ readonly index: number }>;
+}
+
+/** Anybody may ask for a certificate, and each seal is an entry for ever: at most 600 an hour, for all clients together. */
+const allowance: RateLimit = { perSecond: 1 / 6, burst: 600 };
+
+/** A notary that cannot register now, or has used up its allowance, still issues certificates: they are not sealed. */
+export function createCertificateSealer(
+  notary: Pick<Notary, "proofFile">,
+  issuer: CertificateIssuer,
+  limit: RateLimit = allowance,
+): (pdf: Uint8Array, entry: number) => Promise<Uint8Array> {
+  const limiter = createRateLimiter(limit);
+  return async (pdf, entry) => {
+    try {
+      limiter.take("everybody", 1);
+      const about = { contentType: "application/pdf", subject: `Certificate of entry ${entry}` };
+      return sealPdf(pdf, await notary.proofFile((await issuer.register(pdf, about)).index));
+    } catch (error) {
+      if (isAttestryError(error) && /^(POLICY|PUSHBACK|UNAVAILABLE|FATAL_CLOCK)/.test(error.code)) return pdf;
+      throw error;
+    }
+  };
+}
