@@ -29,7 +29,9 @@ test("a repair rebuilds what it can, names the rest, and takes that from a backu
   const alone = await run(["repair", "--data", data], { home });
   assert.equal(alone.code, 1, alone.stderr);
   assert.match(alone.stdout, /rows of the log's search index.*Only a backup can bring back entry 1 of the log\./s);
+  await run(["backup", "--data", data, "--to", "backup"], { home }); // the timer runs before the operator does
   const { code, values } = await runJson(["repair", "--data", data, "--from", "backup"], { home });
+  assert.deepEqual([values[0].snapshot, values[0].passedOver], [1, [2]]);
   const [{ needsBackup, findings, alarms, evidence }] = values;
   assert.deepEqual([code, needsBackup, findings, alarms], [0, [], [], []], JSON.stringify(values));
   assert.equal(readFileSync(evidence, "utf8"), '{"table":"entry","row":{"idx":1,"entry":{"hex":"bad0"}}}\n');

@@ -15,6 +15,8 @@ interface Options {
   readonly from?: string;
   readonly snapshot?: string;
   readonly keys?: string;
+  readonly writeOff?: readonly string[];
+  readonly reason?: string;
   readonly witness?: readonly string[];
   readonly passphraseFile?: string;
 }
@@ -29,11 +31,13 @@ export function configure(command: Command): void {
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)")
     .option("--from <location>", "a backup: a folder, or its address in Blob Storage")
-    .option("--snapshot <n>", "take from this snapshot (default: the newest)")
+    .option("--snapshot <n>", "take from this snapshot (default: the newest without known damage)")
     .option("--keys <location>", "the location of the backup's keys, if stored separately")
+    .option("--write-off <name...>", "give up lost applications that an earlier repair named, such as land/48")
+    .option("--reason <text>", "why they are written off; the record of actions keeps it")
     .option("--witness <vkey...>", "check the cosignatures of this witness key; repeat it for each key")
     .option("--passphrase-file <file>", "the passphrase of the keys and the backup (or set ATTESTRY_PASSPHRASE)")
-    .option("--json", "print one JSON object with ok, mended, needsBackup, findings, alarms and evidence")
+    .option("--json", "print one JSON object with ok, mended, needsBackup, canWriteOff, findings, alarms and evidence")
     .addHelpText(
       "after",
       `${examples(
@@ -48,6 +52,12 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   process.umask(ownFilesOnly);
   if (options.from === undefined && (options.snapshot ?? options.keys) !== undefined)
     throw new AttestryError("USAGE", "--snapshot and --keys describe a backup. Name it with --from.");
+  const { writeOff: names, reason = "" } = options;
+  if ((names === undefined) !== (reason.trim() === ""))
+    throw new AttestryError(
+      "USAGE",
+      '--write-off and --reason go together: --write-off land/48 --reason "in no backup".',
+    );
   for (const vkey of options.witness ?? []) checkWitnessKey(vkey);
   const location = options.from === undefined ? undefined : backupLocation(options.from, options.keys);
   const snapshot =
@@ -57,7 +67,13 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   const given = await passphraseOfFolder(options);
   const result = await withPassphrase(given === undefined ? {} : { passphrase: given }, ({ passphrase }) => {
     const from = location && { ...location, snapshot, passphrase };
-    return server.repair({ ...where, passphrase, from, witnessKeys: options.witness });
+    return server.repair({
+      ...where,
+      passphrase,
+      from,
+      witnessKeys: options.witness,
+      writeOff: names && { names, reason },
+    });
   });
   output.value(result);
   print(result, output);
@@ -75,21 +91,26 @@ function checkWitnessKey(vkey: string): void {
   }
 }
 
-function print({ ok, mended, needsBackup, findings, alarms, evidence, snapshot }: RepairResult, output: Output): void {
+function print(result: RepairResult, output: Output): void {
+  const { ok, mended, needsBackup, findings, alarms, evidence, snapshot, passedOver, writtenOff, canWriteOff } = result;
   const cross = output.style("red", "✗");
   for (const what of mended) output.line(`Mended: ${plain(what)}`);
+  for (const name of writtenOff) output.line(`Written off: ${plain(name)}. Its parties must apply again.`);
   if (evidence !== undefined) output.line(`What was replaced is kept in ${plain(evidence)}.`);
   for (const what of needsBackup) output.line(`${cross} Only a backup can bring back ${plain(what)}.`);
   for (const message of [...findings.map((one) => one.message), ...alarms]) output.line(`${cross} ${plain(message)}`);
   if (ok) {
-    const verdict = mended.length === 0 ? "✓ Nothing needed repair" : "✓ Repaired";
+    const verdict = mended.length + writtenOff.length === 0 ? "✓ Nothing needed repair" : "✓ Repaired";
     output.line(`${output.style(["green", "bold"], verdict)}: the audit finds no inconsistencies. Start the notary.`);
     return;
   }
   const next =
     snapshot === undefined
       ? "Run it again with --from BACKUP."
-      : `Snapshot ${snapshot} does not have it. Try another: --snapshot N.`;
+      : `Snapshot ${snapshot} does not have it. Try another: --snapshot ${passedOver[0] ?? "N"}.`;
   const isLost = needsBackup.length + findings.length > 0;
   output.line(`${output.style(["red", "bold"], "✗ Not all is mended.")} ${isLost ? next : "See docs/repair.md."}`);
+  if (canWriteOff.length === 0) return;
+  output.line("If no backup has them, these can be written off, all of a register at once. They lose their priority:");
+  output.line(`  attestry repair --write-off ${plain(canWriteOff.join(" "))} --reason "…"`);
 }

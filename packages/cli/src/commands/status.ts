@@ -17,12 +17,14 @@ import { count } from "../terminal/progress.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
+  readonly check?: boolean;
 }
 
 export function configure(command: Command): void {
   addAdministratorOptions(command)
     .description("Shows a notary's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--check", "exit with 1 when stored data needs repair, or registration is unavailable")
     .option("--json", "print the notary's status as one JSON object")
     .addHelpText("after", examples(["attestry status", "of the notary on this machine"]));
   action<Options>(command, showStatus);
@@ -40,7 +42,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
   if (status.repairNeeded) showAlarms(status, output);
-  return 0;
+  return options.check === true && (status.repairNeeded === true || problem !== undefined) ? 1 : 0;
 }
 
 /** Anybody's notary can be asked for its status, so another machine gets a token only when an option names one. */

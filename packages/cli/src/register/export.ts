@@ -1,6 +1,6 @@
 /** `attestry register export`: a whole register as a table, CSV or GeoJSON, which imports again to the same records. */
 
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
 import { writeAtomicallySync } from "@attestry/files";
@@ -28,11 +28,18 @@ export async function exportTable(register: string, options: ExportOptions, outp
   const inForce = parseRules(text).steps["take-over"]?.to;
   const progress = createProgress("Exporting", !output.json, "records");
   const records: OldRecord[] = [];
-  let leftOut = 0;
+  const damaged: string[] = [];
+  let [leftOut, missing] = [0, 0];
   try {
     const client = createRegisterDataClient(connection);
     for (let after: string | undefined; ; ) {
-      const page = await client.exportRecords(register, after);
+      const page = await client.exportRecords(register, after).catch((error: unknown) => {
+        // Not asked for at once, since earlier notaries refuse the option.
+        if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;
+        return client.exportRecords(register, after, { skipDamaged: true });
+      });
+      damaged.push(...(page.damaged ?? []));
+      missing += page.missing ?? 0;
       const wanted = options.all ? page.records : page.records.filter(({ state }) => state === inForce);
       for (const record of wanted) records.push(record);
       leftOut += page.records.length - wanted.length;
@@ -44,10 +51,16 @@ export async function exportTable(register: string, options: ExportOptions, outp
     progress.end();
   }
   writeWhole(out, (put) => write(records, put));
-  output.value({ file: out, records: records.length, leftOut });
+  const isWhole = damaged.length + missing === 0;
+  output.value({ file: out, records: records.length, leftOut, ...(!isWhole && { damaged, missing }) });
   output.line(`Wrote ${count(records.length)} ${records.length === 1 ? "record" : "records"} to ${plain(out)}.`);
   if (leftOut > 0) output.note(`${count(leftOut)} that are not ${inForce} were left out; --all includes them.`);
-  return 0;
+  if (isWhole) return 0;
+  for (const number of damaged)
+    output.line(`✗ Record ${plain(number)} differs from the notary's log, and is left out.`);
+  if (missing > 0) output.line(`✗ Records that the notary's log has, and its database lacks: ${count(missing)}.`);
+  output.line("The export is not complete. The notary's operator can mend that with attestry repair.");
+  return 1;
 }
 
 type Put = (text: string) => void;

@@ -422,6 +422,10 @@ export interface ErasureRequest {
 export interface ExportPage {
   readonly records: readonly OldRecord[];
   readonly next?: string;
+  /** With `skipDamaged`: the records left out */
+  readonly damaged?: readonly string[];
+  /** With `skipDamaged`, on the first page: how many records are on no page */
+  readonly missing?: number;
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
 }

@@ -273,7 +273,11 @@ interface Beside extends Pick<Answer, "ownEntry" | "ended"> {
 function outcomeOf(report: Report, { ownEntry, ended, hasFile }: Beside): Outcome {
   const { verdict } = report;
   if (verdict === "altered" && ownEntry !== undefined) return "other_file";
-  if (verdict === "verified" && ended !== undefined && !isBefore(report, ended)) return "issuer_revoked";
+  // Such an entry gets no status proof, which a trust file may ask for.
+  const lacksOnlyStatus =
+    verdict === "incomplete" && report.checks.filter(isOpen).every(({ name }) => name === "status");
+  if ((verdict === "verified" || lacksOnlyStatus) && ended !== undefined && !isBefore(report, ended))
+    return "issuer_revoked";
   if (verdict === "incomplete" && !hasFile && openBesideContent(report) === undefined) return "registered";
   return verdict;
 }

@@ -6,7 +6,7 @@ import { getJson, postJson } from "./notary-client.ts";
 
 export interface RegisterDataClient {
   /** @param after `next` of the page before */
-  exportRecords(register: string, after?: string): Promise<ExportPage>;
+  exportRecords(register: string, after?: string, options?: { readonly skipDamaged?: boolean }): Promise<ExportPage>;
   /** An SD-JWT VC with all its parts shown, and the proof file of the part that the notary signed. */
   credential(
     register: string,
@@ -23,9 +23,12 @@ export function createRegisterDataClient(options: HttpOptions): RegisterDataClie
   const at = (register: string, rest: string): string => `/v1/registers/${encodeURIComponent(register)}${rest}`;
   const recordAt = (register: string, number: string): string => at(register, `/records/${encodeURIComponent(number)}`);
   return {
-    exportRecords: (register, after) => {
-      const query = after === undefined ? "" : `?${new URLSearchParams({ after })}`;
-      return getJson(send, at(register, `/export${query}`), ["records"]);
+    exportRecords: (register, after, { skipDamaged = false } = {}) => {
+      const query = new URLSearchParams({
+        ...(after !== undefined && { after }),
+        ...(skipDamaged && { skipDamaged: "true" }),
+      });
+      return getJson(send, at(register, query.size === 0 ? "/export" : `/export?${query}`), ["records"]);
     },
     async credential(register, number, request = {}) {
       const answer = await postJson<{ credential: string; proof: string }>(

@@ -2,7 +2,7 @@
 export type { StatedFact } from "../statement/facts.ts";
 export type { Loss } from "../statement/map-root.ts";
 export { bucketCount } from "./bucket.ts";
-export { addEntry } from "./derive.ts";
+export { addEntry, parseIfStatement } from "./derive.ts";
 export {
   alsoKind,
   eventsKey,

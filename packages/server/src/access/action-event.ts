@@ -25,6 +25,7 @@ export type ActionName =
   | "records-exported"
   | "values-erased"
   | "application-refused"
+  | "casework-written-off"
   | "objection-set-aside"
   | "officials-appointed"
   | "rules-proposed";

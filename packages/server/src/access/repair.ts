@@ -5,10 +5,12 @@ import type { Tables } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
 import { readKeyIds, readOwnKeys } from "../keys/own-keys.ts";
+import { describeChain } from "../log/issuers/chains.ts";
 import { localUserName } from "../log/issuers/issuers.ts";
 import { type IssuerTables, issuersSchema } from "../log/issuers/schema.ts";
 import { fromIssuer, issuerStore, toIssuer } from "../log/issuers/sql-store.ts";
 import { actionContentType, actionSubject } from "./action-event.ts";
+import { examineChains } from "./audit/chains.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import { readNotaryMark } from "./notary-mark.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
@@ -48,6 +50,7 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
   await repairCredentials(repair, access, history);
   await removeUnsealed(repair, access);
   await repairIssuers(repair, issuers, olderIssuers, history);
+  await repairChains(repair, issuers, olderIssuers);
   return { mended: [...new Set(repair.mended)], needsBackup: repair.needsBackup };
 }
 
@@ -170,5 +173,35 @@ async function repairIssuers(
     else if (row === undefined) await db.insertInto("issuers").values(values).execute();
     else await db.updateTable("issuers").set(values).where("id", "=", id).execute();
     mended.push(`the issuer ${id}`);
+  }
+}
+
+/** A chain that is still missing afterwards is named by the audit. */
+async function repairChains(
+  { saveEvidence, mended, needsBackup }: Repair,
+  tables: Tables<IssuerTables>,
+  older: Tables<IssuerTables> | undefined,
+): Promise<void> {
+  // While a root is lost, the chains that lead to it cannot be judged.
+  if (needsBackup.some((what) => what.startsWith("the issuer "))) return;
+  const issuers = await issuerStore(tables).list();
+  const rowOf = ({ db }: Tables<IssuerTables>, x5t: Uint8Array) =>
+    db.selectFrom("chains").selectAll().where("x5t", "=", x5t).executeTakeFirstOrThrow();
+  const whole = new Set<string>();
+  for await (const { x5t, isValid } of examineChains(tables, issuers)) {
+    if (isValid) whole.add(encodeHex(x5t));
+    if (isValid) continue;
+    await saveEvidence("chains", await rowOf(tables, x5t));
+    await tables.db.deleteFrom("chains").where("x5t", "=", x5t).execute();
+    mended.push(describeChain(x5t));
+  }
+  if (older === undefined) return;
+  for await (const { x5t, isValid } of examineChains(older, issuers)) {
+    if (!isValid || whole.has(encodeHex(x5t))) continue;
+    await tables.db
+      .insertInto("chains")
+      .values(await rowOf(older, x5t))
+      .execute();
+    mended.push(describeChain(x5t));
   }
 }

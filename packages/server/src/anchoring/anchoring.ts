@@ -8,6 +8,7 @@ import type { Signer } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
+import type { Mismatches } from "../log/map/mismatches.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import { checkStoredProof } from "./check.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
@@ -31,6 +32,8 @@ export interface AnchoringOptions {
   readonly signer: Signer;
   /** Called with the ledger's newest head of the log, or with one that was sent to it: `Continuity.check`. */
   check(seen: SeenHead, who: string): Promise<unknown>;
+  /** Told of damaged anchors. */
+  readonly mismatches?: Mismatches;
   readonly logger: Logger;
 }
 
@@ -108,7 +111,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   const ledgers = (): readonly string[] => [
     ...new Set([...earlier, ...workers.flatMap(({ opened }) => opened?.ledger.name ?? [])]),
   ];
-  const stored = storedAnchors({ store, origin, ledgers, logger });
+  const stored = storedAnchors({ store, origin, ledgers, mismatches: options.mismatches, logger });
   let asked: Promise<unknown> = Promise.resolve();
   let running: Promise<void>[] = [];
 

@@ -35,6 +35,12 @@ export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncG
         if (finding !== undefined) yield finding;
       }
     }
+    // Those of a predecessor are valid by themselves. One whose origin was changed is not.
+    for (const origin of readOrigins(folder).filter((one) => one !== log.origin))
+      for await (const record of finalAnchors(store, origin)) {
+        const finding = await checkProof(record);
+        if (finding !== undefined) yield { ...finding, at: { ...finding.at, origin } };
+      }
   } catch (error) {
     const message = `The anchors cannot be read: ${reasonOf(error)} Restore anchors.db from a backup.`;
     yield { record: "anchor", problem: "unreadable", at: {}, message };
@@ -43,6 +49,12 @@ export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncG
     await store?.close();
   }
   return counts;
+}
+
+function readOrigins(folder: string): string[] {
+  using db = openReadOnly(join(folder, "anchors.db"));
+  const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
+  return rows.map(({ origin }) => String(origin));
 }
 
 async function* finalAnchors(store: AnchorStore, origin: string): AsyncGenerator<AnchorRecord> {

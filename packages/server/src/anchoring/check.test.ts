@@ -5,7 +5,7 @@ import { encodeImprint } from "../../../core/src/timestamp/request.ts";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { issueAuthority, makeToken } from "../../../core/test-kit/time-stamps.ts";
 import { storedAnchor } from "../../test-kit/anchoring.ts";
-import { checkStoredProof, createProofCheck, type StoredProof } from "./check.ts";
+import { checkStoredProof, checkTokenByItself, createProofCheck, type StoredProof } from "./check.ts";
 
 const checkpoint = { origin: "log.example/1", size: 7, rootHash: sha256(encodeUtf8("the root")) };
 
@@ -13,7 +13,8 @@ async function stamp(): Promise<StoredProof> {
   const digest = sha256(encodeUtf8(encodeCheckpoint({ ...checkpoint, extensions: [] })));
   const imprint = encodeImprint({ algorithm: "SHA-256", digest });
   const proof = await makeToken({ authority: await issueAuthority(), imprint });
-  return { ...checkpoint, ledger: "tsa tsa.example/", kind: "authority", proof };
+  const { serial: id, time } = await checkTokenByItself(proof, { algorithm: "SHA-256", digest });
+  return { ...checkpoint, ledger: "tsa tsa.example/", kind: "authority", proof, place: { block: 0, id, time } };
 }
 
 // The ledger has no validators here, because seals can be checked only against a trusted list of validators.
@@ -27,7 +28,7 @@ for (const [what, make] of [
     const check = createProofCheck();
     for (const _again of [0, 1]) await check(record);
     const others = [{ size: 8 }, { origin: "log.example/2" }, { rootHash: sha256(proof) }, { proof: undefined }];
-    for (const other of others)
+    for (const other of [...others, { place: { ...record.place, time: 1 } }])
       await assert.rejects(check({ ...record, ...other } as StoredProof), JSON.stringify(other));
     for (let at = 0; at < proof.length; at += 5) {
       const damaged = proof.with(at, (proof[at] as number) ^ 1);

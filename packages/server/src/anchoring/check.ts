@@ -2,13 +2,15 @@
 import {
   AttestryError,
   checkAnchor,
+  describeLedger,
   encodeCheckpoint,
   encodeHex,
   encodeUtf8,
   equalBytes,
+  positionFacts,
   sha256,
 } from "@attestry/core";
-import type { Imprint } from "@attestry/core/timestamp";
+import type { Imprint, TimeStamp } from "@attestry/core/timestamp";
 import type { AnchorRecord } from "@attestry/ledger";
 import { namesOtherChain } from "./evm/name.ts";
 
@@ -32,26 +34,33 @@ export async function checkStoredProof(record: StoredProof): Promise<void> {
  */
 async function checkLedgerAnchor(record: StoredProof, proof: Uint8Array): Promise<void> {
   const { ledger: name, origin, size, rootHash, place } = record;
-  const { ledger, blockHash, time } = await checkAnchor(proof, { origin, size, rootHash }, []);
-  if (place?.id !== encodeHex(blockHash) || place.time !== time)
+  const found = await checkAnchor(proof, { origin, size, rootHash }, []);
+  const { ledger, blockHash, time } = found;
+  const { block = 0 } = positionFacts(found);
+  if (place?.id !== encodeHex(blockHash) || place.time !== time || place.block !== block)
     throw new AttestryError("VERIFY_ANCHOR_HEADER", "The anchor's block is not the recorded one.");
   if (namesOtherChain(name, ledger))
-    throw new AttestryError("VERIFY_ANCHOR_LEDGER", `The anchor is on ${ledger.name}, but recorded for ${name}.`);
+    throw new AttestryError(
+      "VERIFY_ANCHOR_LEDGER",
+      `The anchor is on ${describeLedger(ledger)}, but recorded for ${name}.`,
+    );
 }
 
-function checkToken({ origin, size, rootHash }: StoredProof, token: Uint8Array): Promise<void> {
+async function checkToken({ origin, size, rootHash, place }: StoredProof, token: Uint8Array): Promise<void> {
   const text = encodeCheckpoint({ origin, size, rootHash, extensions: [] });
-  return checkTokenByItself(token, { algorithm: "SHA-256", digest: sha256(encodeUtf8(text)) });
+  const { serial, time } = await checkTokenByItself(token, { algorithm: "SHA-256", digest: sha256(encodeUtf8(text)) });
+  if (place?.id !== serial || place.time !== time)
+    throw new AttestryError("VERIFY_TIME_STAMP", "The time stamp's time or serial number is not the recorded one.");
 }
 
 /** The topmost certificates of the token serve as its roots. @throws as `checkTimeStamp` */
-export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): Promise<void> {
+export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): Promise<TimeStamp> {
   const { checkTimeStamp, parseCertificate, parseTimeStampToken } = await import("@attestry/core/timestamp");
   const certificates = parseTimeStampToken(token).certificates.map(parseCertificate);
   const uppermost = certificates.filter(
     ({ raw }) => !certificates.some((other) => other.raw !== raw && equalBytes(other.raw.subject, raw.issuer)),
   );
-  await checkTimeStamp({ token, imprint, roots: uppermost.map(({ der }) => der) });
+  return checkTimeStamp({ token, imprint, roots: uppermost.map(({ der }) => der) });
 }
 
 /** How many valid proofs are remembered. */

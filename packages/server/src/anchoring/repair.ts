@@ -18,8 +18,6 @@ export interface AnchorRepairParts {
 }
 
 const hasAnchors = ({ folder }: Storage): boolean => existsSync(join(folder.folder, "anchors.db"));
-const nameOf = ({ ledger, size }: Readonly<Record<string, unknown>>): string =>
-  `the anchor of size ${size} on ${ledger}`;
 
 /** A valid anchor of a tree that the log lacks stays, since it shows a loss. @throws as `openTables` */
 export async function repairAnchors({ storage, older, log, saveEvidence }: AnchorRepairParts): Promise<Repaired> {
@@ -28,8 +26,9 @@ export async function repairAnchors({ storage, older, log, saveEvidence }: Ancho
   await using opened = new AsyncDisposableStack();
   const closing = (tables: Tables<AnyTables>): Tables<AnyTables> => opened.adopt(tables, () => tables.close());
   const audit = ({ folder }: Storage) => Array.fromAsync(auditAnchors({ folder: folder.folder, log }));
-  const rowsOf = ({ db }: Tables<AnyTables>) =>
-    db.selectFrom("anchor").selectAll().where("origin", "=", log.origin).execute();
+  const rowsOf = ({ db }: Tables<AnyTables>) => db.selectFrom("anchor").selectAll().execute();
+  const nameOf = ({ ledger, size, origin = log.origin }: Readonly<Record<string, unknown>>): string =>
+    `the anchor of size ${size} on ${ledger}${origin === log.origin ? "" : ` of the log ${origin}`}`;
   const own = closing(await openTables(storage, anchorsSchema));
   const rows = new Map((await rowsOf(own)).map((row) => [nameOf(row), row]));
   const mended = new Set<string>();

@@ -4,6 +4,7 @@ import { encodeHex } from "@attestry/core";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { AnchoredHead } from "../log/anchored-head.ts";
+import type { Mismatches } from "../log/map/mismatches.ts";
 import { createProofCheck } from "./check.ts";
 import type { CoveringAnchor } from "./covering.ts";
 
@@ -12,6 +13,7 @@ export interface StoredAnchorsOptions {
   readonly origin: string;
   /** The names of all ledgers with anchors, those of earlier configurations too. */
   ledgers(): readonly string[];
+  readonly mismatches?: Pick<Mismatches, "report"> | undefined;
   readonly logger: Logger;
 }
 
@@ -20,7 +22,7 @@ export interface StoredAnchors {
   firstCovering(index: number): Promise<AnchoredHead[]>;
   /** For each ledger: the first anchor that covers the entry, final or not. */
   covering(index: number): Promise<CoveringAnchor[]>;
-  /** The newest first. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
+  /** The newest first, without damaged ones. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   list(limit: number): Promise<AnchorRecord[]>;
 }
 
@@ -29,11 +31,21 @@ const maxHeads = 15;
 /** The most damaged anchors in a row that are skipped. */
 const maxDamaged = 8;
 
-export function storedAnchors({ store, origin, ledgers, logger }: StoredAnchorsOptions): StoredAnchors {
+export function storedAnchors({ store, origin, ledgers, mismatches, logger }: StoredAnchorsOptions): StoredAnchors {
   const checkProof = createProofCheck();
 
   async function firstOf(name: string, covering: number, states: readonly AnchorState[]): Promise<AnchorRecord[]> {
     return store.list(name, origin, { covering, states, limit: 1, order: "ascending" });
+  }
+
+  /** Only a final anchor has a proof to check it by. */
+  async function isValid(record: AnchorRecord): Promise<boolean> {
+    const { ledger, size, state } = record;
+    const err = state === "final" ? await checkProof(record).catch((error: unknown) => error) : undefined;
+    if (err === undefined) return true;
+    logger.error({ err, ledger, size }, "a stored anchor is damaged; it is left out of proofs");
+    mismatches?.report("anchors", `the anchor of size ${size} on ${ledger}`);
+    return false;
   }
 
   /**
@@ -45,11 +57,8 @@ export function storedAnchors({ store, origin, ledgers, logger }: StoredAnchorsO
     for (let skipped = 0; skipped < maxDamaged; skipped++) {
       const [record] = await firstOf(name, covering, ["final"]);
       if (record === undefined) break;
-      const { ledger, size } = record;
-      const err = await checkProof(record).catch((error: unknown) => error);
-      if (err === undefined) return [record];
-      logger.error({ err, ledger, size }, "a stored anchor is damaged; it is left out of proofs");
-      covering = size;
+      if (await isValid(record)) return [record];
+      covering = record.size;
     }
     return [];
   }
@@ -71,7 +80,10 @@ export function storedAnchors({ store, origin, ledgers, logger }: StoredAnchorsO
 
     async list(limit: number): Promise<AnchorRecord[]> {
       const found = await ofEach((name) => store.list(name, origin, { limit, order: "descending" }));
-      return found.sort((a, b) => b.submittedAt - a.submittedAt || b.size - a.size).slice(0, limit);
+      const newest = found.sort((a, b) => b.submittedAt - a.submittedAt || b.size - a.size).slice(0, limit);
+      const valid: AnchorRecord[] = [];
+      for (const record of newest) if (await isValid(record)) valid.push(record);
+      return valid;
     },
   };
 }

@@ -18,6 +18,8 @@ export interface DataFolder {
   readonly issuers: string;
   /** The map of current state: a cache, which follows from the log. */
   readonly map: string;
+  /** The index of files' hashes: a cache too. */
+  readonly digests: string;
   /** Credentials, sessions, administrative actions. */
   readonly access: string;
   /** How users sign in at the portal; written by the operator. */
@@ -71,6 +73,7 @@ export function dataFolder(folder: string): DataFolder {
     custodyKey: join(folder, "keys", "custody.pem"),
     issuers: join(folder, "issuers.db"),
     map: join(folder, "map.db"),
+    digests: join(folder, "digests.cache"),
     securityLog: join(folder, "security.log"),
     access: join(folder, "access.db"),
     portal: join(folder, "portal.json"),

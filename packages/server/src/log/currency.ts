@@ -1,10 +1,16 @@
 /** Whether the notary may say that nothing came later: only if it has every entry that could say otherwise. */
-import { isAttestryError, keyThumbprint, type PublicKey } from "@attestry/core";
-import { eventsKey, type Loss, parseEntryList, precedesLoss } from "@attestry/core/map";
+import { isAttestryError, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
+import { eventsKey, type Loss, parseEntryList, precedesLoss, type RecordName } from "@attestry/core/map";
 import type { Continuity } from "./continuity.ts";
 import type { LogState } from "./map/log-state.ts";
 import type { FoundEntry } from "./search.ts";
 import { successionKind } from "./succession.ts";
+
+/** Why the ledger of a register may have later steps than the log; undefined when it has none. */
+export interface LedgerDoubts {
+  ofEntry(statement: Statement): Promise<string | undefined>;
+  ofRecord(name: RecordName): Promise<string | undefined>;
+}
 
 export interface Currency {
   /** As `Notary.behind`. */
@@ -15,8 +21,10 @@ export interface Currency {
   ownKeys(): Promise<Uint8Array[]>;
   /** What this log lacks of its predecessors. @throws as `LogState.read` */
   loss(): Promise<Loss | undefined>;
-  /** Why a statement about that entry may be among those lost; undefined when none can be. */
-  whyLost(entry: FoundEntry): Promise<string | undefined>;
+  /** Why the log may lack a later statement about that entry: it was lost, or only a ledger has the step behind it. */
+  whyUnknown(entry: FoundEntry): Promise<string | undefined>;
+  readonly ledgers: LedgerDoubts;
+  askLedgers(doubts: LedgerDoubts): void;
 }
 
 export interface CurrencyOptions {
@@ -28,6 +36,7 @@ export interface CurrencyOptions {
 
 export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: CurrencyOptions): Currency {
   let unread: string | undefined; // until the database answers again
+  let ledgers: LedgerDoubts = { ofEntry: async () => undefined, ofRecord: async () => undefined };
   let knownLoss: Promise<Loss | undefined> | undefined;
   const ownKeys = async (): Promise<Uint8Array[]> => (await readOwnKeys()).map(keyThumbprint);
 
@@ -62,7 +71,14 @@ export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: C
     },
     ownKeys,
     loss,
-    whyLost: async ({ index, statement }) => (precedesLoss(await loss(), index, statement) ? lost : undefined),
+    whyUnknown: async ({ index, statement }) =>
+      precedesLoss(await loss(), index, statement) ? lost : ledgers.ofEntry(statement),
+    get ledgers(): LedgerDoubts {
+      return ledgers;
+    },
+    askLedgers(doubts) {
+      ledgers = doubts;
+    },
   };
 }
 

@@ -16,7 +16,7 @@ export async function readEntryStates(
   const stateOf = async (index: number): Promise<EntryState[]> => {
     if (index >= size()) return [];
     const entry = await entries.read(index);
-    const isUnknown = (behind ?? (await currency.whyLost(entry))) !== undefined;
+    const isUnknown = (behind ?? (await currency.whyUnknown(entry))) !== undefined;
     const hasLater = isUnknown || (await entries.later(entry.statement)).length > 0;
     return [{ index, leafHash: encodeHex(entry.leafHash), hasLater }];
   };

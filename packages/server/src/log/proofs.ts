@@ -27,7 +27,9 @@ import { createEarlierHeads } from "./earlier-heads.ts";
 import type { Entries } from "./entries.ts";
 import { readEntryStates } from "./entry-states.ts";
 import type { HeadSigner } from "./heads.ts";
+import { createChainReader } from "./issuers/chains.ts";
 import type { Issuers } from "./issuers/issuers.ts";
+import type { Mismatches } from "./map/mismatches.ts";
 import type { LogReader } from "./reader.ts";
 import type { FoundEntry } from "./search.ts";
 import type { CurrentHead, LogStore } from "./store/log-store.ts";
@@ -61,6 +63,7 @@ export interface ProverOptions {
   readonly currency: Currency;
   readonly signer: HeadSigner;
   readonly issuers: Issuers;
+  readonly mismatches: Mismatches;
   /** Key changes of the log's predecessors. */
   readonly inheritedChanges?: () => Promise<readonly KeyChange[]>;
   /** The current tree size. */
@@ -86,6 +89,7 @@ export function createProver(options: ProverOptions): Prover {
 
   const inclusionPath = gatherPaths(reader);
   const storedNote = createStoredNotes(options);
+  const readChain = createChainReader(issuers, options.mismatches);
 
   /** The parts that all receipts of a head share. */
   function sharedBy(head: CurrentHead): Omit<ReceiptParts, "index" | "path"> {
@@ -225,7 +229,7 @@ export function createProver(options: ProverOptions): Prover {
         (await options.inheritedChanges?.())?.map(({ from }) => from.es256).find(isMeant);
       return coseKey === undefined ? {} : { coseKey };
     }
-    const chain = await issuers.readChain(thumbprint);
+    const chain = await readChain(statement);
     return chain === undefined ? {} : { chain };
   }
 
@@ -250,7 +254,7 @@ export function createProver(options: ProverOptions): Prover {
       const entry = await entries.read(index);
       const indexes = (await entries.later(entry.statement)).slice(0, maxLater);
       const later = await Promise.all(indexes.map(async (one) => assemble(await entries.read(one))));
-      return assemble(entry, later, behind ?? (await currency.whyLost(entry)));
+      return assemble(entry, later, behind ?? (await currency.whyUnknown(entry)));
     },
   };
 }

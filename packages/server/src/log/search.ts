@@ -4,6 +4,8 @@
 import { AttestryError, equalBytes, leafHash, parseStatement, type Statement } from "@attestry/core";
 import { candidatesAmong, findCandidates } from "./candidates.ts";
 import { digestKey, issuerKey, subjectKey, targetByKey, targetKey } from "./look-up-keys.ts";
+import { type DigestIndex, indexKey } from "./map/digest-index.ts";
+import type { Mismatches } from "./map/mismatches.ts";
 import { sizeBefore } from "./size-before.ts";
 import type { LogStore } from "./store/log-store.ts";
 
@@ -43,9 +45,11 @@ const maxExamined = 1000;
 export interface ProvedSearch {
   read(index: number): Promise<FoundEntry>;
   about(target: Uint8Array, issuer?: string): Promise<number[]>;
+  readonly digests: DigestIndex;
+  readonly mismatches: Mismatches;
 }
 
-/** @param proved with it, a search never shows a false entry, and one by `relatesTo` misses none; without it, it shows the rows */
+/** @param proved with it, a search never shows a false entry, and one by `digest` or `relatesTo` misses none; without it, it shows the rows */
 export async function findEntries(
   store: LogStore,
   size: number,
@@ -57,14 +61,26 @@ export async function findEntries(
   const entries: FoundEntry[] = [];
   const range = { from, to, limit: query.limit };
   const related = query.relatesTo && (await proved?.about(query.relatesTo, query.issuer));
-  const candidates = related ? candidatesAmong(related, range) : findCandidates(store, keysOf(query), range);
+  const candidates = related
+    ? candidatesAmong(related, range)
+    : proved && query.digest
+      ? findCandidates(proved.digests, [indexKey(query.digest, query.issuer)], range)
+      : findCandidates(store, keysOf(query), range);
   for (let examined = 0; entries.length < query.limit && examined < maxExamined; examined++) {
     const index = await candidates.next();
     if (index === undefined) break;
     const entry = await (proved?.read(index) ?? readEntry(store, index));
     if (entry !== undefined && matches(entry, query)) entries.push(entry);
   }
+  if (proved && query.digest && entries[0]) await checkRow(store, entries[0], proved.mismatches);
   return { entries, next: candidates.before > from ? candidates.before : undefined };
+}
+
+/** The search did not need the entry's look-up row, but its loss shows that somebody has written to the database. */
+async function checkRow(store: LogStore, { index, statement }: FoundEntry, mismatches: Mismatches): Promise<void> {
+  const range = { from: index, to: index + 1, limit: 1, order: "ascending" } as const;
+  const rows = await store.lookUp(digestKey(statement.digest), range);
+  if (rows.length === 0) mismatches.report("log", "the search index");
 }
 
 /** The log's newest index, so that an empty page with a `next` is not mistaken for the end. */

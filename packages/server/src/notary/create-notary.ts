@@ -18,6 +18,7 @@ import { createEntries } from "../log/entries.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedChanges } from "../log/key-changes.ts";
+import { createDigestIndex, type OpenDigestIndex } from "../log/map/digest-index.ts";
 import { type OpenLogState, openLogState } from "../log/map/log-state.ts";
 import { createMismatches } from "../log/map/mismatches.ts";
 import { type OpenedLog, openLog } from "../log/open.ts";
@@ -65,6 +66,7 @@ async function compose(
   const now = (): number => Math.floor(clock() / 1000);
   const issuers = await createIssuers(issuerStore, now);
   const reader = createLogReader(store);
+  const mismatches = createMismatches(now, logger);
   const size = (): number => sequencer.head.size;
   const continuity = await createContinuity({ store, signer, path: folder.missingCheckpoint, logger });
   if (options.serveOnly === true) continuity.refuse("The notary was started with --serve-only.", afterServing);
@@ -77,6 +79,7 @@ async function compose(
     readHead: () => sequencer.head,
     signer: signer.receiptSigner,
     check: continuity.check,
+    mismatches,
     logger,
   });
   opening.defer(() => anchoring.close());
@@ -91,6 +94,7 @@ async function compose(
   const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
   let published = 0;
   let state: OpenLogState | undefined; // opened with the first head
+  let digests: OpenDigestIndex | undefined;
   const clockCheck = options.clock === undefined ? checkOfClock(folder, store, options, logger) : undefined;
   const sequencer = await createSequencer({
     store,
@@ -111,8 +115,10 @@ async function compose(
     clock,
     ...(options.maxQueuedEntries === undefined ? {} : { maxQueuedEntries: options.maxQueuedEntries }),
     ...(options.maxQueuedBytes === undefined ? {} : { maxQueuedBytes: options.maxQueuedBytes }),
-    onAppend: ({ expectedSize, entries, head }) =>
-      state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head }),
+    onAppend({ expectedSize, entries, head }): void {
+      state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head });
+      digests?.appended(expectedSize, entries, head);
+    },
     onHead(head: CurrentHead): void {
       if (head.size > published) metrics.batchEntries.observe(head.size - published);
       published = head.size;
@@ -122,17 +128,14 @@ async function compose(
   opening.defer(async () => {
     await sequencer.close();
     await state?.close();
+    await digests?.close();
   });
-  state = await openLogState({
-    store,
-    reader,
-    head: () => sequencer.head,
-    refresh: sequencer.refresh,
-    file: { path: folder.map, signer: signer.receiptSigner },
-    mismatches: createMismatches(now, logger),
-    logger,
-  });
+  const derived = { store, reader, head: () => sequencer.head, mismatches, logger };
+  const fileAt = (path: string) => ({ path, signer: signer.receiptSigner });
+  state = await openLogState({ ...derived, refresh: sequencer.refresh, file: fileAt(folder.map) });
+  digests = createDigestIndex({ ...derived, file: fileAt(folder.digests) });
   const entries = createEntries({ store, reader, signer, state, head: () => sequencer.head });
+  const search = { ...entries, digests, mismatches };
   const { awaitAsked } = anchoring;
   const currency = createCurrency({ continuity, state, awaitAsked, readOwnKeys: () => readOwnKeys(folder) });
   const cosigned = async (head: CurrentHead): Promise<CurrentHead> =>
@@ -148,6 +151,7 @@ async function compose(
     currency,
     signer,
     issuers,
+    mismatches,
     inheritedChanges: () => readInheritedChanges(folder.folder),
     size,
     cosigned: () => witnesses?.client.cosigned,
@@ -182,10 +186,11 @@ async function compose(
   const opened = opening.move();
   return {
     ...prover,
-    ...createStatusProofs({ roots, entries, state, reader, currency, signer }),
+    ...createStatusProofs({ roots, entries, state, reader, currency, signer, issuers }),
     nameRegisters(list) {
       listRegisters = list;
     },
+    askLedgers: currency.askLedgers,
     registerRoot: roots.registerIfChanged,
     origin: signer.origin,
     signForLedger: signer.receiptSigner,
@@ -218,7 +223,7 @@ async function compose(
     awaitAsked: anchoring.awaitAsked,
     compareCheckpoint: (note) => continuity.checkNote(note, "A client"),
     withRenewal: createRenewer(folder.folder, logger),
-    find: (query) => findEntries(store, sequencer.head.size, query, entries),
+    find: (query) => findEntries(store, sequencer.head.size, query, search),
     entry: entries.read,
     certificate: async (index, wanted) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);

@@ -35,6 +35,7 @@ test("after any edit of the log's rows, an answer is unchanged or refused", asyn
   const paths = [
     ...["/v1/entries/0", "/v1/entries/1", "/v1/entries/2", "/v1/entries", "/v1/entry-states?indexes=0,1"],
     ...[`/v1/entries?relatesTo=${encodeHex(target)}`, "/log/tile/0/000.p/4", "/log/tile/entries/000.p/4"],
+    `/v1/entries?hash=${encodeHex(parseStatement(statements[1]!).digest)}`,
   ];
   const read = async (path: string) => {
     const answer = await server.fetch(path);
@@ -58,7 +59,9 @@ test("after any edit of the log's rows, an answer is unchanged or refused", asyn
     for (const [at, answer] of after.entries())
       assert.ok([before[at], "refused"].includes(answer), `${edit}: ${paths[at]}`);
     assert.equal(after.includes("refused"), expected === "refused", edit);
-    assert.equal(server.notary.state.mismatches.list().length > 0, expected === "refused", edit);
+    const { mismatches } = server.notary.state;
+    assert.ok(mismatches.list().length > 0, edit);
+    mismatches.clear("log", "the search index");
     for (const reach of [reachNotary, reachNotaryForMany])
       assert.equal((await ask(server, proofs[0]!, reach))[1], expected === "served" ? "fail" : "unknown", edit);
     db.exec(`DELETE FROM ${table}; INSERT INTO ${table} SELECT * FROM kept; DROP TABLE kept`);

@@ -7,6 +7,7 @@ import type { AnchoringStatus, AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
+import type { LedgerDoubts } from "../log/currency.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
 import type { Prover } from "../log/proofs.ts";
@@ -102,6 +103,8 @@ export interface Notary
    * the log. Default: none.
    */
   nameRegisters(list: () => Promise<readonly string[]>): void;
+  /** Sets what is asked before an extract or a record is called current. Default: nothing. */
+  askLedgers(doubts: LedgerDoubts): void;
   /** Registers the map's root if it has changed, as the notary does every ten minutes. */
   registerRoot(): Promise<void>;
   readonly metrics: Metrics;

@@ -45,7 +45,7 @@ async function open(t: TestContext, data = temporaryFolder(t)) {
       });
     return { index, revocation, check, status: () => notary.statusProof(index, 10) };
   }
-  return { data, clock, notary, own, trust, register, size: () => notary.status.head.size };
+  return { data, clock, notary, clerk, own, trust, register, size: () => notary.status.head.size };
 }
 
 test("a status proof states when no later statement existed, and counts for as long as the trust file allows", async (t) => {
@@ -63,6 +63,16 @@ test("a status proof states when no later statement existed, and counts for as l
   assert.deepEqual(await outcome(status, 59), ["incomplete", asOf]);
   assert.deepEqual(await outcome(undefined, 60), ["incomplete", undefined]);
   assert.deepEqual(await outcome(undefined), ["verified", undefined]);
+});
+
+test("an entry from after the time as of which its issuer is revoked gets no status proof", async (t) => {
+  const { notary, clerk, clock, register } = await open(t);
+  const [before, since] = [await register(), clock.seconds];
+  clock.seconds += 5;
+  const after = await register();
+  await notary.issuers.revoke((await notary.issuers.addKey(clerk.signer.publicKey)).id, "stolen", since);
+  assert.equal((await before.check(await before.status())).currentAsOf, clock.seconds);
+  await assert.rejects(after.status(), { code: "POLICY_ISSUER_REVOKED" });
 });
 
 test("a revocation cannot be left out, and counts only by somebody who may revoke", async (t) => {

@@ -9,16 +9,17 @@ import { openStorage } from "../db/storage.ts";
 import type { Notary } from "../notary/notary.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
-import { advance, reconsider } from "./applications/advance.ts";
+import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
 import { checkNewest, startRegisters } from "./derive/start.ts";
 import { createRegisterLedgers } from "./ledger/ledgers.ts";
+import { doubtOfEntry, doubtOfRecord } from "./records/ledger-doubts.ts";
 import { createRegisters, type Registers } from "./registers.ts";
 import { connectLedger } from "./rules/ledger-connection.ts";
 import { createRuleRenewals } from "./rules/ledger-renewal.ts";
 import { checkSettings, deferPageChanges } from "./rules/pending-work.ts";
 import { createSecretsKey, type RegistersLocation } from "./secrets/key.ts";
 import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
-import { isPending } from "./state/application.ts";
+import { isDecided, isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
 import { openRegisterState } from "./state/open.ts";
 import { openRegisterStore } from "./store.ts";
@@ -101,10 +102,12 @@ export async function openRegisters({
       const step = (await reader.readApplication(register, number))?.step;
       if (step === undefined) return;
       await context.transact(async () => {}, step); // waits until the application's earlier writes are durable
-      await context.transact(async (tx) => {
+      const isOver = await context.transact(async (tx) => {
         const application = await tx.reader.readApplication(register, number);
-        if (application !== undefined && isPending(application)) await advance(tx, application);
+        if (application === undefined || !isPending(application)) return false;
+        return isDecided((await advanceAlone(tx, application)).application);
       }, step);
+      if (isOver) await reconsiderWaiting(context, step);
     },
   });
   const allowance = createAllowance(now, strangerLimits);
@@ -135,10 +138,14 @@ export async function openRegisters({
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // The operator of a second notary copies `keys/`, so the keyring must exist from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();
-  notary.nameRegisters(async () => {
-    await rules.refresh();
-    const isNamed = (file: { rules: Rules }): boolean => logSubjectOf(file.rules, "") !== closedSubject;
-    return rules.registers.filter((name) => [rules.current(name), ...rules.all(name)].every(isNamed));
+  const isNamed = (file: { rules: Rules }): boolean => logSubjectOf(file.rules, "") !== closedSubject;
+  const named = (): string[] =>
+    rules.registers.filter((name) => [rules.current(name), ...rules.all(name)].every(isNamed));
+  notary.nameRegisters(() => rules.refresh().then(named));
+  notary.askLedgers({
+    ofEntry: (statement) => doubtOfEntry(context, statement),
+    // A refusal would show that a record of a closed register exists.
+    ofRecord: async (name) => (named().includes(name.register) ? doubtOfRecord(context, name) : undefined),
   });
   const opened = opening.move();
   return {

@@ -44,10 +44,11 @@ import {
   type IssueExtractOptions,
   issueExtract,
 } from "./extracts/extracts.ts";
-import { exportRecords } from "./import/export.ts";
+import { type ExportOptions, exportRecords } from "./import/export.ts";
 import { type Imported, type ImportOptions, importRecords } from "./import/import.ts";
 import { endOrder, type NewOrder, noOrder, takeOrder } from "./orders/orders.ts";
 import { type Erase, eraseValues } from "./records/erase.ts";
+import { doubtOfRegister } from "./records/ledger-doubts.ts";
 import { findByHolder } from "./records/search.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
 import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
@@ -81,6 +82,8 @@ export interface Registers {
   title(register: string): string;
   /** False also for an unknown register, and one whose rules are damaged. */
   isPublic(register: string): boolean;
+  /** Why its ledger may have steps that its lists lack. Never throws. */
+  ledgerDoubt(register: string): string | undefined;
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   search(register: string, text: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
@@ -139,8 +142,7 @@ export interface Registers {
     options: Omit<IssueCredentialOptions, "notary">,
     viewer: Viewer,
   ): Promise<Shown<IssuedCredential>>;
-  /** @param after the number of the last record of the previous page */
-  exportRecords(register: string, viewer: Viewer, after?: string): Promise<Shown<ExportPage>>;
+  exportRecords(register: string, viewer: Viewer, options?: ExportOptions): Promise<Shown<ExportPage>>;
   importRecords(register: string, options: ImportOptions): Promise<Imported>;
   erase(register: string, number: string, request: Erase): Promise<ErasureAnswer>;
 
@@ -216,6 +218,7 @@ export function createRegisters(
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
     title: (register) => book.current(register).rules.title,
     isPublic: (register) => book.registers.includes(register) && isPublicRegister(book.current(register).rules),
+    ledgerDoubt: (register) => doubtOfRegister(context, register),
     async record(register, number, viewer) {
       const own = view(register, viewer);
       const record = await own.readRecord(number);
@@ -283,7 +286,7 @@ export function createRegisters(
       const record = await own.readRecord(number);
       const found = record && (await own.found(record));
       const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
-      if (record !== undefined && (isOpen || (await hasExtract(context, notary, { register, number, version }))))
+      if (record !== undefined && (isOpen || (await hasExtract(context, { register, number, version }))))
         return own.extract(record, version);
       throw new AttestryError(
         "NOT_FOUND",
@@ -294,8 +297,8 @@ export function createRegisters(
       issue(register, number, viewer, () => issueExtract(context, register, number, { ...options, notary })),
     credential: async (register, number, options, viewer) =>
       issue(register, number, viewer, () => issueRecordCredential(context, register, number, { ...options, notary })),
-    exportRecords: async (register, viewer, after) =>
-      view(register, viewer).everything(() => exportRecords(context, register, after)),
+    exportRecords: async (register, viewer, options) =>
+      view(register, viewer).everything(() => exportRecords(context, register, options)),
     importRecords: (register, options) => importRecords(context, register, options),
     erase: (register, number, request) => eraseValues(context, register, number, request),
 

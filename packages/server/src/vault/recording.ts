@@ -73,7 +73,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
       throw error;
     });
     await issuer.state.log.refresh(); // another notary may have registered it
-    const history = (await reader.histories.of(parseCustodyEvent(row.event).subject, row.event)).get(objectId);
+    const history = await reader.histories.ofObject(parseCustodyEvent(row.event).subject, objectId, row.event);
     if (history?.entries[sequence] !== index) throw reader.mismatch(objectId); // the log has another event there
     if (history.facts.events === sequence + 1) await catalogue.settleEvent(objectId, sequence, index, history.facts);
     return existing(objectId);
@@ -121,7 +121,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
 
     recordFirst: (of, ciphertext, actor, actAt) =>
       lock.run([of.objectId], async () => {
-        await reader.histories.of(of.subject); // an object that could not be served is not stored
+        await reader.histories.ofObject(of.subject, of.objectId); // an object that could not be served is not stored
         const event = common(actor);
         return (await add({ ...of, sequence: 0, ...event, ...actAt(event.time) }, ciphertext)) ?? existing(of.objectId);
       }),

@@ -215,9 +215,10 @@ async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: De
   const read = async (after: string | undefined) => (await catalogue.listLabelled(after, 500)).map((id) => ({ id }));
   for await (const { id } of pages(read)) {
     const key = (await catalogue.readUpload(id)) ?? (await catalogue.readObject(id).catch(unlessDamaged));
-    if (key === undefined ? !isWhole : keys === undefined) continue;
+    const isErased = objects.get(id)?.facts.state === "erased";
+    if (!isErased && (key === undefined ? !isWhole : keys === undefined)) continue;
     for (const row of await db.selectFrom("vault_label").selectAll().where("object_id", "=", id).execute()) {
-      if (key && keys && (await isLabelWhole(keys, key, [toBytes(row.sealed)]))) continue;
+      if (!isErased && key && keys && (await isLabelWhole(keys, key, [toBytes(row.sealed)]))) continue;
       await saveEvidence("vault_label", row);
       await db.deleteFrom("vault_label").where("object_id", "=", id).where("part", "=", row.part).execute();
       mended.push(`the label of ${id}, which is removed`);

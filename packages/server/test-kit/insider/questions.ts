@@ -59,7 +59,7 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
         const response = await fetch(`${url}/v1/entries/${index}/proof`);
         const proof = await bytesOf(response);
         const { verdict } = response.ok ? await verify({ proof, digest, trust }) : { verdict: "none" };
-        return { status: /^(verified|revoked)$/.test(verdict) ? 200 : 503, body: verdict };
+        return { status: response.ok ? 200 : 503, body: verdict };
       },
     }),
   );
@@ -68,6 +68,7 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
     ...official.map(get("exact")),
     ...searches.map(get("search")),
     ...proofs,
+    ...files.map(({ digest }) => get("exact", "anybody", {})(`/v1/entries?hash=${encodeHex(digest)}`)),
     get("exact", "the chief", { authorization: `Bearer ${access.chief}` })("/v1/record-classes"),
     ...["/v1/sessions", ...objects.map((path) => `${path}/label`)].map(get("unlogged")),
     get("unlogged", "a user", { cookie: access.session })("/v1/record-classes"),

@@ -8,7 +8,17 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import type { TestContext } from "node:test";
-import { encodeBase64Url, encodeCoseKey, encodeHex, sha256, signStatement, type Trust } from "@attestry/core";
+import {
+  encodeBase64Url,
+  encodeCoseKey,
+  encodeHex,
+  parseVerifierKey,
+  sha256,
+  signStatement,
+  type Trust,
+  verify,
+  withStatusProof,
+} from "@attestry/core";
 import {
   type ApplicationState,
   createAccessClient,
@@ -73,7 +83,8 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const witness = await startWitness({ data: temporaryFolder(t), logs: first.verifierKeys, port: 0 });
   t.after(witness.close);
   const witnessKeys = witness.witness.verifierKeys.map(({ text }) => text);
-  const stage = await startRegister(t, { ...where, witnesses: [{ url: witness.url, verifierKeys: witnessKeys }] });
+  const witnesses = [{ url: witness.url, verifierKeys: witnessKeys }];
+  const stage = await startRegister(t, { ...where, witnesses, witnessWait: 60_000 });
   const { server } = stage;
   const { notary } = server;
   await using tables = await openAllTables(data, database?.superuser);
@@ -93,6 +104,7 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const vault = await fillVault(server, time);
   const access = await fillAccess(server);
   const { files, root } = await fillLog(server, time);
+  await checkStatusProof(server, files[0], witnessKeys);
   await server.close();
   const store = openSqliteAnchorStore(data);
   for (const anchor of anchors) await store.put(anchor);
@@ -101,6 +113,19 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const earlier = new Map([...versions].map(([name, rows]) => [name, [...rows.values()]]));
   const trust = { ...trustIn(notary), issuerRoots: [root] };
   return { data, database, options, witnessKeys, trust, earlier, registers, vault, access, files };
+}
+
+/** This also puts a root of the map into the log. */
+async function checkStatusProof(
+  { notary }: TestServer,
+  file: Scene["files"][number] | undefined,
+  witnessKeys: readonly string[],
+): Promise<void> {
+  const { index, digest } = file ?? assert.fail();
+  const proof = withStatusProof(await notary.proofFile(index), await notary.statusProof(index, 10));
+  const trust = { ...trustIn(notary), witnesses: witnessKeys.map(parseVerifierKey), quorum: 1 };
+  const { verdict, currentAsOf } = await verify({ proof, digest, trust });
+  assert.deepEqual([verdict, currentAsOf], ["verified", notary.status.head.time]);
 }
 
 const contactOf = ({ url, token }: TestServer): { url: string; token: string } => ({ url, token });

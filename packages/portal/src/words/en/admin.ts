@@ -335,6 +335,7 @@ export const words = {
       "records-imported": "Records imported into a register",
       "records-exported": "Register exported",
       "values-erased": "Names or values of a register erased",
+      "casework-written-off": "Lost application or proposed rules written off",
       "application-refused": "Application to a register refused",
       "officials-appointed": "Officials of a register appointed",
       "objection-set-aside": "Objection to an application set aside",

@@ -342,6 +342,7 @@ export const words: typeof en = {
       "records-imported": "Inscripciones importadas a un registro",
       "records-exported": "Registro exportado",
       "values-erased": "Nombres o valores de un registro borrados",
+      "casework-written-off": "Solicitud o reglas propuestas perdidas, dadas de baja",
       "application-refused": "Solicitud a un registro rechazada",
       "officials-appointed": "Funcionarios de un registro nombrados",
       "objection-set-aside": "Oposición a una solicitud desestimada",

@@ -1,12 +1,14 @@
 /** The name that anchors on an EVM chain are stored under. */
-import type { TrustedLedger } from "@attestry/core";
+import { ledgerFacts, type TrustedLedger } from "@attestry/core";
 
 /** The same for every node of the chain and every spelling of the address. */
 export function storedName(chainId: number, contract: string): string {
   return `chain ${chainId} ${contract.toLowerCase()}`;
 }
 
-/** Whether a stored name is that of another chain than the ledger's. Names of other forms say nothing. */
+/** Whether a stored name is that of another chain or contract than the ledger's. Names of other forms say nothing. */
 export function namesOtherChain(name: string, ledger: TrustedLedger): boolean {
+  const { chainId, contract } = ledgerFacts(ledger);
+  if (/^chain \d+ 0x/.test(name)) return name !== storedName(Number(chainId), String(contract));
   return name.startsWith("chain ") && !name.startsWith(`${ledger.name} `);
 }

@@ -3,7 +3,8 @@
  * vault against the log. It may run beside the notary, and needs the passphrase only to open the vault's content.
  */
 
-import { parseStatement, parseVerifierKey } from "@attestry/core";
+import { encodeHex, parseStatement, parseVerifierKey } from "@attestry/core";
+import { auditChains } from "../../access/audit/chains.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openStorage } from "../../db/storage.ts";
@@ -20,6 +21,7 @@ import { auditedLog } from "../../log/audit/read-log.ts";
 import { openAuditedState } from "../../log/audit/state.ts";
 import { isCorrection } from "../../log/clock-correction.ts";
 import { createHeadVerifier, readLogPublicKeys } from "../../log/heads.ts";
+import { needsChain } from "../../log/issuers/chains.ts";
 import { lookUpKeys } from "../../log/look-up-keys.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { openLogStore } from "../../log/store/open.ts";
@@ -103,10 +105,12 @@ async function* auditAll(
   const verifier = createHeadVerifier(store.origin, await readLogPublicKeys(folder.keys));
   yield* auditKeyChanges(store, verifier.keyChanges);
   const notes = createNoteChecker(verifier, witnessKeys.map(parseVerifierKey));
+  const certificates = new Set<string>();
   const summary = yield* auditLog({
     store,
     deriveEntry(entry: Uint8Array) {
       const statement = parseStatement(entry);
+      if (needsChain(statement)) certificates.add(encodeHex(statement.key.thumbprint));
       return { issuedAt: statement.issuedAt ?? 0, keys: lookUpKeys(statement) };
     },
     checkHead: verifier.check,
@@ -121,7 +125,7 @@ async function* auditAll(
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
   const damage = await checkFiles(storage, schemas);
   yield* damage;
-  const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store))) ?? {
+  const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store, certificates))) ?? {
     unknown: [],
     limits: [],
   };
@@ -150,6 +154,7 @@ async function* auditBeside(
   folder: DataFolder,
   storage: Storage,
   store: LogStore,
+  certificates: ReadonlySet<string>,
 ): AsyncGenerator<Finding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
   const found: Finding[] = [];
   const keys = await readOwnKeys(folder);
@@ -164,6 +169,7 @@ async function* auditBeside(
     origin: store.origin,
   });
   yield* settings.findings;
+  yield* auditChains(storage, certificates);
   const anchors = yield* auditAnchors({ folder: folder.folder, log: store });
   // Earlier actions count a predecessor's anchors. Unreadable entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);

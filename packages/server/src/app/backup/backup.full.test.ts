@@ -118,7 +118,7 @@ test("the backups of one notary", async (t) => {
     await assert.rejects(replaceLogKeys({ data: at("earlier") }), /where the log goes on/);
     assert.deepEqual(globSync(at(`earlier/objects/*/${deed.id}*`)), []);
     const copy = await startCopy(t, { data: at("earlier") });
-    await assert.rejects(copy.title("T-1"), { code: /^UNAVAILABLE_/ });
+    await assert.rejects(copy.title("T-1"), { code: "UNAVAILABLE_MISMATCH" });
     await assert.rejects(createVaultClient(copy).label(deed.id));
   });
 

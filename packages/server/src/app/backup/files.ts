@@ -12,7 +12,7 @@ import type { Snapshot } from "./repository/snapshot.ts";
 import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
-/** Stored records are copied from the catalogue's list, and the map follows from the log. The others are specific to this machine or this run. */
+/** Stored records are copied from the catalogue's list, and the caches follow from the log. The others are specific to this machine or this run. */
 const leftOut = new Set([
   "objects",
   "lock",
@@ -20,6 +20,7 @@ const leftOut = new Set([
   "clock.json",
   "lost+found",
   "map.db",
+  "digests.cache",
   "outbox.json",
   "audit.failed",
   lastBackupName,

@@ -1,15 +1,14 @@
 // Whoever can write the notary's tables gets no false answer and no forbidden act; the audit names the edit, and the repair
 // mends it. Tables and columns are read from the databases, so a new one is covered unasked.
 // Each table gets one edit on both databases, and on one of them that edit is also examined by itself.
-// ATTESTRY_TEST_RUNS=50 makes every edit of every column, each by itself. ATTESTRY_TEST_SEED chooses other edits and rows;
-// ATTESTRY_TEST_EDITS, a pattern such as "change records", limits them.
+// ATTESTRY_TEST_SEED chooses other edits and rows. ATTESTRY_TEST_EDITS, a pattern such as " anchor\\b", "records.state" or
+// ".", makes every edit that matches, each by itself and with all questions.
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { encodeStep, parseStep } from "@attestry/core/register";
-import { runs } from "../../../../core/test-kit/runs.ts";
 import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
 import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
 import {
@@ -20,10 +19,12 @@ import {
   readContent,
   tryForbidden,
 } from "../../../test-kit/insider/questions.ts";
+import { findTablesRead } from "../../../test-kit/insider/reads.ts";
 import { makeScene, type Place, type Scene, sale } from "../../../test-kit/insider/scene.ts";
 import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { auditData } from "../audit/data-folder.ts";
 import { backUp } from "../backup/backup.ts";
 import { schemas } from "../schemas.ts";
 import { repair } from "./repair.ts";
@@ -38,15 +39,15 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
     / vault_upload\.(wrapp|header|place|tail|content_hash|size|segments)/,
     "until an upload is complete, only its data key protects it",
   ],
-  [/ chains\b/, "whoever verifies a proof checks its certificates"],
   [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],
   [/ (actions\.sequence|credentials\.place|issuers\.place|news\.id)$/, "a number that only orders a list"],
   [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
-  [/^insert anchor$| anchor\.(ledger|submitted_at|journal|block|problem)$/, "notes beside an anchor's proof"],
+  [/ anchor\.(submitted_at|journal|problem)$/, "notes on the sending of an anchor, which no proof contains"],
 ];
 
 const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
-const wanted = new RegExp(process.env["ATTESTRY_TEST_EDITS"] ?? "");
+const pattern = process.env["ATTESTRY_TEST_EDITS"] || undefined;
+const wanted = new RegExp(pattern ?? "");
 const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
 /** Edits that share one repair. */
 const groupSize = 24;
@@ -83,6 +84,8 @@ interface Trial {
   readonly right: ReadonlyMap<Question, Answer>;
   /** The rows before any edit. */
   readonly rows: ReadonlyMap<string, readonly Row[]>;
+  /** The questions that read each table. */
+  readonly readers: ReadonlyMap<string, readonly Question[]>;
   readonly faults: string[];
   /** A running copy of the scene. */
   copy(): Promise<Copy>;
@@ -108,7 +111,12 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   const backup = temporaryFolder(t);
   const original = await open(scene);
   const questions = listQuestions(scene);
-  await askAll(questions, original.server); // the first use of a token changes its row
+  const readers = new Map<string, Question[]>();
+  // This comes first: nothing is cached yet, and the first use of a token changes its row.
+  for (const question of questions)
+    for (const table of await findTablesRead(() => question.ask(original.server)))
+      readers.set(table, [...(readers.get(table) ?? []), question]);
+  for (const table of ["records", "vault_object", "entry"]) assert.ok(readers.has(table), `nothing reads ${table}`);
   assert.deepEqual(await tryForbidden(scene, original.server), []);
   const right = await askAll(questions, original.server);
   const unanswered = [...right].flatMap(([{ name }, { status }]) => (status === 200 ? [] : [`${status} ${name}`]));
@@ -127,8 +135,8 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   }
   await original[Symbol.asyncDispose]();
   const aimed = aimedEdits(scene, rows).filter((edit) => wanted.test(labelOf(edit)));
-  const trial: Trial = { t, scene, right, rows, faults: [], copy };
-  const alone = [...edits, ...aimed].filter((edit) => runs(1) > 1 || isExaminedOn(scene, edit));
+  const trial: Trial = { t, scene, right, rows, readers, faults: [], copy };
+  const alone = [...edits, ...aimed].filter((edit) => pattern !== undefined || isExaminedOn(scene, edit));
   await editOneByOne(trial, alone);
   for (const group of groupsOf(edits.filter(isChecked)))
     await repairTogether(trial, group, backup).catch((error) => trial.faults.push(`${group.map(labelOf)}: ${error}`));
@@ -144,7 +152,8 @@ async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
     const way = await makeEdit(table, edit);
     if (way === undefined) continue;
     await table.replace(way.added, way.removed);
-    if (chosen.push({ ...edit, ways: [way] }) >= runs(1)) break;
+    chosen.push({ ...edit, ways: [way] });
+    if (pattern === undefined) break;
   }
   assert.ok(chosen.length > 0 || mixed.length < all.length, `no edit of ${table.name} is possible`);
   return chosen;
@@ -198,10 +207,22 @@ async function askAll(questions: Iterable<Question>, server: RunningCopy): Promi
   return answers;
 }
 
+/** Those that read the table, and a few others in case they depend on a cache of it. A group of edits gets all. */
+function questionsFor({ right, readers }: Trial, edit: Edit): Question[] {
+  const all = [...right.keys()];
+  const others = shuffled(all, `${seed} ${labelOf(edit)}`).slice(0, pattern === undefined ? 3 : undefined);
+  return all.filter((one) => others.includes(one) || readers.get(edit.table)?.includes(one));
+}
+
 /** Notes false answers. @returns the questions whose answers are not as before */
-async function askAgain({ right, faults }: Trial, server: RunningCopy, label: string): Promise<Question[]> {
+async function askAgain(
+  { right, faults }: Trial,
+  server: RunningCopy,
+  label: string,
+  questions: Iterable<Question> = right.keys(),
+): Promise<Question[]> {
   const differing: Question[] = [];
-  for (const [question, answer] of await askAll(right.keys(), server)) {
+  for (const [question, answer] of await askAll(questions, server)) {
     const before = right.get(question) as Answer;
     if (isFalse(question, before, answer)) faults.push(`${label}: ${question.name}: ${difference(before, answer)}`);
     if (!isDeepStrictEqual(answer, before)) differing.push(question);
@@ -232,7 +253,7 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
     const [label, table] = [labelOf(edit), copy.tables.all.get(edit.table) as Table];
     const way = (await makeEdit(table, edit)) ?? assert.fail(label);
     const edited = await table.read();
-    const differing = await askAgain(trial, copy.server, label);
+    const differing = await askAgain(trial, copy.server, label, questionsFor(trial, edit));
     if (isChecked(edit)) await checkNamed(copy).catch((error) => faults.push(`${label}: ${error}`));
     await act(trial, copy.server, label);
     const isRead = ["vault_object", "object", "segment"].includes(table.name);
@@ -250,7 +271,8 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
 /** An audit that stops because the log is gone or is another has told so too. */
 async function checkNamed({ where }: Copy): Promise<void> {
   try {
-    assert.ok((await findingsOf(where)).length > 0, "the audit passes");
+    for await (const _finding of auditData(where)) return;
+    assert.fail("the audit passes");
   } catch (error) {
     if (!isAttestryError(error) || !["NOT_FOUND", "FATAL_CORRUPT"].includes(error.code)) throw error;
   }

@@ -6,15 +6,17 @@ import { type Storage, storageOf } from "../../db/storage.ts";
 import { createDataFolder } from "../../folder/data-folder.ts";
 import { restoreFiles } from "../backup/files.ts";
 import { type BackupLocation, noBackup, openRepository, type Repository } from "../backup/repository/repository.ts";
-import { listSnapshots, readNewest, readSnapshot } from "../backup/repository/snapshot.ts";
+import { listSnapshots, readNewest, readSnapshot, type Snapshot } from "../backup/repository/snapshot.ts";
 
 export interface OlderLocation extends BackupLocation {
-  /** Default: the newest that can be read. */
+  /** Default: the newest that was made without known damage; if there is none, the newest. */
   readonly snapshot?: number | undefined;
 }
 
 export interface Older extends Disposable {
   readonly snapshot: number;
+  /** The snapshots that were passed over, the newest first. */
+  readonly newer: readonly number[];
   /** Its tables. */
   readonly storage: Storage;
   /** It has the content of stored records, which is read only where it is needed. */
@@ -27,7 +29,7 @@ export async function openOlder(data: string, location: OlderLocation): Promise<
   const numbers = await listSnapshots(repository);
   if (numbers.length === 0) throw noBackup(location.location);
   const wanted = location.snapshot;
-  const snapshot = await (wanted === undefined ? readNewest(repository, numbers) : readSnapshot(repository, wanted));
+  const snapshot = await (wanted === undefined ? findSound(repository, numbers) : readSnapshot(repository, wanted));
   if (snapshot === undefined)
     throw new AttestryError("USAGE", "That snapshot is missing or damaged. attestry restore --list shows the others.");
   const scratch = join(data, "repair.tmp");
@@ -38,5 +40,14 @@ export async function openOlder(data: string, location: OlderLocation): Promise<
   const storage = storageOf(createDataFolder(scratch));
   await restoreFiles(repository, snapshot, scratch);
   opening.move();
-  return { snapshot: snapshot.number, storage, repository, [Symbol.dispose]: remove };
+  const newer = numbers.filter((number) => wanted === undefined && number > snapshot.number);
+  return { snapshot: snapshot.number, newer, storage, repository, [Symbol.dispose]: remove };
+}
+
+async function findSound(repository: Repository, numbers: readonly number[]): Promise<Snapshot | undefined> {
+  for (const number of numbers) {
+    const snapshot = await readSnapshot(repository, number);
+    if (snapshot?.problems.length === 0) return snapshot;
+  }
+  return readNewest(repository, numbers);
 }

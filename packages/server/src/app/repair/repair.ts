@@ -16,7 +16,7 @@ import { ledgerPart } from "../../log/map/mismatches.ts";
 import { repairLog } from "../../log/repair/repair.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { createNotary } from "../../notary/create-notary.ts";
-import { repairRegisters } from "../../registers/repair/repair.ts";
+import { type RegistersRepair, repairRegisters } from "../../registers/repair/repair.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import { catalogueSchema } from "../../vault/catalogue/schema.ts";
 import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
@@ -26,6 +26,7 @@ import { describeAlarm, noteAuditResult, readAlarms, readSavedAlarms } from "../
 import { auditData } from "../audit/data-folder.ts";
 import { maxNamed } from "../audit/report.ts";
 import { lock } from "../backup/lock.ts";
+import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
 import { type Older, type OlderLocation, openOlder } from "./older.ts";
@@ -40,10 +41,14 @@ export interface RepairOptions {
   readonly from?: OlderLocation | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
+  /** Gives up what `RepairResult.canWriteOff` named, if the backup lacks it too. The log records each with the reason. */
+  readonly writeOff?: { readonly names: readonly string[]; readonly reason: string } | undefined;
   readonly logger?: Logger | undefined;
 }
 
-export interface RepairResult extends Repaired {
+type WrittenOff = Pick<RegistersRepair, "writtenOff" | "canWriteOff">;
+
+export interface RepairResult extends Repaired, WrittenOff {
   /** Whether no problem remains. */
   readonly ok: boolean;
   /** The first 1,000 findings of the audit after the repair. */
@@ -54,9 +59,11 @@ export interface RepairResult extends Repaired {
   readonly evidence: string | undefined;
   /** The backup's snapshot that was used. */
   readonly snapshot: number | undefined;
+  /** Newer snapshots, which were made after damage was known. They may still have what this one lacks. */
+  readonly passedOver: readonly number[];
 }
 
-interface Job extends RepairOptions, Repaired {
+interface Job extends RepairOptions, Repaired, WrittenOff {
   readonly storage: Storage;
   readonly older: Older | undefined;
   readonly evidence: Evidence;
@@ -82,7 +89,8 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   const older = from && opened.use(await openOlder(data, from));
   const evidence = createEvidence(data);
   const { mended, damaged } = await dropPlantedCode(storage, evidence);
-  const job: Job = { ...options, storage, older, evidence, damaged, mended, needsBackup: [] };
+  const lists = { mended, needsBackup: [], writtenOff: [], canWriteOff: [] };
+  const job: Job = { ...options, storage, older, evidence, damaged, ...lists };
   let keys: Pick<KeyWrapper, "unwrap"> | undefined;
   if (await repairOwnLog(job)) {
     release(); // the notary that is opened now takes the lock
@@ -99,8 +107,8 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   noteAuditResult(data, !isMended);
   const alarms = isMended ? await endAlarms(folder, evidence) : [];
   const ok = isMended && alarms.length === 0;
-  const { needsBackup } = job;
-  return { ok, mended, needsBackup, findings, alarms, evidence: evidence.path, snapshot: older?.snapshot };
+  const used = { snapshot: older?.snapshot, passedOver: older?.newer ?? [] };
+  return { ok, ...lists, findings, alarms, evidence: evidence.path, ...used };
 }
 
 function checkFolder({ folder, keys }: DataFolder, database: string | undefined): void {
@@ -163,7 +171,15 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const issuer = await openNotaryIssuer({ notary, path: storage.folder.custodyKey, passphrase, now });
   const parts = { ...partsOf(job), issuer, origin: notary.origin, logger };
   note(job, await attempt(job, "tokens and issuers", ["access.db"], () => repairAccess(parts)));
-  note(job, await attempt(job, "the registers", ["registers.db"], () => repairRegisters(parts)));
+  const { names, reason = "" } = job.writeOff ?? {};
+  const announce = (register: string, what: string) => announceWriteOff(parts, { register, what, reason });
+  const writeOff = names && { names, announce };
+  const registers = await attempt(job, "the registers", ["registers.db"], () =>
+    repairRegisters({ ...parts, writeOff }),
+  );
+  note(job, registers);
+  job.writtenOff.push(...(registers?.writtenOff ?? []));
+  job.canWriteOff.push(...(registers?.canWriteOff ?? []));
   return await attempt(job, "the vault", ["vault.db"], async () => {
     const keys = await openVaultKeys(job);
     note(job, await repairVault({ ...parts, keys }));

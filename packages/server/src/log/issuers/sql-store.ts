@@ -1,6 +1,6 @@
 /** The `IssuerStore` in SQL. In a shared database, an enrollment or revocation applies to all notaries. */
 import { statSync } from "node:fs";
-import { decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
 import type { Selectable } from "kysely";
 import { poll } from "../../db/shared/poll.ts";
 import { addMissingRows } from "../../db/sql/rows.ts";
@@ -76,7 +76,10 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
 
     async readChain(x5t) {
       const row = await db.selectFrom("chains").select("certificates").where("x5t", "=", x5t).executeTakeFirst();
-      return row && (decodeCbor(toBytes(row.certificates), { code: "FATAL_CORRUPT" }) as Uint8Array[]);
+      if (row === undefined) return undefined;
+      const chain = decodeCbor(toBytes(row.certificates), { code: "FATAL_CORRUPT" });
+      if (Array.isArray(chain) && chain.every((one) => one instanceof Uint8Array)) return chain;
+      throw new AttestryError("FATAL_CORRUPT", "A stored certificate chain is damaged.");
     },
 
     ...(dialect.name !== "sqlite" && { watch }),

@@ -4,6 +4,7 @@
  */
 import {
   AttestryError,
+  encodeBase64Url,
   encodeNote,
   encodeProofFile,
   encodeReceipt,
@@ -15,13 +16,16 @@ import { encodeStatusProof, keysOfEntry, keysOfRecord, mapRootKind, type RecordN
 import type { Currency } from "../currency.ts";
 import type { Entries } from "../entries.ts";
 import type { HeadSigner } from "../heads.ts";
+import { createChainReader, isValidChain } from "../issuers/chains.ts";
+import type { Issuers } from "../issuers/issuers.ts";
 import type { LogState } from "../map/log-state.ts";
 import type { LogReader } from "../reader.ts";
+import type { FoundEntry } from "../search.ts";
 import type { RegisteredRoot, Roots } from "./roots.ts";
 
 /** Both may register an entry. They throw UNAVAILABLE_LOG when the notary is behind, and as `Notary.register`. */
 export interface StatusProofs {
-  /** @param maxAge seconds @throws NOT_FOUND */
+  /** @param maxAge seconds @throws NOT_FOUND, POLICY_ISSUER_REVOKED */
   statusProof(index: number, maxAge: number): Promise<Uint8Array>;
   /** Lists the steps of a record, and so proves which is the newest, or that there is no such record. */
   recordStatusProof(name: RecordName, maxAge: number): Promise<Uint8Array>;
@@ -33,15 +37,29 @@ export interface StatusProofsOptions {
   readonly state: LogState;
   readonly reader: LogReader;
   readonly currency: Currency;
+  readonly issuers: Pick<Issuers, "list" | "readChain">;
   readonly signer: Pick<HeadSigner, "origin" | "receiptHeader" | "receiptKey">;
 }
 
 export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
-  const { roots, entries, state, reader, currency, signer } = options;
+  const { roots, entries, state, reader, currency, signer, issuers } = options;
+  const readChain = createChainReader(issuers, state.mismatches);
 
-  async function checkCurrent(): Promise<void> {
-    const behind = await currency.check();
+  function refuseIf(behind: string | undefined): void {
     if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell what is current.`);
+  }
+
+  /** A revocation can be dated back. The map does not show it, so an entry from after that date gets no status proof. */
+  async function checkIssuer({ statement, registeredAt }: FoundEntry): Promise<void> {
+    const { kind, thumbprint } = statement.key;
+    const chain = kind === "kid" ? [] : (statement.signedChain ?? (await readChain(statement)) ?? []);
+    for (const one of issuers.list()) {
+      if (one.revoked === undefined || registeredAt <= one.revoked.at) continue;
+      const isOwn =
+        one.kind === "key" ? one.id === encodeBase64Url(thumbprint) : await isValidChain(thumbprint, chain, [one]);
+      const message = "The entry was registered after the time as of which its issuer is revoked.";
+      if (isOwn) throw new AttestryError("POLICY_ISSUER_REVOKED", message);
+    }
   }
 
   /** The root's receipt carries only what a verifier that already trusts the log needs. */
@@ -77,15 +95,18 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
 
   return {
     async statusProof(index, maxAge) {
-      await checkCurrent();
-      const { statement } = await entries.read(index);
+      refuseIf(await currency.check());
+      const entry = await entries.read(index);
+      const { statement } = entry;
       // A status proof of a root statement would need a newer root, so a stranger could make the log grow without end.
       if (statement.contentType === mapRootKind.contentType)
         throw new AttestryError("NOT_FOUND", `Entry ${index} states a root of the map, and has no status itself.`);
+      await checkIssuer(entry);
+      refuseIf(await currency.ledgers.ofEntry(statement));
       return prove(() => keysOfEntry(statement), maxAge, index);
     },
     async recordStatusProof(name, maxAge) {
-      await checkCurrent();
+      refuseIf((await currency.check()) ?? (await currency.ledgers.ofRecord(name)));
       return prove(({ statement }) => keysOfRecord(statement.mapRoot?.ownKeys ?? [], name), maxAge);
     },
   };

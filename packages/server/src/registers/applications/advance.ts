@@ -14,7 +14,7 @@ import {
 } from "@attestry/core/register";
 import type { Asked, Taken } from "../ledger/ledgers.ts";
 import { type Application, hashOf, isDecided, isPending, type Status, transition } from "../state/application.ts";
-import { lockKeysOf, type ReadContext, type Transaction } from "../state/context.ts";
+import { lockKeysOf, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import type { Secret } from "../store.ts";
 import { signedBy } from "./approvals.ts";
@@ -46,12 +46,22 @@ export async function reconsider(tx: Transaction, register: string, records?: re
 
 /** Others may have waited for a step that is decided now. */
 export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void> {
-  // On a ledger, other applications may also have been waiting for the same land.
-  const opensLand = step.ledger !== undefined && lockKeysOf(step) === undefined;
-  await reconsider(tx, step.register, opensLand ? undefined : recordsOf(step));
+  await reconsider(tx, step.register, opensLand(step) ? undefined : recordsOf(step));
 }
 
-/** Evaluates the application now and acts on the result. */
+/** On a ledger, applications about other records may have been waiting for the same land. */
+const opensLand = (step: Step): boolean => step.ledger !== undefined && lockKeysOf(step) === undefined;
+
+/**
+ * As `reconsiderAfter`, after a transaction that locked only the step's records: those that waited may be about other
+ * records too.
+ */
+export async function reconsiderWaiting(context: RegisterContext, step: Step): Promise<void> {
+  const waiting = await context.reader.listWaiting(step.register, recordsOf(step)).catch(skipMismatch([]));
+  if (opensLand(step) || waiting.length > 0) await context.transact((tx) => reconsiderAfter(tx, step));
+}
+
+/** Evaluates the application now and acts on the result. The transaction must lock all registers. */
 export async function advance(tx: Transaction, application: Application): Promise<Outcome> {
   const outcome = await advanceAlone(tx, application);
   if (isDecided(outcome.application)) await reconsiderAfter(tx, application.step);

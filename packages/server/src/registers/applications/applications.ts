@@ -35,7 +35,7 @@ import {
 import { noApplication, type ReadContext, type RegisterContext, type Transaction } from "../state/context.ts";
 import { longestUnsigned } from "../state/seal.ts";
 import type { Secret } from "../store.ts";
-import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter } from "./advance.ts";
+import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter, reconsiderWaiting } from "./advance.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { makeRoom, withSignature } from "./strangers.ts";
@@ -156,9 +156,7 @@ export async function approve(
     await context.ledgers.idle(longestWait);
     return { application: await findApplication(context, register, number) };
   }
-  const isAwaited =
-    isDecided(outcome.application) && (await context.reader.listWaiting(register, recordsOf(step))).length > 0;
-  if (isAwaited) await context.transact((tx) => reconsiderAfter(tx, step));
+  if (isDecided(outcome.application)) await reconsiderWaiting(context, step);
   return outcome;
 }
 

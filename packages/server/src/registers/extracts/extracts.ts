@@ -15,6 +15,7 @@ import {
   withTreeEvidence,
 } from "@attestry/core";
 import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
+import { extractKind } from "@attestry/core/map";
 import {
   encodeHistory,
   type History,
@@ -75,7 +76,7 @@ export async function issueExtract(
   }
 }
 
-/** @param file SHA-256 of the extract @throws NOT_FOUND when the search does not find it */
+/** @param file SHA-256 of the extract @throws NOT_FOUND */
 export async function findExtract(
   { reader, rules, issuer, earlierIssuers }: ReadContext,
   notary: IssueExtractOptions["notary"],
@@ -91,24 +92,16 @@ export async function findExtract(
     const status = versionStatus(record, version, rules.current(register).rules);
     return { register, number, version, standing: status, issuedAt, entryIndex: found.index };
   }
-  throw new AttestryError("NOT_FOUND", "The search found no extract of this notary with that thumbprint.");
+  throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
 }
 
 /** Whether the log has an extract of that version of the record, by this notary. */
 export async function hasExtract(
-  { issuer, earlierIssuers }: ReadContext,
-  notary: IssueExtractOptions["notary"],
+  { issuer }: ReadContext,
   { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
 ): Promise<boolean> {
-  const subject = recordSubject(register, number);
-  for (const name of [issuer.name, ...earlierIssuers.map((one) => one.issuer)]) {
-    let below: number | undefined;
-    do {
-      const { entries, next } = await notary.find({ subject, issuer: name, limit: 100, below });
-      if (entries.some(({ statement }) => statement.extract?.version === version)) return true;
-      below = next;
-    } while (below !== undefined);
-  }
+  for (const index of (await issuer.state.indexesOf(extractKind, recordSubject(register, number))).reverse())
+    if ((await issuer.state.log.entry(index)).statement.extract?.version === version) return true;
   return false;
 }
 

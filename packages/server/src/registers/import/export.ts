@@ -1,22 +1,54 @@
 /** Exports all records of a register, page by page, in the import format. */
-import type { ExportPage } from "@attestry/core/client";
-import { current } from "@attestry/core/register";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { ExportPage, OldRecord } from "@attestry/core/client";
+import { current, type RecordState } from "@attestry/core/register";
 import { openNames } from "../records/describe.ts";
 import type { ReadContext } from "../state/context.ts";
 import { oldRecordOf } from "./table-record.ts";
 
 const pageLength = 500;
 
-/**
- * @param after the number of the last record of the previous page
- * @throws NOT_FOUND for an unknown register
- */
-export async function exportRecords(context: ReadContext, register: string, after = ""): Promise<ExportPage> {
+export interface ExportOptions {
+  /** The number of the last record of the previous page. */
+  readonly after?: string | undefined;
+  /** Lists damaged records instead of refusing the page. A client that does not ask for that would overlook the list. */
+  readonly skipDamaged?: boolean | undefined;
+}
+
+/** @throws NOT_FOUND for an unknown register; UNAVAILABLE_MISMATCH */
+export async function exportRecords(
+  context: ReadContext,
+  register: string,
+  { after = "", skipDamaged = false }: ExportOptions = {},
+): Promise<ExportPage> {
   context.rules.current(register);
+  const missing = after === "" ? await context.reader.countMissing(register) : 0;
   const page = await context.reader.scanRecords(register, after, pageLength);
-  const states = page.map((state) => current(state, context.now()));
-  const names = await openNames(await context.secrets(), states);
-  const records = states.map((state) => oldRecordOf(state, names(state)));
-  const next = page.length < pageLength ? undefined : page.at(-1)?.number;
-  return { records, ...(next === undefined ? {} : { next }) };
+  const states = page.records.map((state) => current(state, context.now()));
+  const damaged = [...page.damaged];
+
+  async function convert(some: readonly RecordState[]): Promise<OldRecord[]> {
+    try {
+      const names = await openNames(await context.secrets(), some);
+      return some.map((state) => oldRecordOf(state, names(state)));
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH" || some.length === 0) throw error;
+      if (some.length > 1) return (await Promise.all(some.map((state) => convert([state])))).flat();
+      damaged.push(...some.map(({ number }) => number));
+      return [];
+    }
+  }
+
+  const records = await convert(states);
+  if (!skipDamaged && (damaged.length > 0 || missing > 0)) {
+    const what = damaged.length > 0 ? `record ${damaged[0]}` : "the list of records";
+    const message = `The notary's copy of ${what} of the register "${register}" differs from its log. Its operator can mend that with attestry repair. To export the other records, add ?skipDamaged=true.`;
+    throw new AttestryError("UNAVAILABLE_MISMATCH", message);
+  }
+  return {
+    records,
+    ...(page.next !== undefined && { next: page.next }),
+    ...(damaged.length > 0 && { damaged: damaged.sort() }),
+    ...(missing > 0 && { missing }),
+  };
 }

@@ -20,6 +20,12 @@ export function reportLedgerMismatch({ issuer }: ReadContext, record: Named): vo
   issuer.state.log.mismatches.report(ledgerPart, describe(record));
 }
 
+/** Whether any record of the register is known to differ from its ledger. */
+export function hasLedgerMismatch({ issuer }: ReadContext, register: string): boolean {
+  const ending = ` of the register "${register}"`;
+  return issuer.state.log.mismatches.list().some(({ part, what }) => part === ledgerPart && what.endsWith(ending));
+}
+
 export function clearLedgerMismatch({ issuer }: ReadContext, record: Named): void {
   issuer.state.log.mismatches.clear(ledgerPart, describe(record));
 }

@@ -20,6 +20,7 @@ import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
 import { createMender, type Mender, type SaveEvidence } from "./mender.ts";
 import { restoreItem, restoreValues } from "./restore.ts";
+import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersParts {
   readonly storage: Storage;
@@ -28,6 +29,7 @@ export interface RepairRegistersParts {
   /** A backup's copy, which is only read. */
   readonly older?: Storage | undefined;
   readonly saveEvidence: SaveEvidence;
+  readonly writeOff?: WriteOff | undefined;
   readonly logger: Logger;
 }
 
@@ -35,6 +37,9 @@ export interface RepairRegistersParts {
 export interface RegistersRepair {
   readonly mended: string[];
   readonly needsBackup: string[];
+  /** As `WriteOff.names`: what was written off, and what else could be. */
+  readonly writtenOff: string[];
+  readonly canWriteOff: string[];
 }
 
 /** The log itself must be whole. @throws as `openRegisterStore`, `RegisterContext.transact` */
@@ -45,6 +50,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   const store = opened.adopt(await openRegisterStore(storage), (one) => one.close());
   const older = opened.adopt(await openOlder(parts.older), (one) => one?.close());
   const mender = createMender(store, older, parts.saveEvidence);
+  const [writtenOff, canWriteOff]: [string[], string[]] = [[], []];
   const stores = older === undefined ? [store] : [store, older];
   const names = (await Promise.all(stores.map((one) => one.listRules())))
     .flat()
@@ -76,7 +82,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   } catch (error) {
     if (!isAttestryError(error) || !["USAGE", "UNAVAILABLE_MISMATCH"].includes(error.code)) throw error;
     mender.lacks(`the registers as a whole (${error.message})`);
-    return mender.result();
+    return { ...mender.result(), writtenOff, canWriteOff };
   }
   await state.transact(async () => {
     const secrets = await mender.restoreKey((from) => openExistingSecrets({ folder, passphrase }, from));
@@ -101,11 +107,23 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       for await (const lack of lacking()) await (lack.of === "values" ? restoreValues : restoreItem)(restoring, lack);
       if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
     }
-    for await (const { item, of } of lacking())
-      mender.lacks(`${of === "values" ? "a name or value of " : ""}${describeItem(item)}`);
+    const findLeft = async () => Map.groupBy(await Array.fromAsync(lacking()), ({ item }) => item.register);
+    let left = await findLeft();
+    for (const [register, lacks] of left)
+      if (parts.writeOff !== undefined)
+        writtenOff.push(...(await writeOff(restoring, parts.writeOff, register, lacks)));
+    if (writtenOff.length > 0) {
+      for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
+      left = await findLeft();
+    }
+    for (const [register, lacks] of left) {
+      for (const { item, of } of lacks)
+        mender.lacks(`${of === "values" ? "a name or value of " : ""}${describeItem(item)}`);
+      canWriteOff.push(...(await listLosses(on, register, lacks)).keys());
+    }
   });
   await store.purge();
-  return mender.result();
+  return { ...mender.result(), writtenOff, canWriteOff };
 }
 
 async function openOlder(storage: Storage | undefined): Promise<RegisterStore | undefined> {

@@ -23,6 +23,9 @@ test("a notary that lacks entries says so in its answers about registers, and ca
   const ask = (): Promise<{ behind?: string; standing?: string }[]> =>
     Promise.all(paths.map(async (path) => (await copy.fetch(path)).json()));
   const before = await ask();
+  const absent = ["/v1/registers/land/records/4712", `/v1/extracts/${"0".repeat(64)}`];
+  const askAbsent = (): Promise<number[]> => Promise.all(absent.map(async (path) => (await copy.fetch(path)).status));
+  assert.deepEqual(await askAbsent(), [404, 404]);
   assert.deepEqual([before.filter(({ behind }) => behind), before.at(-1)?.standing], [[], "current"]);
 
   await copy.fetch("/log/checkpoint", { method: "POST", headers: { "content-type": "text/plain" }, body: checkpoint });
@@ -30,4 +33,5 @@ test("a notary that lacks entries says so in its answers about registers, and ca
   assert.ok(copy.notary.behind);
   for (const [at, { behind }] of after.entries()) assert.equal(behind, copy.notary.behind, String(paths[at]));
   assert.equal(after.at(-1)?.standing, "unknown");
+  assert.deepEqual(await askAbsent(), [503, 503]);
 });

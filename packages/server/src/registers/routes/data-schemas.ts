@@ -58,12 +58,29 @@ export const oldRecord: TSchema = resource(
 
 export interface ExportQuery {
   readonly after?: string;
+  readonly skipDamaged?: boolean;
 }
-export const exportQuery: TSchema = Type.Object({ after: Type.Optional(number) }, strict);
+export const exportQuery: TSchema = Type.Object(
+  {
+    after: Type.Optional(number),
+    skipDamaged: Type.Optional(
+      Type.Boolean({ description: "List the records that differ from the log, instead of refusing the page" }),
+    ),
+  },
+  strict,
+);
 export const exportPage: TSchema = resource(
   "ExportPage",
   "Records in the order of their numbers; the last page has no `next`",
-  { records: Type.Array(oldRecord), next: Type.Optional(Type.String()), behind },
+  {
+    records: Type.Array(oldRecord),
+    next: Type.Optional(Type.String()),
+    damaged: Type.Optional(Type.Array(Type.String(), { description: "With `skipDamaged`: the records left out" })),
+    missing: Type.Optional(
+      Type.Integer({ description: "With `skipDamaged`, on the first page: how many records are on no page" }),
+    ),
+    behind,
+  },
 );
 
 export type CredentialBody = CredentialRequest;

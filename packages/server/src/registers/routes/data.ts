@@ -50,7 +50,7 @@ export function addRegisterData(
       const { register } = request.params;
       const { after } = request.query;
       if (after === undefined) await announce(request, "records-exported", { register });
-      return registers.exportRecords(register, accountOf(request), after);
+      return registers.exportRecords(register, accountOf(request), request.query);
     },
   });
 

@@ -7,7 +7,7 @@ import type { FastifyInstance } from "fastify";
 import { forbidCaching } from "../../http/no-store.ts";
 import { accountOf } from "./access.ts";
 import { addRegisterApplications } from "./applications.ts";
-import { markWhenBehind } from "./behind.ts";
+import { type BehindParts, doubtAbsence, markWhenBehind } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
@@ -20,8 +20,9 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   const { registers } = context;
   if (registers === undefined) return addRefusal(app, context.noRegisters);
   forbidCaching(app);
-  hideDamagedItems(app);
-  markWhenBehind(app, context.notary);
+  const behind = { notary: context.notary, registers };
+  replaceErrors(app, behind);
+  markWhenBehind(app, behind);
   addRegisterRecords(app, registers, context);
   addRegisterApplications(app, registers);
   addRegisterNews(app, registers, context);
@@ -31,9 +32,10 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addRegisterData(app, registers, context);
 }
 
-/** A request can run into a damaged record that its sender may not know of, so only officers and auditors are told which. */
-function hideDamagedItems(app: FastifyInstance): void {
-  app.setErrorHandler((error, request) => {
+function replaceErrors(app: FastifyInstance, behind: BehindParts): void {
+  app.setErrorHandler(async (error, request) => {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") throw (await doubtAbsence(behind, request)) ?? error;
+    // A request can run into a damaged record that its sender may not know of, so only officers and auditors are told which.
     const isMismatch = isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH";
     throw isMismatch && accountOf(request).roles.length === 0 ? new AttestryError("UNAVAILABLE_MISMATCH") : error;
   });

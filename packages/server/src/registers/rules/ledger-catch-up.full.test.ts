@@ -2,20 +2,31 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { encodeHex, sha256, verify } from "@attestry/core";
+import { encodeHex, parseProofFile, sha256, verify } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type RegisterClient } from "@attestry/core/client";
-import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
+import { recordSubject } from "@attestry/core/register";
+import { now, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, phone, startRegister } from "../../../test-kit/register.ts";
 import { awaitLedger, moveTitle } from "../../../test-kit/register-sale.ts";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { localLedger } from "../../anchoring/evm/local.ts";
 import { backUp } from "../../app/backup/backup.ts";
 import { restore } from "../../app/backup/restore.ts";
 import { diagnose } from "../../app/doctor/doctor.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
 
 const publicUrl = "https://titles.example.gov";
 
 async function awaitVersion(client: RegisterClient, version: number): Promise<void> {
   while ((await client.record("land", "4711")).version < version) await setTimeout(50);
+}
+
+/** The entry of an extract that the notary would have issued before it knew of the ledger's steps. */
+async function registerExtract({ notary, data }: TestServer, record: string): Promise<number> {
+  const issuer = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now });
+  const extract = { register: "land", record, version: 2, step: new Uint8Array(32) };
+  const about = { contentType: "application/pdf", subject: recordSubject("land", record), extract };
+  return (await issuer.register(new Uint8Array(1), about)).index;
 }
 
 test("a successor never calls the former owner current", { timeout: 900_000 }, async (t) => {
@@ -84,7 +95,21 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     await assert.rejects(moveTitle(client, "transfer", seller.party, person(), seller, officer), refused);
     const unnamed = { code: "UNAVAILABLE_MISMATCH", message: /^\D+$/ }; // only staff are told which record
     await assert.rejects(moveTitle(anybody, "transfer", seller.party, person(), seller, officer), unnamed);
-    await client.extract("land", "1"); // other records go on
+    // Other records go on. The extract that is in doubt is from after the succession, so the log alone would vouch for it.
+    const [whole, doubted] = [await client.extract("land", "1"), await registerExtract(server, "4711")];
+    const indexOf = (proof: Uint8Array): number => parseProofFile(proof).receipts[0]?.index ?? -1;
+    const { notary } = server;
+    assert.equal(parseProofFile(whole.proof).evidence.laterUnknown, undefined);
+    assert.match(parseProofFile(await notary.proofFile(doubted)).evidence.laterUnknown ?? "", /ledger has steps/);
+    const states = await notary.entryStates([indexOf(whole.proof), doubted]);
+    assert.deepEqual([states[0]?.hasLater, states[1]?.hasLater], [false, true]);
+    await notary.statusProof(indexOf(whole.proof), 10);
+    await assert.rejects(notary.statusProof(doubted, 10), /ledger has steps/);
+    await assert.rejects(notary.recordStatusProof({ register: "land", record: "4711" }, 10), /ledger has steps/);
+    assert.match(
+      await (await server.fetch("/v1/registers/land/search?q=47")).text(),
+      /"behind":"[^"]*ledger has steps/,
+    );
     await server.close();
     const found = (await diagnose({ data: copy, url: server.url })).filter(({ check }) => check === "repair");
     assert.match(

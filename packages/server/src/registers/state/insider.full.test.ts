@@ -15,6 +15,7 @@ import { answer, hashOf, type Person, person, startRegister } from "../../../tes
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
+import { repair as repairAll } from "../../app/repair/repair.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createNotary } from "../../notary/create-notary.ts";
 import { repairRegisters } from "../repair/repair.ts";
@@ -81,6 +82,10 @@ test("an edited record is refused alone, named by the audit, and derived again b
   await assert.rejects(anybody.record("land", "mortgaged"), mismatch);
   await assert.rejects(registrar.extract("land", "mortgaged"), mismatch);
   await assert.rejects(apply({ ...sale("frozen", owner, buyer), version: 3 }, owner, buyer, officer), mismatch);
+  const records = createRegisterDataClient({ url: server.url, token: server.token });
+  await assert.rejects(records.exportRecords("land"), mismatch);
+  const page = await records.exportRecords("land", undefined, { skipDamaged: true });
+  assert.deepEqual([page.records.map(({ number }) => number), page.damaged], [["other"], ["frozen", "mortgaged"]]);
   assert.equal((await apply(sale("other", owner, buyer), owner, buyer, officer)).state, "registered");
   const told = server.notary.state.mismatches.list().map(({ what }) => what);
   assert.deepEqual(told, ['record mortgaged of the register "land"', 'record frozen of the register "land"']);
@@ -123,6 +128,47 @@ test("pending applications keep their buyer, their order and their objections, a
   assert.equal((await auditOf(data)).filter((message) => message.includes("differs from the log")).length, 4);
   assert.equal((await repair(data)).needsBackup.length, 4);
   assert.deepEqual([(await repair(data, backup)).needsBackup, await auditOf(data)], [[], []]);
+});
+
+test("lost applications can be written off, but not a court's, and a lost objection ends its application", async (t) => {
+  const publicUrl = "https://titles.example.gov";
+  const { server, anybody, apply, ownTitle, officer, judge } = await startRegister(t, { publicUrl });
+  const { data } = server;
+  const [owner, buyer, thief] = [person(), person(), person()];
+  for (const number of ["1", "2", "3"]) await ownTitle(number, owner);
+  const lost = await apply(sale("1", owner, thief), owner);
+  const behind = await apply(sale("1", owner, buyer), owner, buyer, officer);
+  const objected = await apply(sale("2", owner, thief), owner, thief);
+  await anybody.object("land", objected.application, await answer(owner, "objection", hashOf(objected), "misled"));
+  // The court's sale waits for the buyer's signature.
+  const { change } = sale("3", owner, buyer);
+  const order = { number: "17", register: "land", records: ["3"], changes: [changeHash(change)], lifts: [] };
+  const about = { register: "land", rules: "0".repeat(64), record: "3", version: 0, name: "transfer", change };
+  const by = { instruments: ["2".repeat(64)], applicant: judge.party, at: { number: 0, time: 0 } };
+  const steps = [{ step: encodeStep({ ...about, ...by }) }];
+  await anybody.order("land", { order, approvals: [await judge.sign(orderHash(order))], steps });
+  await server.close();
+  edit(data, `DELETE FROM applications WHERE number = ${lost.application} OR (record = '3' AND state = 'waiting')`);
+  edit(data, "DELETE FROM objections");
+
+  const names = [lost, objected].map(({ application }) => `land/${application}`);
+  const partly = await repairAll({ data, writeOff: { names: names.slice(1), reason: "in no backup" } });
+  assert.deepEqual([partly.writtenOff, partly.canWriteOff], [[], names]);
+  const ordered = `land/${objected.application + 1}`;
+  const whole = await repairAll({ data, writeOff: { names: [...names, ordered], reason: "in no backup" } });
+  assert.deepEqual([whole.writtenOff, whole.canWriteOff], [names, []]);
+  const left = ["the applications on record 3", `application ${objected.application + 1}`];
+  assert.deepEqual(whole.needsBackup, left.map((what) => `${what} of the register "land"`)); // biome-ignore format: one line
+  assert.equal(whole.findings.length, 2, String(whole.findings.map(({ message }) => message)));
+
+  const again = await startTestServer(t, { data, publicUrl });
+  const client = createRegisterClient({ url: again.url, token: again.token });
+  assert.equal((await client.application("land", behind.application)).state, "registered");
+  await assert.rejects(client.approve("land", objected.application, await officer.sign(hashOf(objected))), /no applic/);
+  assert.equal((await client.record("land", "2")).holders[0]?.party, owner.party);
+  await assert.rejects(client.record("land", "3"), mismatch);
+  const actions = await again.fetch("/v1/actions", { headers: { authorization: `Bearer ${again.token}` } });
+  assert.equal((await actions.text()).match(/casework-written-off/g)?.length, 2);
 });
 
 test("an unsigned application cannot be given an earlier number, and none is given twice", async (t) => {
@@ -211,6 +257,9 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
   assert.deepEqual(await registrar.find("land", { holder: "Ben Diaz" }), []);
   edit(data, `DELETE FROM secrets WHERE digest = x'${ana}'`);
   await assert.rejects(registrar.extract("land", "1"), mismatch);
+  const exporter = createRegisterDataClient({ url: server.url, token: server.token });
+  const { records, damaged } = await exporter.exportRecords("land", undefined, { skipDamaged: true });
+  assert.deepEqual([records.length, damaged], [3, ["1"]]);
   edit(data, "DELETE FROM found_by WHERE key = 'parcel:P3'; DELETE FROM places");
   await assert.rejects(registrar.importRecords("land", { records: [title("5", "A thief", "P3")] }), mismatch);
   edit(data, "DELETE FROM extracts");

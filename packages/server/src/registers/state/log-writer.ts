@@ -147,6 +147,14 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     if (discarded.length > 0) await store.withdraw(discarded);
   }
 
+  async function hasLoggedPending(): Promise<boolean> {
+    for (const pending of await store.listPending()) {
+      const statement = parseOwn(pending);
+      if (statement !== undefined && (await issuer.state.findEvent(statement)) !== undefined) return true;
+    }
+    return false;
+  }
+
   /** An earlier key's new entries do not count, and neither do those whose facts were stated by another since. */
   async function canCount(statement: Statement): Promise<boolean> {
     if ((await issuer.state.findEvent(statement)) !== undefined) return true;
@@ -200,6 +208,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
       await queue.at(-1)?.done.promise.catch(() => {});
       if (store.isShared ? await othersSettle(store) : !isStuck) return;
       parts.onLeftOver();
+      if (!(await hasLoggedPending())) return; // the log accepts no entries, as in a retired copy
       throw new AttestryError("UNAVAILABLE_STORAGE", "A change of the registers is still being stored. Try again.");
     },
   };

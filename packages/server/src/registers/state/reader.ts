@@ -29,7 +29,9 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
   /** Those that exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
-  scanRecords(register: string, after: string, limit: number): Promise<Proved<RecordState>[]>;
+  scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
+  /** How many records of the log have no row, and so are on no page. */
+  countMissing(register: string): Promise<number>;
   /** The numbers of all titles, open or closed, that have one of these parcels. */
   listTitles(register: string, parcels: readonly string[]): Promise<string[]>;
   countRecords(register: string): Promise<number>;
@@ -55,6 +57,14 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
   listOrders(register: string, record: string): Promise<Proved<StoredOrder>[]>;
   /** The earliest first. */
   listProposals(register: string): Promise<readonly Proposal[]>;
+}
+
+export interface RecordPage {
+  readonly records: Proved<RecordState>[];
+  /** The numbers of the rows that differ from the log. */
+  readonly damaged: string[];
+  /** `after` for the next page, if there may be one. */
+  readonly next: string | undefined;
 }
 
 type Searches = "findRecords" | "searchRecords" | "findPlaces" | "findSecrets" | "findAlike" | "listNews";
@@ -112,12 +122,14 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     return records.filter(isMeant).map(({ number }) => number);
   }
 
-  /** A row that was deleted would hide its record from every page. */
-  async function checkNoneMissing(register: string): Promise<void> {
+  async function countMissing(register: string): Promise<number> {
     for (let before: number | undefined; ; ) {
       const [stored, { records }] = [await store.countRecords(register), await tally(register)];
-      if (stored >= records) return;
-      if (records === before) throw prover.refusal(`the list of records of the register "${register}"`);
+      if (stored >= records) return 0;
+      if (records === before) {
+        prover.refusal(`the list of records of the register "${register}"`);
+        return records - stored;
+      }
       before = records;
       await prover.settled();
     }
@@ -127,13 +139,14 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     readRecord: (register, record) => one("record", register, record),
     readRecords: (register, records) => all("record", register, records),
     async scanRecords(register, after, limit) {
-      if (after === "") await checkNoneMissing(register);
       const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
-      const records = await all("record", register, numbers);
-      const stray = numbers.find((number, at) => records[at]?.number !== number);
-      if (stray === undefined) return records;
-      throw prover.refusal(describeItem({ kind: "record", register, id: stray }));
+      const records = await prover.fitting("record", register, numbers);
+      const whole = new Set(records.map(({ number }) => number));
+      const damaged = numbers.filter((number) => !whole.has(number));
+      for (const id of damaged) prover.refusal(describeItem({ kind: "record", register, id }));
+      return { records, damaged, next: numbers.length < limit ? undefined : numbers.at(-1) };
     },
+    countMissing,
     listTitles: async (register, parcels) => [...new Set((await all("titles", register, parcels)).flat())],
     countRecords: async (register) => (await tally(register)).records,
     lastNumber: async (register) => (await tally(register)).lastNumber,

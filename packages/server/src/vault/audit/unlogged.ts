@@ -8,6 +8,8 @@ import { reasonOf, type VaultAudit } from "./context.ts";
 
 const pageSize = 500;
 const maxPending = 10_000;
+/** Seconds from an erasure to the removal of its label, at most. */
+const labelDelay = 30;
 
 /** Yields after each row. */
 export async function* checkUnlogged(audit: VaultAudit): AsyncGenerator<void> {
@@ -45,12 +47,20 @@ async function* checkLabels({ catalogue, keys, found }: VaultAudit): AsyncGenera
     const at = { object: id };
     if (key === undefined && parts.length > 0) {
       found.push({ record: "label", problem: "extra", at, message: `The label ${id} belongs to no object.` });
+    } else if (key !== undefined && parts.length > 0 && isLongErased(key)) {
+      const message = `The label of object ${id} is there, although the object was erased.`;
+      found.push({ record: "label", problem: "extra", at, message });
     } else if (key !== undefined && keys !== undefined && !(await isLabelWhole(keys, key, parts))) {
       const message = `The label of object ${id} was changed, or is another object's.`;
       found.push({ record: "label", problem: "changed", at, message });
     }
     yield;
   }
+}
+
+/** A label is removed just after its object's erasure. */
+function isLongErased(row: object & { readonly erasedAt?: number | undefined }): boolean {
+  return row.erasedAt !== undefined && Date.now() / 1000 - row.erasedAt > labelDelay;
 }
 
 async function* checkPending({ catalogue, issuers, found }: VaultAudit): AsyncGenerator<void> {

@@ -1,7 +1,7 @@
 /**
  * The objects of a record number according to the log. The map lists all its custody statements; the catalogue only
- * supplies the bytes that they are the hashes of. A statement does not name its object, so one event that is lost
- * leaves every object of that record number unknown.
+ * supplies the bytes that they are the hashes of. A statement's facts tell which object a lost event was of. Those of
+ * the first releases have none, so such an event may have been a hold on any object of that record number.
  */
 import { custodyContentType, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
@@ -9,6 +9,7 @@ import type { StatedFact } from "@attestry/core/map";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { factsAfter } from "./facts.ts";
+import { stateEvent } from "./stated.ts";
 
 export interface ObjectHistory {
   readonly facts: Proved<ObjectFacts>;
@@ -21,10 +22,15 @@ export interface ObjectHistory {
 export interface Histories {
   /**
    * By the objects' ids.
-   * @param known the bytes of an event that may be among the newest, which spares looking for it
    * @throws UNAVAILABLE_MISMATCH when an event is missing or changed; as `LogState.read`
    */
-  of(subject: string, known?: Uint8Array): Promise<ReadonlyMap<string, ObjectHistory>>;
+  of(subject: string): Promise<ReadonlyMap<string, ObjectHistory>>;
+  /**
+   * Undefined when that record number has no such object.
+   * @param known the bytes of an event that may be among the newest, which spares looking for it
+   * @throws UNAVAILABLE_MISMATCH when an event is missing or changed that may be of this object; as `LogState.read`
+   */
+  ofObject(subject: string, id: string, known?: Uint8Array): Promise<ObjectHistory | undefined>;
 }
 
 export interface HistoryParts {
@@ -92,27 +98,40 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     }
   }
 
+  /** A result with lost events is not cached, since they may come back. */
+  async function fold(subject: string, known?: Uint8Array) {
+    const { mismatches, entry } = issuer.state.log;
+    const what = `the custody events of ${JSON.stringify(subject)}`;
+    const indexes = await issuer.state.indexesOf(custodyContentType, subject);
+    let folded = take(subject);
+    if (folded === undefined || indexes[folded.count - 1] !== folded.last)
+      folded = { count: 0, last: undefined, objects: new Map() };
+    const lost: (readonly StatedFact[] | undefined)[] = [];
+    for (const index of indexes.slice(folded.count)) {
+      if (!(await add(folded, index, known))) lost.push((await entry(index)).statement.facts);
+      folded.count += 1;
+      folded.last = index;
+    }
+    if (lost.length > 0) return { objects: folded.objects, lost, refusal: mismatches.report("vault", what) };
+    cacheHistory(subject, folded);
+    mismatches.clear("vault", what);
+    return { objects: folded.objects, lost, refusal: undefined };
+  }
+
   return {
-    of: (subject, known) =>
-      lock.run([subject], async () => {
-        const { mismatches } = issuer.state.log;
-        const what = `the custody events of ${JSON.stringify(subject)}`;
-        const indexes = await issuer.state.indexesOf(custodyContentType, subject);
-        let folded = take(subject);
-        if (folded === undefined || indexes[folded.count - 1] !== folded.last)
-          folded = { count: 0, last: undefined, objects: new Map() };
-        try {
-          for (const index of indexes.slice(folded.count)) {
-            if (!(await add(folded, index, known))) throw mismatches.report("vault", what);
-            folded.count += 1;
-            folded.last = index;
-          }
-        } finally {
-          cacheHistory(subject, folded);
-        }
-        mismatches.clear("vault", what);
-        return folded.objects;
-      }),
+    async of(subject) {
+      const { objects, refusal } = await lock.run([subject], () => fold(subject));
+      if (refusal !== undefined) throw refusal;
+      return objects;
+    },
+    async ofObject(subject, id, known) {
+      const { objects, lost, refusal } = await lock.run([subject], () => fold(subject, known));
+      const history = objects.get(id);
+      if (refusal === undefined) return history;
+      const [next] = stateEvent(issuer.state, id, history?.facts.events ?? 0) as [StatedFact];
+      if (lost.some((facts) => facts?.some(({ name }) => equalBytes(name, next.name)) ?? true)) throw refusal;
+      return history;
+    },
   };
 }
 

@@ -69,6 +69,18 @@ test("no edit of a held record's rows is believed, while the notary runs or afte
   assert.deepEqual(await collect((await vault.export(held.id, access)).content), sampleContent(100, 1));
 });
 
+test("a lost event refuses its own object, and no other of the same record number", async (t) => {
+  const scene = await setScene(t);
+  const { held, db } = scene;
+  const sibling = await scene.vault.store(sampleContent(100, 3), { subject: "record A" });
+  db.exec(`DELETE FROM vault_custody WHERE object_id = '${held.id}' AND sequence = 1`);
+  db.exec(`UPDATE vault_object SET holds = '[]', events = 1 WHERE id = '${held.id}'`);
+  const vault = await scene.vault.reopen();
+  await assert.rejects(vault.erase(held.id, "order 1", access), mismatch);
+  assert.deepEqual(await collect((await vault.read(sibling.id, access)).content), sampleContent(100, 3));
+  assert.notDeepEqual(vault.notary.state.mismatches.list(), []);
+});
+
 test("a planted event releases no hold, whether it waits for its entry or claims one", async (t) => {
   const { vault, held, undo } = await setScene(t);
   const { id: objectId, contentHash, subject } = held;

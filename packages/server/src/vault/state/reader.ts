@@ -54,7 +54,7 @@ export function createReader(parts: ReaderParts): Reader {
 
   /** Undefined when the row is not the current one. */
   async function prove(row: StoredObject): Promise<ProvedObject | undefined> {
-    const history = (await histories.of(row.subject)).get(row.id);
+    const history = await histories.ofObject(row.subject, row.id);
     if (history === undefined || !isCurrent(issuer.state, row, history)) return undefined;
     issuer.state.log.mismatches.clear("vault", nameOf(row.id));
     return row as ProvedObject;
@@ -64,7 +64,7 @@ export function createReader(parts: ReaderParts): Reader {
   async function historyOf(id: string, events: readonly CustodyRow[]): Promise<ObjectHistory | undefined> {
     const { object: index } = await findStated(issuer.state, id);
     const subject = index === undefined ? subjectOf(events) : await subjectAt(index);
-    return subject === undefined ? undefined : (await histories.of(subject)).get(id);
+    return subject === undefined ? undefined : histories.ofObject(subject, id);
   }
 
   /** Distinguishes an edit from a running or interrupted write: only an edit gives the same result twice. */
@@ -118,7 +118,7 @@ export function createReader(parts: ReaderParts): Reader {
     },
 
     async events({ id, subject, events: count }) {
-      const entries = (await histories.of(subject)).get(id)?.entries.slice(0, count) ?? [];
+      const entries = (await histories.ofObject(subject, id))?.entries.slice(0, count) ?? [];
       const rows = new Map((await catalogue.readEvents(id)).map(({ sequence, event }) => [sequence, event]));
       const records: CustodyRecord[] = [];
       for (const [sequence, entryIndex] of entries.entries()) {

@@ -1,0 +1,29 @@
+/** Records a write-off among the administrative actions of a stopped notary. */
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { createActionLog } from "../../access/record-action.ts";
+import type { Principal } from "../../access/roles.ts";
+import { accessSchema } from "../../access/schema.ts";
+import { accessStore } from "../../access/sqlite-store.ts";
+import { readHistory } from "../../access/state/history.ts";
+import type { Storage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+
+/** No token can have this name. */
+const operator: Principal = { name: "operator (repair)", kind: "local", roles: new Set(["administrator"]) };
+
+/** @throws as `ActionLog.record` */
+export async function announceWriteOff(
+  { storage, issuer }: { readonly storage: Storage; readonly issuer: NotaryIssuer },
+  facts: { readonly register: string; readonly what: string; readonly reason: string },
+): Promise<void> {
+  await using opened = new AsyncDisposableStack();
+  const store = accessStore(opened.adopt(await openTables(storage, accessSchema), (one) => one.close()));
+  const actions = createActionLog({
+    store,
+    issuer,
+    history: () => readHistory(store, issuer.state, storage.isShared),
+    now: () => Math.floor(Date.now() / 1000),
+    kept: () => ({ isWhole: false, anchors: new Map(), cosigned: 0 }), // the audit goes by the largest counts, which others have
+  });
+  await actions.record(operator, "casework-written-off", facts);
+}

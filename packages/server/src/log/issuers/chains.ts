@@ -1,0 +1,65 @@
+/** Stored certificate chains. The log has only the hash of the first certificate; signatures tie the others to an enrolled root. */
+import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
+import type { Mismatches } from "../map/mismatches.ts";
+import type { Issuer } from "./issuer-store.ts";
+import type { Issuers } from "./issuers.ts";
+
+export type Chain = readonly Uint8Array[];
+
+/** Whether it is the chain of that certificate, and led to an enrolled root at some time. */
+export async function isValidChain(x5t: Uint8Array, chain: Chain, issuers: readonly Issuer[]): Promise<boolean> {
+  const [leaf] = chain;
+  if (leaf === undefined || !equalBytes(sha256(leaf), x5t)) return false;
+  const { checkChain, parseCertificate } = await import("@attestry/core/x509");
+  const roots = issuers.filter(({ kind }) => kind === "root").map(({ material }) => material);
+  // A path is valid from the day on which the last of its certificates is.
+  const starts = [...chain, ...roots].map((der) => unlessInvalid(async () => parseCertificate(der).notBefore));
+  for (const at of new Set(await Promise.all(starts)))
+    if (at !== undefined && (await unlessInvalid(() => checkChain({ chain, roots, at })))) return true;
+  return false;
+}
+
+/** Undefined for a chain that cannot be read or does not hold; other errors are thrown again. */
+export function unlessInvalid<T>(attempt: () => Promise<T>): Promise<T | undefined> {
+  return attempt().catch((error: unknown) => {
+    if (isAttestryError(error) && !error.code.startsWith("UNAVAILABLE_")) return undefined;
+    throw error;
+  });
+}
+
+export const describeChain = (x5t: Uint8Array): string => `the certificate chain ${encodeHex(x5t)}`;
+
+/** Whether a proof of the statement needs a stored chain. */
+export function needsChain({ key, signedChain }: Statement): boolean {
+  return key.kind !== "kid" && signedChain === undefined;
+}
+
+/** Valid chains that stay in memory. */
+const maxRemembered = 1000;
+
+/**
+ * Creates a function that returns a statement's stored chain. It throws UNAVAILABLE_MISMATCH for one that is needed but
+ * missing or changed, since a verifier would blame the file.
+ */
+export function createChainReader(
+  issuers: Pick<Issuers, "readChain" | "list">,
+  mismatches: Mismatches,
+): (statement: Statement) => Promise<Chain | undefined> {
+  const valid = new Map<string, Chain>();
+  return async (statement) => {
+    const { thumbprint } = statement.key;
+    const what = describeChain(thumbprint);
+    const known = valid.get(what);
+    if (known !== undefined) return known;
+    const chain = await unlessInvalid(() => issuers.readChain(thumbprint));
+    if (chain === undefined || !(await isValidChain(thumbprint, chain, issuers.list()))) {
+      const refusal = chain !== undefined || needsChain(statement) ? mismatches.report("log", what) : undefined;
+      if (needsChain(statement)) throw refusal;
+      return undefined;
+    }
+    mismatches.clear("log", what);
+    if (valid.size >= maxRemembered) valid.clear();
+    valid.set(what, chain);
+    return chain;
+  };
+}

@@ -1,0 +1,99 @@
+/**
+ * The finished blocks of the digest index in a local file. The file is a cache and is not trusted: each block's header
+ * is signed with the log's key and has a checksum of each page. All blocks have the same length.
+ */
+import { constants } from "node:fs";
+import { open } from "node:fs/promises";
+import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
+import type { Covered } from "./map-file.ts";
+
+/** The records of consecutive entries. */
+export interface Block {
+  /** At least the records that begin with that byte; undefined if the file was changed. */
+  read(firstByte: number): Promise<Buffer | undefined>;
+}
+
+export interface DigestFile {
+  /** @param covered a tree that has all its entries @throws the system's errors */
+  write(number: number, records: Buffer, covered: Covered): Promise<Block>;
+  /** Undefined if it is missing, or not signed by this key. */
+  load(number: number): Promise<(Block & { readonly covered: Covered }) | undefined>;
+}
+
+export const recordLength = 12;
+const pageCount = 256;
+/** For each page: where it ends (4 bytes), and its checksum. */
+const slotLength = 20;
+/** After the slots: the size of the covered tree (6 bytes), its root, and an ES256 signature. */
+const [sizeAt, rootAt, signatureAt, headerLength] = [5120, 5126, 5158, 5222];
+
+const checksumOf = (page: Uint8Array): Uint8Array => sha256(page).subarray(0, slotLength - 4);
+
+/** @param blockLength entries in a block */
+export function createDigestFile(path: string, signer: Signer, blockLength: number): DigestFile {
+  const startOf = (number: number): number => number * (headerLength + blockLength * recordLength);
+  const toBeSigned = (number: number, header: Buffer): Uint8Array =>
+    concatBytes(encodeUtf8(`attestry digest file 1\n${number}\n`), header.subarray(0, signatureAt));
+
+  /** What cannot be read is zeros, and fails its check. */
+  async function readAt(position: number, length: number): Promise<Buffer> {
+    const bytes = Buffer.alloc(length);
+    const file = length === 0 ? undefined : await open(path).catch(() => undefined);
+    await file?.read(bytes, 0, length, position).catch(() => {});
+    await file?.close();
+    return bytes;
+  }
+
+  function blockOf(number: number, header: Buffer): Block {
+    return {
+      async read(firstByte) {
+        const slot = firstByte * slotLength;
+        const start = firstByte === 0 ? 0 : header.readUInt32BE(slot - slotLength);
+        const page = await readAt(startOf(number) + headerLength + start, header.readUInt32BE(slot) - start);
+        return equalBytes(checksumOf(page), header.subarray(slot + 4, slot + slotLength)) ? page : undefined;
+      },
+    };
+  }
+
+  return {
+    async write(number, records, { size, rootHash }) {
+      const header = Buffer.alloc(headerLength);
+      const pages = splitIntoPages(records);
+      let end = 0;
+      for (const [at, page] of pages.entries()) {
+        end += page.length;
+        header.writeUInt32BE(end, at * slotLength);
+        header.set(checksumOf(page), at * slotLength + 4);
+      }
+      header.writeUIntBE(size, sizeAt, rootAt - sizeAt);
+      header.set(rootHash, rootAt);
+      header.set(await signer.sign(toBeSigned(number, header)), signatureAt);
+      await using file = await open(path, constants.O_WRONLY | constants.O_CREAT, 0o600);
+      const bytes = Buffer.concat([header, ...pages]);
+      const { bytesWritten } = await file.write(bytes, 0, bytes.length, startOf(number));
+      if (bytesWritten < bytes.length) throw new Error(`${path} was written only in part.`);
+      await file.datasync(); // or a power cut would look like an edit
+      return blockOf(number, header);
+    },
+    async load(number) {
+      const header = await readAt(startOf(number), headerLength);
+      const signature = header.subarray(signatureAt);
+      if (!(await verifySignature(signer.publicKey, toBeSigned(number, header), signature).catch(() => false)))
+        return undefined;
+      const size = header.readUIntBE(sizeAt, rootAt - sizeAt);
+      return { ...blockOf(number, header), covered: { size, rootHash: header.subarray(rootAt, signatureAt) } };
+    },
+  };
+}
+
+/** By their first byte; each page keeps the order of its records. */
+function splitIntoPages(records: Buffer): Buffer[] {
+  const starts = Array.from({ length: pageCount }, (): number[] => []);
+  for (let at = 0; at < records.length; at += recordLength) starts[records[at] as number]?.push(at);
+  return starts.map((own) => {
+    const page = Buffer.alloc(own.length * recordLength);
+    for (let at = 0; at < page.length; at++)
+      page[at] = records[(own[Math.floor(at / recordLength)] as number) + (at % recordLength)] as number;
+    return page;
+  });
+}

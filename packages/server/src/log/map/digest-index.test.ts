@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { test } from "node:test";
+import { encodeUtf8, sha256 } from "@attestry/core";
+import { createIssuer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { storageOf } from "../../db/storage.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { createNotary } from "../../notary/create-notary.ts";
+import { createLogReader } from "../reader.ts";
+import { openLogStore } from "../store/open.ts";
+import { createDigestIndex, indexKey } from "./digest-index.ts";
+import { createMismatches } from "./mismatches.ts";
+
+test("every entry of a file is found, whatever becomes of the index's own file", async (t) => {
+  const folder = dataFolder(temporaryFolder(t));
+  const notary = await createNotary({ data: folder.folder });
+  t.after(() => notary.close());
+  const [clerk, other] = [createIssuer(), createIssuer()];
+  for (const { signer } of [clerk, other]) await notary.issuers.addKey(signer.publicKey);
+  const digestOf = (file: number): Uint8Array => sha256(encodeUtf8(`file ${file}`));
+  const heads = [];
+  for (let index = 0; index < 10; index++) {
+    const claims = { digest: digestOf(index % 3), subject: `record ${index}` };
+    await notary.register([await (index === 3 ? other : clerk).statement(claims)]);
+    heads.push(notary.status.head);
+  }
+  const store = await openLogStore(storageOf(folder), { readOnly: true });
+  t.after(() => store.close());
+  const reads = t.mock.method(store, "readEntries");
+  const logger = { error() {} };
+  const mismatches = createMismatches(() => 0, logger);
+  const alarms: string[] = [];
+  mismatches.watch(({ what }) => alarms.push(what));
+
+  /** Returns the first entry that it had to read from the log. */
+  async function search(head = notary.status.head, signer = clerk.signer): Promise<number | undefined> {
+    reads.mock.resetCalls();
+    const parts = { store, reader: createLogReader(store), head: () => head, mismatches, logger };
+    const index = createDigestIndex({ ...parts, file: { path: folder.digests, signer }, blockLength: 4 });
+    const all = { from: 0, to: head.size, limit: 10 };
+    const below = (indexes: number[]): number[] => indexes.filter((one) => one < head.size);
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(0)), all), below([9, 6, 3, 0]));
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(1)), all), below([7, 4, 1]));
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(2)), all), below([8, 5, 2]));
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(0), other.name), all), [3]);
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(0)), { from: 1, to: 6, limit: 10 }), [3]);
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(1)), { ...all, to: 6, limit: 1 }), [4]);
+    assert.deepEqual(await index.lookUp(indexKey(digestOf(3)), all), []);
+    const zeros = await index.lookUp(indexKey(new Uint8Array(32)), all);
+    assert.ok(zeros.length <= 1, "the unused end of a block is one candidate at most");
+    await index.close();
+    return Math.min(...reads.mock.calls.map((call) => call.arguments[0]));
+  }
+
+  assert.equal(await search(), 0);
+  assert.equal(await search(), 8, "finished blocks are saved");
+  const saved = readFileSync(folder.digests);
+  const flip = (at: number): void => writeFileSync(folder.digests, saved.with(at, Number(saved.at(at)) ^ 1));
+  flip(saved.length / 2);
+  assert.deepEqual([await search(), alarms], [4, []], "a header is changed");
+  flip(-12);
+  assert.deepEqual([await search(), alarms], [4, ["the index of files' hashes"]], "a record is changed");
+  assert.equal(await search(), 8, "the block is saved again");
+  assert.equal(await search(heads[8]), 0, "the log is older than the file");
+  assert.equal(await search(notary.status.head, other.signer), 0, "the file is signed by another key");
+});

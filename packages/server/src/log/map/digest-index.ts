@@ -1,0 +1,191 @@
+/**
+ * Finds every entry of a file's hash. A verifier concludes from this search that a file was never registered, or which
+ * entry was its first, so it must not depend on the database's look-up rows. The index follows from proved entries.
+ */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { AttestryError, concatBytes, type Signer } from "@attestry/core";
+import { parseIfStatement } from "@attestry/core/map";
+import type { Logger } from "pino";
+import { digestKey, issuerKey } from "../look-up-keys.ts";
+import { type AdmittedEntry, entriesPerRun, keyLength, type LookUpRange } from "../store/log-store.ts";
+import { type Block, createDigestFile, recordLength } from "./digest-file.ts";
+import type { Covered } from "./map-file.ts";
+import type { Mismatches } from "./mismatches.ts";
+import { isPrefix, type ProvedSource, readProvedRuns } from "./proved-entries.ts";
+
+export interface DigestIndex {
+  /**
+   * As `LogStore.lookUp`, newest first. It may return entries of other files, but leaves none out.
+   * @param key from `indexKey`
+   * @throws UNAVAILABLE_STORAGE while the index is being built; FATAL_CORRUPT when an entry that it needs is damaged
+   */
+  lookUp(key: Uint8Array, range: Omit<LookUpRange, "order">): Promise<number[]>;
+}
+
+export interface OpenDigestIndex extends DigestIndex {
+  /** Takes entries that this process has just appended, which spares reading them again. */
+  appended(from: number, entries: readonly Pick<AdmittedEntry, "keys">[], covered: Covered): void;
+  close(): Promise<void>;
+}
+
+export interface DigestIndexOptions extends ProvedSource {
+  /** The newest head that the log's keys signed. */
+  readonly head: () => Covered;
+  readonly file: { readonly path: string; readonly signer: Signer };
+  readonly mismatches: Mismatches;
+  readonly logger: Pick<Logger, "error">;
+  /** Entries in a block: at most 65,536. */
+  readonly blockLength?: number;
+}
+
+/** A record has the beginnings of an entry's digest key and issuer key, then the entry's position in its block. */
+const [issuerAt, positionAt] = [6, 10];
+/** Milliseconds that a search waits for the index to catch up. */
+const patience = 10_000;
+const what = "the index of files' hashes";
+
+/** The beginning of the records of that file, by one issuer or by any. */
+export function indexKey(digest: Uint8Array, issuer?: string): Uint8Array {
+  const own = digestKey(digest).subarray(0, issuerAt);
+  return issuer === undefined ? own : concatBytes(own, issuerKey(issuer).subarray(0, positionAt - issuerAt));
+}
+
+/** Reads nothing until it is needed. */
+export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex {
+  const { head, mismatches, logger, blockLength = entriesPerRun } = options;
+  const file = createDigestFile(options.file.path, options.file.signer, blockLength);
+  /** The last one is still being filled, unless `size` is a multiple of the length. */
+  let blocks: Block[] = [];
+  let newest = Buffer.alloc(0);
+  let size = 0;
+  let writing: Promise<void> = Promise.resolve();
+  let catchingUp: Promise<void> | undefined;
+  let triedAt = 0;
+  let isFileDamaged = false;
+  let isClosed = false;
+
+  function report(err: unknown): void {
+    if (!isClosed) logger.error({ err }, "the index of files' hashes could not be updated");
+  }
+
+  /** @param keys the entry's digest key, then its issuer key */
+  function add(keys: Uint8Array, covered: Covered): void {
+    const position = size % blockLength;
+    if (position === 0) {
+      const records = Buffer.alloc(blockLength * recordLength);
+      blocks.push({ read: async () => records });
+      newest = records;
+    }
+    const at = position * recordLength;
+    for (let byte = 0; byte < positionAt; byte++)
+      newest[at + byte] = keys[byte < issuerAt ? byte : keyLength + byte - issuerAt] ?? 0;
+    newest.writeUInt16BE(position, at + positionAt);
+    size += 1;
+    if (size % blockLength !== 0) return;
+    const [all, number, records] = [blocks, blocks.length - 1, newest];
+    const save = async (): Promise<void> => {
+      all[number] = await file.write(number, records, covered);
+    };
+    writing = writing.then(save).catch(report); // on a full disk, the block stays in memory
+  }
+
+  async function loadSaved(): Promise<void> {
+    while (size === blocks.length * blockLength && size + blockLength <= head().size && !isClosed) {
+      const number = blocks.length;
+      const block = await file.load(number);
+      if (block === undefined || !(await isPrefix(options, block.covered, head()))) return;
+      if (blocks.length === number) size = blocks.push(block) * blockLength;
+    }
+  }
+
+  async function readOn(): Promise<void> {
+    if (!isFileDamaged) await loadSaved();
+    for await (const { from, entries, covered } of readProvedRuns(options, size, head())) {
+      if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
+      if (from > size) return; // the index was discarded meanwhile
+      for (const entry of entries.slice(size - from)) add(keysOf(entry), covered);
+      await nextTurn();
+    }
+  }
+
+  function catchUp(): Promise<void> {
+    catchingUp ??= readOn().finally(() => {
+      catchingUp = undefined;
+    });
+    return catchingUp;
+  }
+
+  async function awaitSize(wanted: number): Promise<void> {
+    if (size >= wanted) return;
+    const late = Promise.withResolvers<never>();
+    const message = "The notary is still building its index of files. Try again in a minute.";
+    const timer = setTimeout(() => late.reject(new AttestryError("UNAVAILABLE_STORAGE", message)), patience);
+    try {
+      while (size < wanted) await Promise.race([catchUp(), late.promise]);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Drops the damaged block and all later ones. */
+  function discard(all: Block[], number: number): void {
+    if (all !== blocks) return;
+    mismatches.report("log", what);
+    isFileDamaged = true;
+    blocks = blocks.slice(0, number);
+    size = number * blockLength;
+    mismatches.clear("log", what);
+  }
+
+  async function lookUp(key: Uint8Array, range: Omit<LookUpRange, "order">): Promise<number[]> {
+    const { from, to, limit } = range;
+    await awaitSize(to);
+    const [all, found] = [blocks, [] as number[]];
+    if (size < to) return lookUp(key, range); // another search has discarded a block
+    for (let number = Math.ceil(to / blockLength) - 1; (number + 1) * blockLength > from; number--) {
+      const records = await all[number]?.read(key[0] as number);
+      if (records === undefined) {
+        discard(all, number);
+        return lookUp(key, range);
+      }
+      for (const position of positionsOf(key, records).reverse()) {
+        const index = number * blockLength + position;
+        if (index >= from && index < to && found.push(index) === limit) return found;
+      }
+    }
+    return found;
+  }
+
+  return {
+    lookUp,
+    appended(from, entries, covered) {
+      if (from === size) for (const { keys } of entries) add(keys, covered);
+      else if (from - Math.max(size, triedAt) > blockLength) {
+        triedAt = from; // so that no search has far to read
+        catchUp().catch(report);
+      }
+    },
+    async close() {
+      isClosed = true;
+      await catchingUp?.catch(() => {});
+      await writing;
+    },
+  };
+}
+
+function keysOf(entry: Uint8Array): Uint8Array {
+  const statement = parseIfStatement(entry);
+  return statement ? concatBytes(digestKey(statement.digest), issuerKey(statement.issuer)) : new Uint8Array();
+}
+
+/** Ascending. The unused end of a block is zeros, which read as position 0 again. */
+function positionsOf(key: Uint8Array, records: Buffer): number[] {
+  const positions: number[] = [];
+  for (let at = records.indexOf(key); at >= 0; at = records.indexOf(key, at - (at % recordLength) + recordLength)) {
+    if (at % recordLength !== 0) continue;
+    const position = records.readUInt16BE(at + positionAt);
+    if (position <= (positions.at(-1) ?? -1)) break;
+    positions.push(position);
+  }
+  return positions;
+}

@@ -1,0 +1,38 @@
+/** Why an answer that the log alone would call current may not be, because a register's ledger may have later steps. */
+import { isAttestryError, type Statement } from "@attestry/core";
+import type { RecordName } from "@attestry/core/map";
+import { recordSubject } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+import { compareWithLedger, hasLedgerMismatch, isConfirmed } from "./ledger-check.ts";
+
+const differs = "The register's ledger has steps that this notary lacks.";
+const unreachable = "The register's ledger cannot be asked, and may have later steps.";
+
+const isOnLedger = ({ rules }: ReadContext, register: string): boolean =>
+  rules.registers.includes(register) && rules.current(register).rules.ledger !== undefined;
+
+/** About one record, which need not exist here. Asks the ledger. */
+export async function doubtOfRecord(context: ReadContext, name: RecordName): Promise<string | undefined> {
+  const { register, record: number } = name;
+  if (!isOnLedger(context, register)) return undefined;
+  try {
+    const [ledger, record] = [context.ledgers.of(register), await context.reader.readRecord(register, number)];
+    if (ledger === undefined) return unreachable;
+    if (record === undefined) return (await ledger.read(recordSubject(register, number), 1)) && differs;
+    const { state } = (await compareWithLedger(context, record)) ?? {};
+    return isConfirmed(state) ? undefined : state === "unreachable" ? unreachable : differs;
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return unreachable;
+  }
+}
+
+/** About the record of an extract or credential of this notary. */
+export async function doubtOfEntry(context: ReadContext, { extract, key }: Statement): Promise<string | undefined> {
+  return extract && context.issuer.state.isOwnKey(key.thumbprint) ? doubtOfRecord(context, extract) : undefined;
+}
+
+/** About a register's searches and lists. Goes by what the start and later requests have found on the ledger. */
+export function doubtOfRegister(context: ReadContext, register: string): string | undefined {
+  return hasLedgerMismatch(context, register) ? differs : undefined;
+}

@@ -1,0 +1,103 @@
+/**
+ * Gives up casework that no backup has, so that its records take steps again. Only what has no effect on a record yet
+ * can be written off: an application, with its objections, and proposed rules. What a court ordered never can.
+ */
+import { recordsOf } from "@attestry/core/register";
+import type { Fact } from "../../log/map/own-state.ts";
+import { doubtful, type Examiner } from "../examine/examiner.ts";
+import type { Lack } from "../examine/lacking.ts";
+import { isDecided, isPending, parseApplication } from "../state/application.ts";
+import { stateEntry } from "../state/entries.ts";
+import { digestOf, type ItemId, nameOf } from "../state/facts.ts";
+import { parcelsOpenedBy } from "../store.ts";
+import type { Restoring } from "./restore.ts";
+
+export interface WriteOff {
+  /** As `land/48` for an application, and `land/proposals` for proposed rules. */
+  readonly names: readonly string[];
+  /** Called for each first; it is written off only after this resolves. */
+  announce(register: string, what: string): Promise<void>;
+}
+
+/** For each item that can be written off, by its name: the facts that end with it. */
+type Losses = Map<string, ItemId[]>;
+
+/** The names of what can be written off in one register. @param lacks all of that register */
+export async function listLosses(on: Examiner, register: string, lacks: readonly Lack[]): Promise<Losses> {
+  const losses: Losses = new Map();
+  const ordered = await listOrdered(on, register, await on.store.listOrderNumbers(register));
+  for (const { item, of } of lacks) {
+    const { kind, id } = item;
+    if (kind === "proposals") losses.set(`${register}/proposals`, [item]);
+    if ((kind !== "application" && kind !== "objections") || of === "index" || ordered.includes(Number(id))) continue;
+    const application = await on.application(register, Number(id));
+    const isClosed = application !== doubtful && (application === undefined || isDecided(application));
+    // A lost objection ends its application, or deleting it would clear the way.
+    const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
+    if (isClosed && kind === "application") continue; // a value of a registered step
+    if (application !== doubtful && application?.state === "submitted") continue; // its ledger may have taken it
+    losses.set(`${register}/${id}`, kinds.map((one) => ({ kind: one, register, id }))); // biome-ignore format: one line
+  }
+  return losses;
+}
+
+/** The applications that carry out these orders, unless they have ended. */
+async function listOrdered(on: Examiner, register: string, numbers: readonly string[]): Promise<number[]> {
+  const orders = [...(await on.items("order", register, numbers)).values()];
+  return orders.flatMap((one) => (one === undefined || one === doubtful || one.ended ? [] : one.applications));
+}
+
+/**
+ * Writes off all losses of the register, if each is named: a lost application does not say which records it was about,
+ * so their lists can be derived only when no other is lost.
+ * @returns the names of what was written off
+ */
+export async function writeOff(
+  parts: Restoring,
+  { names, announce }: WriteOff,
+  register: string,
+  lacks: readonly Lack[],
+): Promise<string[]> {
+  const { on, issuer, blinding, logWriter } = parts;
+  const losses = await listLosses(on, register, lacks);
+  if (losses.size === 0 || !losses.keys().every((name) => names.includes(name))) return [];
+  const ended = [...losses.values()].flat();
+  const lists = await deriveLists(on, register, lacks, ended);
+  const next = [...ended.map((item) => ({ item, value: [] })), ...lists];
+  const [facts, known] = [await blinding.open(issuer), await on.prover.facts(next.map(({ item }) => nameOf(item)))];
+  const stated = next.map(({ value }, at) => facts.next(known[at] as Fact, digestOf(value)));
+  for (const name of losses.keys()) await announce(register, name.slice(register.length + 1));
+  await logWriter.write([stateEntry(register, { changes: [], facts: stated })]);
+  return [...losses.keys()];
+}
+
+/** The lists of applications on records and parcels, without those that end. */
+async function deriveLists(on: Examiner, register: string, lacks: readonly Lack[], ended: readonly ItemId[]) {
+  const numbers = (await on.store.listWaiting(register)).map(({ number }) => String(number));
+  const pending = [...(await on.items("application", register, numbers)).values()]
+    .flatMap((row) => (row === undefined || row === doubtful ? [] : parseApplication(row)))
+    .filter(isPending);
+  const ends = ({ number }: { number: number }): boolean =>
+    ended.some(({ kind, id }) => kind === "application" && id === String(number));
+  const idsOf = (kind: string): string[] => lacks.flatMap(({ item }) => (item.kind === kind ? item.id : []));
+  const staying = pending.filter((one) => !ends(one));
+  const lists: { item: ItemId; value: number[] }[] = [];
+  for (const id of new Set([...idsOf("line"), ...pending.filter(ends).flatMap(({ step }) => recordsOf(step))])) {
+    const value = staying.filter(({ step }) => recordsOf(step).includes(id)).map(({ number }) => number);
+    if (!(await mayAwaitOrder(on, register, id))) lists.push({ item: { kind: "line", register, id }, value });
+  }
+  for (const id of idsOf("claims")) {
+    const claiming = staying.filter(({ state, step }) => state === "submitted" && parcelsOpenedBy(step).includes(id));
+    lists.push({ item: { kind: "claims", register, id }, value: claiming.map(({ number }) => number) });
+  }
+  return lists;
+}
+
+/** Whether a lost application on the record may be a court's, such as a freeze. The record then stays refused. */
+async function mayAwaitOrder(on: Examiner, register: string, record: string): Promise<boolean> {
+  const numbers = (await on.items("orders", register, [record])).get(record) ?? [];
+  if (numbers === doubtful || [...(await on.items("order", register, numbers)).values()].includes(doubtful))
+    return true;
+  const applications = await on.items("application", register, (await listOrdered(on, register, numbers)).map(String));
+  return applications.values().some((one) => one === doubtful || one === undefined);
+}

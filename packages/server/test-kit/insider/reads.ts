@@ -1,0 +1,26 @@
+/** Finds out which tables a question reads, from the SQL that this process runs meanwhile. */
+import { StatementSync } from "node:sqlite";
+import { mock } from "node:test";
+import pg from "pg";
+import { schemas } from "../../src/app/schemas.ts";
+
+/** The tables, as their schemas call them. Nothing else may be going on. */
+export async function findTablesRead(ask: () => Promise<unknown>): Promise<string[]> {
+  const ofSqlite = (["all", "get", "iterate"] as const).map((name) => mock.method(StatementSync.prototype, name));
+  const ofPostgres = mock.method(pg.Client.prototype, "query");
+  try {
+    await ask();
+    const texts = [
+      ...ofSqlite.flatMap((one) => one.mock.calls.map((call) => (call.this as StatementSync).sourceSQL)),
+      ...ofPostgres.mock.calls.map(({ arguments: [query] }) => Reflect.get(Object(query), "text") ?? query),
+    ];
+    const words = new Set(texts.join(" ").split(/\W+/));
+    return schemas.flatMap(({ tables }) =>
+      Object.entries(tables).flatMap(([name, { sharedName = name }]) =>
+        words.has(name) || words.has(sharedName) ? [name] : [],
+      ),
+    );
+  } finally {
+    mock.reset();
+  }
+}
