@@ -2,13 +2,13 @@
 import { globSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import { nodeOptions } from "./node-options.ts";
 
 export type Tier = "quick" | "full";
 
 /** Node's options for a process that runs tests. */
 export const testOptions: readonly string[] = [
-  "--require",
-  join(import.meta.dirname, "../../packages/cli/bin/imports.cjs"),
+  ...nodeOptions,
   "--test-timeout=1200000", // ends a case that hangs; the longest take eight minutes on a very busy machine
 ];
 

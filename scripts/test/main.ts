@@ -5,6 +5,7 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { testEnvironment, testFiles } from "./files.ts";
+import { bundleLibraries } from "./libraries.ts";
 import { describeFile, describeRun } from "./report.ts";
 import { type FileResult, runFile, stopAll } from "./run-file.ts";
 
@@ -61,6 +62,7 @@ async function runWaitingFiles(): Promise<void> {
   }
 }
 
+await bundleLibraries();
 await Promise.all(Array.from({ length: Number(options.jobs) }, runWaitingFiles));
 if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(results, undefined, 1));
 console.log(describeRun(results, done, performance.now() / 1000));

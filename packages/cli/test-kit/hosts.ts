@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
+import { nodeOptions } from "../../../scripts/test/node-options.ts";
 
 export interface CommandRequest {
   readonly args: readonly string[];
@@ -79,9 +80,8 @@ export function collect(child: ChildProcess): Promise<Ran> {
 }
 
 function startHost(env: NodeJS.ProcessEnv): ChildProcess {
-  const execArgv = ["--require", join(import.meta.dirname, "../bin/imports.cjs")];
   const module = join(import.meta.dirname, "command-host.ts");
-  const host = fork(module, { env, execArgv, stdio: ["ignore", "pipe", "pipe", "ipc"] });
+  const host = fork(module, { env, execArgv: [...nodeOptions], stdio: ["ignore", "pipe", "pipe", "ipc"] });
   host.once("exit", () => {
     if (idle.includes(host)) idle.splice(idle.indexOf(host), 1);
   });

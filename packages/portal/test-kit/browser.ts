@@ -104,12 +104,12 @@ function watchFaults(page: Page, origin: string): string[] {
 /** axe-core finds nothing against WCAG 2.2 A and AA, nor against its best practices. */
 export async function checkAccessibility(page: Page): Promise<void> {
   // Run by the debugger, not by the page: the page's policy lets no foreign script in.
-  await page.evaluate(axeSource);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axeSource);
   const { violations, ...criteria } = await page.evaluate(async () => {
     type Results = Record<"violations" | "passes" | "incomplete", AxeResult[]>;
-    const { violations, passes, incomplete } = await (
-      globalThis as unknown as { axe: { run(): Promise<Results> } }
-    ).axe.run();
+    const { axe } = globalThis as unknown as { axe: { run(options: object): Promise<Results> } };
+    // All rules still run. Describing every element that passed would take longer than the checks.
+    const { violations, passes, incomplete } = await axe.run({ resultTypes: ["violations"] });
     return {
       violations: violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`),
       passed: passes.flatMap(({ tags }) => tags),

@@ -1,20 +1,15 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex } from "@attestry/core";
+import { bundled } from "../../test-kit/bundled.ts";
 import { checkWholeLog, readAll } from "../../test-kit/log/check-whole-log.ts";
 import { collectAudit, temporaryFolder } from "../../test-kit/log/sample-log.ts";
 import { createLogReader } from "./reader.ts";
 import { openSqliteStore } from "./store/sqlite/log-store.ts";
 
-const compileCache = mkdtempSync(join(tmpdir(), "attestry-kill-"));
-after(() => rmSync(compileCache, { recursive: true, force: true }));
-
-const child = join(import.meta.dirname, "../../test-kit/log/kill-child.ts");
+const child = await bundled("log/kill-child.ts");
 
 // Where a process kills itself: at opening, and at each step of a batch. A row is one of the statements of the transaction.
 const steps = [
@@ -45,8 +40,8 @@ interface Answer {
  * Runs one process until it is killed, and returns what it had acknowledged. Without a step it is killed from outside.
  */
 async function runAndKill(folder: string, word: string, step: string | undefined): Promise<Answer[]> {
-  const env = { ...process.env, KILL_AT: step ?? "", NODE_COMPILE_CACHE: compileCache };
-  const running = spawn(process.execPath, [child, folder, word], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const env = { ...child.env, KILL_AT: step ?? "" };
+  const running = spawn(process.execPath, [child.path, folder, word], { env, stdio: ["ignore", "pipe", "pipe"] });
   let output = "";
   let errors = "";
   const enough = Math.floor(Math.random() * 6000);

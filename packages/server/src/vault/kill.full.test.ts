@@ -1,11 +1,9 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { bundled } from "../../test-kit/bundled.ts";
 import {
   access,
   collect,
@@ -20,16 +18,13 @@ import { auditedLog } from "../log/audit/read-log.ts";
 import { openSqliteStore } from "../log/store/sqlite/log-store.ts";
 import { auditVault } from "./audit/audit.ts";
 
-const compileCache = mkdtempSync(join(tmpdir(), "attestry-kill-"));
-after(() => rmSync(compileCache, { recursive: true, force: true }));
-
-const child = join(import.meta.dirname, "../../test-kit/vault/vault-child.ts");
+const child = await bundled("vault/vault-child.ts");
 const content = sampleContent(2_200_000, 7);
 
 /** Runs one process, which kills itself at the given step, if any. Returns the lines that it printed. */
 async function run(folder: string, step: string): Promise<string[]> {
-  const env = { ...process.env, KILL_AT: step, NODE_COMPILE_CACHE: compileCache };
-  const running = spawn(process.execPath, [child, folder], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const env = { ...child.env, KILL_AT: step };
+  const running = spawn(process.execPath, [child.path, folder], { env, stdio: ["ignore", "pipe", "pipe"] });
   let [output, errors] = ["", ""];
   running.stdout.on("data", (text) => {
     output += text;

@@ -53,9 +53,17 @@ export async function makeCall(store: ObjectStore, call: Call): Promise<void> {
     );
 }
 
-/** Full segments go past the system's cache or through it, as their memory is. */
-const bytesOf = (fill: number, length: number): Uint8Array =>
-  (length === segmentLength && fill % 2 === 0 ? newAlignedMemory() : new Uint8Array(length)).fill(fill);
+/** The history's segments by length and fill byte. They are reused, since allocating them is slow. */
+const allocated = new Map<string, Uint8Array>();
+
+/** Every other full segment is in aligned memory, which is written with direct I/O. */
+function bytesOf(fill: number, length: number): Uint8Array {
+  const isAligned = length === segmentLength && fill % 2 === 0;
+  const name = `${length} × ${fill}`;
+  const bytes = allocated.get(name) ?? (isAligned ? newAlignedMemory() : new Uint8Array(length));
+  allocated.set(name, bytes);
+  return bytes.fill(fill);
+}
 
 interface Expected {
   sealed: number | undefined;
@@ -107,6 +115,6 @@ const nameOf = (write: Write | undefined) => (write === undefined ? "none" : `${
 
 function nameOfBytes(bytes: Uint8Array | undefined): string {
   if (bytes === undefined) return "none";
-  const [fill = 0] = bytes;
-  return Buffer.compare(bytes, bytesOf(fill, bytes.length)) === 0 ? `${bytes.length} × ${fill}` : "torn";
+  const isUniform = Buffer.compare(bytes.subarray(1), bytes.subarray(0, -1)) === 0; // each byte equals the next
+  return isUniform ? `${bytes.length} × ${bytes[0] ?? 0}` : "torn";
 }

@@ -53,7 +53,7 @@ export async function openMapFile(path: string, signer: Signer | undefined): Pro
     for (const { number, slot } of database.prepare("SELECT number, slot FROM hashes").iterate())
       slots.set(slot as Uint8Array, Number(number) * slotLength);
     const saved = database.prepare("SELECT size, root, signature FROM saved").get();
-    if (saved === undefined && slots.every((byte) => byte === 0)) return createMapFile(database, signer, slots);
+    if (saved === undefined && Buffer.alloc(slots.length).equals(slots)) return createMapFile(database, signer, slots);
     const covered = { size: Number(saved?.["size"]), rootHash: saved?.["root"] as Uint8Array };
     if (await verifySignature(signer.publicKey, toBeSigned(covered, slots), saved?.["signature"] as Uint8Array))
       return createMapFile(database, signer, slots, covered);

@@ -17,7 +17,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { after, type TestContext, test } from "node:test";
+import { type TestContext, test } from "node:test";
+import { bundled } from "../../../test-kit/bundled.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { tapDisk } from "../../../test-kit/vault/crash-disk.ts";
 import { checkAfter, history, makeCall } from "../../../test-kit/vault/fs-history.ts";
@@ -26,8 +27,7 @@ import { newAlignedMemory } from "./fs-draft.ts";
 import { openFsStore } from "./fs-store.ts";
 import { newObjectId, type ObjectStore, segmentLength } from "./object-store.ts";
 
-const compileCache = mkdtempSync(join(tmpdir(), "attestry-vault-kill-"));
-after(() => rmSync(compileCache, { recursive: true, force: true }));
+const child = await bundled("vault/fs-child.ts");
 
 /** A full segment, alternately in memory for direct I/O and in ordinary memory. */
 const full = (): Uint8Array => {
@@ -92,16 +92,13 @@ test("filesystem: a power cut at any step loses nothing that was acknowledged", 
   assert.ok(cuts > 10 * history.length);
 });
 
-const child = join(import.meta.dirname, "../../../test-kit/vault/fs-child.ts");
-
 /**
  * Runs a process from that call of the history on; returns how many calls were acknowledged in all, and whether it was
  * killed.
  */
 async function runChild(folder: string, attic: string, first: number, step: number, cut: "before" | "half") {
-  const env = { ...process.env, NODE_COMPILE_CACHE: compileCache };
-  const args = [child, folder, attic, String(first), String(step), cut];
-  const running = spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "pipe"] });
+  const args = [child.path, folder, attic, String(first), String(step), cut];
+  const running = spawn(process.execPath, args, { env: child.env, stdio: ["ignore", "pipe", "pipe"] });
   const [output, errors] = await Promise.all([text(running.stdout), text(running.stderr), once(running, "close")]);
   const isKilled = running.signalCode === "SIGKILL";
   assert.ok(isKilled || running.exitCode === 0, errors);

@@ -1,0 +1,22 @@
+/** For tests that start a program hundreds of times: as a bundle it starts in a fraction of the time. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after } from "node:test";
+import { bundle } from "../../../scripts/pack/bundle.ts";
+
+export interface BundledProgram {
+  readonly path: string;
+  /** This process's environment, with a compile cache for the bundle. */
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** The bundle is removed after the test file. @param source The program's path below `test-kit/`. */
+export async function bundled(source: string): Promise<BundledProgram> {
+  const folder = mkdtempSync(join(tmpdir(), "attestry-bundle-"));
+  after(() => rmSync(folder, { recursive: true, force: true }));
+  const entries = { program: join(import.meta.dirname, source) };
+  await bundle({ root: join(import.meta.dirname, "../../.."), entries, external: [], folder });
+  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  return { path: join(folder, "program.js"), env: { ...process.env, NODE_COMPILE_CACHE: join(folder, "cache") } };
+}

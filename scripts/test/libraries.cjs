@@ -1,0 +1,19 @@
+// Loaded before every test process: imports the bundles that `libraries.ts` has built in place of those libraries.
+const { existsSync } = require("node:fs");
+const { registerHooks } = require("node:module");
+const { join } = require("node:path");
+const { pathToFileURL } = require("node:url");
+
+const folder = join(__dirname, "../../node_modules/.cache/test-libraries");
+const libraries = ["kysely", "typebox", "typebox/schema"];
+
+if (existsSync(folder)) {
+  registerHooks({
+    resolve(specifier, context, next) {
+      if (!libraries.includes(specifier)) return next(specifier, context);
+      return { url: pathToFileURL(join(folder, `${specifier}.mjs`)).href, format: "module", shortCircuit: true };
+    },
+  });
+}
+
+module.exports = { folder, libraries };
