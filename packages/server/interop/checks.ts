@@ -64,7 +64,7 @@ async function fsck(commandOf: CommandOf, log: string, keyFile: string): Promise
   );
 }
 
-/** A server of the same content, but for one byte under that path. */
+/** Starts a server with the same content, except for one changed byte in the file at that path. */
 async function withChangedByte<T>(url: string, path: string, use: (url: string) => Promise<T>): Promise<T> {
   const server = createServer(async (request, response) => {
     const original = await fetch(`${url}${request.url}`);

@@ -1,4 +1,4 @@
-/** Clients that generators make from /openapi.json register, find, fetch a proof that verifies, and upload. */
+/** Checks that clients generated from /openapi.json can register, search, fetch a valid proof, and upload. */
 import { createPrivateKey, randomBytes } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

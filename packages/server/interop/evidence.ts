@@ -18,7 +18,7 @@ interface Case {
   readonly name: string;
   readonly quote: Uint8Array;
   readonly collateral: IntelCollateral;
-  /** DER; undefined: Intel's. */
+  /** In DER. Default: Intel's root. */
   readonly root?: Uint8Array;
   readonly at: number;
 }
@@ -76,7 +76,7 @@ async function standIns(kind: "sgx" | "tdx"): Promise<Case[]> {
   ];
 }
 
-/** Real quotes, where their samples are. */
+/** Real quotes, if the sample files are present. */
 function samples(): Case[] {
   const folder = join(import.meta.dirname, "../../../../shared/evidence");
   if (!existsSync(folder)) return [];

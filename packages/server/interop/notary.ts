@@ -13,7 +13,7 @@ export interface Notary {
   stop(): Promise<unknown>;
 }
 
-/** What a witness says when it listens. */
+/** The first line that a witness prints once it listens. */
 export interface WitnessHello {
   readonly url: string;
   readonly verifierKeys: readonly string[];
@@ -26,9 +26,9 @@ export async function startNotary(data: string, witness?: WitnessHello): Promise
   return { url, verifierKeys, stop: () => started.stop("SIGTERM") };
 }
 
-/** Somebody with a key of their own. */
+/** An issuer with its own key. */
 export interface Issuer {
-  /** Holds their files, and each one's proof beside it. */
+  /** The folder with the issuer's files and their proofs. */
   readonly folder: string;
   readonly privateKey: string;
   readonly publicKey: string;
@@ -47,7 +47,7 @@ export async function enrolIssuer(work: string, algorithm: string, data: string,
   return { folder, privateKey, publicKey };
 }
 
-/** Adds so many new files to the issuer's and has them notarized. */
+/** Creates `count` new files in the issuer's folder, and notarizes them. */
 export async function notarize(issuer: Issuer, count: number, data: string, url: string): Promise<void> {
   for (let i = 0; i < count; i++) {
     const name = crypto.randomUUID();

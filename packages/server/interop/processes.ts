@@ -5,7 +5,7 @@ import type { Readable, Writable } from "node:stream";
 import { text } from "node:stream/consumers";
 
 export interface Outcome {
-  /** Undefined when the time was up. */
+  /** The exit code; undefined after a time-out. */
   readonly code: number | undefined;
   readonly stdout: string;
   readonly stderr: string;
@@ -64,7 +64,10 @@ export async function run(argv: readonly string[], options: RunOptions = {}): Pr
   }
 }
 
-/** What the program printed. @throws Error with the end of what it complained of, unless it exited with 0 */
+/**
+ * Returns the program's output.
+ * @throws Error with the end of its error output, unless it exited with 0
+ */
 export function printed({ code, stdout, stderr }: Outcome): string {
   if (code === 0) return stdout.trim();
   throw new Error(code === undefined ? "it did not end in time" : lastLines(stderr || stdout));
@@ -74,7 +77,10 @@ function lastLines(output: string): string {
   return output.trim().split("\n").slice(-3).join("\n").slice(-500);
 }
 
-/** Starts a server that says as JSON, in its first line, where it listens. @throws Error when it ends or says nothing */
+/**
+ * Starts a server that prints its address as JSON in its first line.
+ * @throws Error if it exits or prints nothing
+ */
 export async function start(argv: readonly string[]): Promise<Started> {
   const child = launch(argv, {});
   const ended = once(child, "close");

@@ -100,7 +100,7 @@ export function pinnedByMaven(artifact: string): string {
   return version;
 }
 
-/** Last part of the name and version of what go.mod or requirements.txt pins. */
+/** Short name and version of a dependency pinned in go.mod or requirements.txt. */
 export function pinned(name: string): string {
   const pins = ["go/go.mod", "python/requirements.txt"].map((file) => readFileSync(join(here, file), "utf8"));
   const words = pins.flatMap((text) => text.split("\n")).map((line) => line.trim().split(/ |==/));

@@ -1,5 +1,5 @@
 /**
- * The checks of the vault's format: Tink opens what we sealed, we open what Tink seals, and the page on it is right.
+ * Checks the vault's format: Tink decrypts our objects, we decrypt Tink's, and the format's documentation is correct.
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** What the tests of backups share: a notary that has some of everything, and ways to look at a copy. */
+/** Helpers for backup tests: a notary with every kind of data, and functions that inspect a copy. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -17,7 +17,7 @@ export interface Stored {
 
 export interface FullNotary extends RegisterStage {
   readonly vault: VaultClient;
-  /** It has two segments. */
+  /** The content of a stored record with two segments. */
   readonly deed: Stored;
   store(length?: number): Promise<Stored>;
 }

@@ -1,4 +1,7 @@
-/** Is killed while it replaces the registers' key, at the first statement that has the text: `node doomed-key.ts DATA TEXT`. */
+/**
+ * A process that is killed while it replaces the registers' key, at the first SQL statement that contains TEXT: `node
+ * doomed-key.ts DATA TEXT`.
+ */
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { replaceRegistersKey } from "../src/app/keys/replace-registers-key.ts";
 

@@ -20,11 +20,11 @@ export interface MailServer {
   readonly received: readonly Mail[];
   /** The passwords that clients sent. */
   readonly passwords: readonly string[];
-  /** While true, it turns every connection away. */
+  /** While true, the server refuses every connection. */
   isDown: boolean;
   /** Resolves with the mail of that number, from 1. */
   mail(number: number): Promise<Mail>;
-  /** Resolves when the next connection has been turned away. */
+  /** Resolves when the next connection has been refused. */
   refusal(): Promise<unknown>;
   /** Writes `notices.json` and the password's file. @param change members of `mail` */
   configure(data: string, change?: object): void;

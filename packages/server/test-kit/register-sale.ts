@@ -17,7 +17,7 @@ export interface Sale {
   readonly token: string;
 }
 
-/** Looks until the register's rules name its ledger. */
+/** Polls until the register's rules name its ledger. */
 export async function awaitLedger(url: string): Promise<void> {
   const client = createRegisterClient({ url });
   while (!(await client.rules("land")).text.includes('"ledger"')) await setTimeout(50);
@@ -67,7 +67,7 @@ export async function moveTitle(
   const hash = hashOf(state);
   for (const { sign } of [to, ...others]) state = await client.approve("land", state.application, await sign(hash));
   while (state.state === "waiting") {
-    await setTimeout(50); // the ledger may take longer than an answer waits for it
+    await setTimeout(50); // the ledger may take longer than the request waits
     state = await client.application("land", state.application);
   }
   return state;

@@ -22,8 +22,8 @@ import (
 
 const witnessName = "witness.interop.example"
 
-// witness is C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0) for one log. What it decides and signs is decided
-// and signed by transparency-dev/formats and transparency-dev/merkle.
+// witness is C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0) for one log. Its checks and signatures all
+// come from transparency-dev/formats and transparency-dev/merkle.
 type witness struct {
 	log     note.Verifier
 	signers []note.Signer

@@ -30,7 +30,7 @@ export interface Access {
   readonly identify: Identify;
   readonly credentials: Credentials;
   readonly sessions: Sessions;
-  /** Devices that are to be let in. */
+  /** Enrollment codes for devices. */
   readonly invitations: Invitations;
   readonly enrollment: Enrollment;
   /** The retention of each record class that an action has set, as of the start. */
@@ -126,7 +126,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   };
 }
 
-/** Reads it at the first call, and again after a failure. */
+/** Calls `read` once and caches the result. A failure is not cached. */
 function once(read: () => Promise<History>): () => Promise<History> {
   let history: Promise<History> | undefined;
   return () => {

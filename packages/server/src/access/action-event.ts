@@ -46,9 +46,9 @@ export interface RecordedAction {
   /** Whole seconds of Unix time. */
   readonly time: number;
   readonly facts: Readonly<Record<string, CborValue>>;
-  /** Further details for the audit; empty in events of earlier versions, as `kept` is undefined. */
+  /** Further details for the audit. Empty in events of earlier versions, which also lack `kept`. */
   readonly details: Readonly<Record<string, CborValue>>;
-  /** What the notary stored beside its log at that time. */
+  /** Counts of what the notary stored beside its log at that time: anchors and cosignatures. */
   readonly kept: MarkCounts | undefined;
 }
 

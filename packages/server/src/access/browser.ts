@@ -31,7 +31,7 @@ export function isForeign(request: FastifyRequest, address: PublicAddress): bool
 
 export interface CookieJar {
   read(request: FastifyRequest): string | undefined;
-  /** For this browser session; not readable by scripts, and not sent with other sites' posts. */
+  /** Sets a session cookie that scripts cannot read, and that is not sent with cross-site POST requests. */
   set(request: FastifyRequest, reply: FastifyReply, value: string): void;
   clear(request: FastifyRequest, reply: FastifyReply): void;
 }

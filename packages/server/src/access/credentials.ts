@@ -28,8 +28,8 @@ export interface NewCredential {
 
 export interface Credentials {
   /**
-   * Adds one; `token` is the secret, which is not returned again. In the log and durable when it resolves.
-   * @param invitation the enrollment code that this uses up
+   * Adds a credential. `token` is the secret, which is not returned again. In the log and durable when it resolves.
+   * @param invitation The enrollment code that this call uses up.
    * @throws MALFORMED_REQUEST, CONFLICT_EXISTS when the name or certificate is in use; as `ActionLog.record`
    */
   add(
@@ -40,7 +40,7 @@ export interface Credentials {
   /** All, including revoked ones, in the order they were added. */
   list(): Promise<Credential[]>;
   /**
-   * It is refused from the next request on. In the log and durable when it resolves.
+   * Revokes a credential, which is refused from the next request on. In the log and durable when it resolves.
    * @throws NOT_FOUND when it does not exist or is already revoked; as `ActionLog.record`
    */
   revoke(who: Principal, id: string): Promise<Credential>;

@@ -17,12 +17,12 @@ import { issuerContent } from "./state/sealed.ts";
 
 export type ListedIssuer = Omit<Issuer, "material">;
 
-/** The changes throw as those of `Issuers` and as `ActionLog.record`. */
+/** Its write methods throw the errors of `Issuers` and of `ActionLog.record`. */
 export interface Enrollment {
   addKey(who: Principal, key: PublicKey, issuer?: string): Promise<EnrolledIssuer>;
   addRoot(who: Principal, certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
   revoke(who: Principal, id: string, reason: string, since?: number): Promise<EnrolledIssuer>;
-  /** All, with the revoked ones whose rows are gone: verifiers learn of revocations from this list. */
+  /** All issuers, including revoked ones whose rows were deleted: verifiers learn of revocations from this list. */
   list(): Promise<readonly ListedIssuer[]>;
 }
 
@@ -56,7 +56,7 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
 
   async function prove(rows: readonly Issuer[], replace: (row: Issuer) => Promise<void>): Promise<Proved<Issuer>[]> {
     const { mismatches } = issuer.state.log;
-    await issuer.state.log.refresh(); // after the rows were read: an action is in the log before its row
+    await issuer.state.log.refresh(); // read after the rows, since an action is in the log before its row changes
     const known = await proofParts();
     const all: Proved<Issuer>[] = [];
     for (const stored of rows) {
@@ -99,7 +99,7 @@ export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollm
   function add(who: Principal, wanted: Pick<Issuer, "id" | "kind" | "issuer">, apply: () => Promise<EnrolledIssuer>) {
     const { id, kind, issuer } = wanted;
     return lock.run(async () => {
-      if (issuers.find(id) !== undefined) return apply(); // a repetition, or refused
+      if (issuers.find(id) !== undefined) return apply(); // already enrolled, or refused
       if ((await loggedRevocation({ ...parts, history: await history() }, id)) !== undefined)
         throw new AttestryError("CONFLICT_EXISTS", "This issuer was revoked; use a new key or certificate.");
       const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };

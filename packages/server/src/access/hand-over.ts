@@ -29,9 +29,9 @@ export interface HandOverParts {
 }
 
 /**
- * Stores the notary's keys. The first release did not, so there the key of the first custody event may be an earlier one
- * whose file is gone.
- * @param findFirst the entry of that event
+ * Saves the list of the notary's keys. The first release had no such list, so in its folders the first custody event
+ * may be signed by an earlier key whose file is gone.
+ * @param findFirst Returns the entry of that event.
  */
 export async function adoptFirstSigner(
   { folder, notary, issuer }: HandOverParts,
@@ -68,7 +68,8 @@ export async function handOver({
         ({ statement }) =>
           equalBytes(statement.digest, thumbprint) && !equalBytes(statement.key.thumbprint, thumbprint),
       );
-      if (logged === undefined && notary.issuers.publicKey(thumbprint) === undefined) continue; // it never signed
+      // This key never signed anything.
+      if (logged === undefined && notary.issuers.publicKey(thumbprint) === undefined) continue;
       earlier.push({
         issuer: name,
         until: (logged ?? (await issuer.register(encodeCoseKey(key), handOverKind))).index,

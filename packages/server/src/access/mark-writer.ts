@@ -1,4 +1,4 @@
-/** Keeps `DIR/notary.mark` up to date while the notary runs. */
+/** Keeps `DIR/notary.mark` (see `notary-mark.ts`) up to date while the notary runs. */
 
 import type { PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";

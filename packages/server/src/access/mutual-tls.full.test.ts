@@ -18,7 +18,7 @@ let folder = "";
 let authority: Pair;
 let tls: Pair & { readonly clientCa: string };
 
-/** A certificate under `by`, or a root. */
+/** Issues a certificate signed by `by`, or a root certificate. */
 function issue(name: string, subject: string, by?: string, extra: readonly string[] = []): Pair {
   const under = by === undefined ? [] : ["-CA", `${by}.pem`, "-CAkey", `${by}.key`];
   const ec = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", subject];
@@ -176,7 +176,7 @@ test("a revoked enrollment is refused from the next request on, and its name can
   assert.equal((await ask(server, "/v1/actions", client)).status, 403);
 });
 
-test("without an authority for clients no certificate counts, and a file without one is refused", {
+test("without a client CA no certificate is accepted, and a CA file without a certificate is refused", {
   skip: noOpenssl,
 }, async (t) => {
   const { clientCa: _clientCa, ...plain } = tls;

@@ -26,7 +26,7 @@ export interface NotaryIssuer {
   readonly publicKey: PublicKey;
   /** Signs other data than statements: the notary's own approvals. */
   readonly signer: Signer;
-  /** What the log has by this key and the notary's earlier ones. */
+  /** The events and facts that this key and the notary's earlier keys have put into the log. */
   readonly state: OwnState;
   /** Vouches for a row that has no entry in the log. */
   seal(content: SealedContent): Promise<string>;

@@ -20,7 +20,7 @@ import {
   verifySignature,
 } from "@attestry/core";
 
-/** What is stored beside the log. Numbers only grow. */
+/** Counts of what is stored beside the log. They only grow. */
 export interface MarkCounts {
   /** Whether the mark exists since the notary's first start, so that `issuers` is complete. */
   readonly isWhole: boolean;
@@ -43,7 +43,7 @@ export interface MarkedIssuer {
 
 export const markContentType = "application/vnd.attestry.mark+cbor";
 
-/** The data that administrative events contain too. */
+/** Encodes the counts, which administrative events contain too. */
 export function encodeCounts({ isWhole, anchors, cosigned }: MarkCounts): CborMap {
   return new Map<string, CborValue>([
     ["whole", isWhole],

@@ -103,7 +103,7 @@ async function refusedPage(response: Response, status: number, words: RegExp): P
 
 const start = /This sign-in is not valid/;
 
-/** What the log says of the last sign-in that was refused. */
+/** The server's log line for the last refused sign-in. */
 const refusalIn = (log: readonly string[]): string =>
   log.findLast((line) => line.includes("sign-in refused")) ?? "no sign-in was refused";
 
@@ -242,7 +242,7 @@ test("a callback works once, in one browser, for ten minutes, with its own state
 
   const stolen = (await comeBack(scene)).href;
   await refusedPage(await createBrowser().fetch(stolen), 403, start);
-  await refusedPage(await browser.fetch(stolen), 403, start); // and the try has used it up
+  await refusedPage(await browser.fetch(stolen), 403, start); // the failed attempt has used up the code
 
   const good = (await comeBack(scene)).href;
   assert.equal((await browser.fetch(good)).status, 303);
@@ -281,7 +281,7 @@ test("a code is bound to its sign-in by the verifier and the nonce", async (t) =
   second.searchParams.set("code", first.searchParams.get("code") ?? "");
   await refusedPage(await browser.fetch(second.href), 403, start);
 
-  // somebody between the notary and the browser changes what the provider is asked for
+  // an attacker between notary and browser changes the authorization request
   for (const [name, why] of [
     ["nonce", /JWT_CLAIM_COMPARISON_FAILED/],
     ["code_challenge", /invalid_grant/],

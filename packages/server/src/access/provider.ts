@@ -186,7 +186,7 @@ async function fetchOrUnavailable(url: string, init: OpenIdClient.CustomFetchOpt
   return response;
 }
 
-/** Maps errors to ours: the library wraps those of its fetch. */
+/** Converts errors to ours. The library wraps the errors that its fetch function throws. */
 async function told<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();

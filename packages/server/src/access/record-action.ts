@@ -25,7 +25,10 @@ export interface WantedAction {
   readonly facts: Facts;
   /** For the audit only. */
   readonly details?: Facts;
-  /** What it ends (`stateEnding`). If the log has one of them already, the action does not count. */
+  /**
+   * The facts that record what the action ends (see `stateEnding`). If the log already has one of them, the action has
+   * no effect.
+   */
   readonly states?: readonly StatedFact[];
   /** Whole seconds of Unix time; default: now. */
   readonly time?: number;
@@ -40,7 +43,7 @@ export interface ActionLog {
   record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void>;
   /**
    * Records an action, then calls `apply`. One whose `apply` was interrupted is completed at the next start.
-   * @throws as `record`; CONFLICT_EXISTS when what it ends has ended before
+   * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
   perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
   /** Newest first, before the given sequence number. */
@@ -53,7 +56,7 @@ export interface ActionLogParts {
   readonly history: () => Promise<History>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** What the notary stores beside its log, to include in each event. */
+  /** Returns the counts of anchors and cosignatures that each event includes. */
   readonly kept: () => MarkCounts;
 }
 
@@ -63,7 +66,7 @@ export function createActionLog({ store, issuer, history, now, kept }: ActionLog
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    // Every action states a fact, so that if its event is lost, the log still shows that it revoked nothing else.
+    // Every action states at least one fact, so that the log shows what it revoked even if its event is lost.
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(states, 1) };
     const { index } = await issuer.register(event, about);
     if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {

@@ -1,4 +1,7 @@
-/** Completes the administrative actions that a crash left between the log and their rows. That is no tampering. */
+/**
+ * Completes the administrative actions that a crash left between the log and their rows. Such a difference is not
+ * tampering.
+ */
 import { equalBytes, isAttestryError } from "@attestry/core";
 import type { RecordedAction } from "./action-event.ts";
 import type { ActionLog } from "./record-action.ts";
@@ -15,7 +18,7 @@ export interface RecoveryParts {
   readonly now: () => number;
 }
 
-/** No token can have this name. */
+/** The principal of these recovery actions. No token can have this name. */
 const start: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
 
 /**

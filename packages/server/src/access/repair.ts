@@ -26,7 +26,7 @@ export interface AccessRepairParts {
   /** A restored backup, from which lost actions and issuers are taken if the log vouches for them. */
   readonly older?: Storage | undefined;
   readonly issuer: NotaryIssuer;
-  /** The log's. */
+  /** The log's origin. */
   readonly origin: string;
   readonly saveEvidence: SaveEvidence;
 }
@@ -71,7 +71,7 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
   const kept = new Set<number>();
   for (const row of rows) {
     const index = entries.get(encodeHex(sha256(row.event)));
-    // One without an entry was interrupted; the next start completes it.
+    // An action without an entry was interrupted; the next start completes it.
     if (index !== undefined && !kept.has(index) && (row.entry_index ?? index) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {
       await saveEvidence("actions", row);
@@ -128,7 +128,7 @@ async function repairCredentials(repair: Repair, { db }: Access, { expected, unk
   }
 }
 
-/** Sessions and enrollment codes that the notary did not write, or that have ended. */
+/** Removes sessions and enrollment codes that the notary did not write, or that have ended. */
 async function removeUnsealed({ issuer, saveEvidence, mended }: Repair, { db }: Access): Promise<void> {
   const sessions = await db.selectFrom("sessions").selectAll().execute();
   const codes = await db.selectFrom("invitations").selectAll().execute();

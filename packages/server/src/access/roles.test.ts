@@ -33,7 +33,7 @@ test("each role has exactly the permissions of the table", () => {
   }
 });
 
-test("several roles have the permissions of each; no role has none", () => {
+test("several roles give the union of their permissions, and no role gives none", () => {
   for (const one of roles) {
     for (const other of roles) {
       const both = permissionsOf({ roles: new Set<Role>([one, other]) });

@@ -12,13 +12,13 @@ import type { AccessReader, AccessWriter } from "./state/reader.ts";
 import { sessionContent } from "./state/sealed.ts";
 import type { Session } from "./store.ts";
 
-/** Seconds without a request, and in all. */
+/** The idle time-out and the maximum age, in seconds. */
 const sessionLimits: { readonly idle: number; readonly absolute: number } = {
   idle: 30 * 60,
   absolute: 12 * 60 * 60,
 };
 
-/** The least seconds between two updates of a session's or token's last use. */
+/** The minimum number of seconds between two updates of a session's or token's last use. */
 export const useInterval = 60;
 
 export interface LiveSession {
@@ -36,7 +36,7 @@ export interface Sessions {
   /** The session with that id, if it has not ended; resets its inactivity. */
   find(id: string): Promise<LiveSession | undefined>;
   end(id: string): Promise<void>;
-  /** Those that have not ended, oldest first. Their `key` is not a credential. */
+  /** The active sessions, oldest first. Their `key` is not a credential. */
   list(): Promise<Session[]>;
   /** Ends another user's session, by its key. In the log when it resolves. @throws NOT_FOUND; as `ActionLog.record` */
   endFor(who: Principal, key: string): Promise<void>;
@@ -52,7 +52,10 @@ export interface SessionsParts {
 }
 
 export function createSessions({ store, reader, issuer, actions, now }: SessionsParts): Sessions {
-  /** Signing out is not logged, so these are remembered until they would have ended: their rows could be put back. */
+  /**
+   * Signing out is not logged, so these sessions are remembered until they expire, in case somebody restores their
+   * rows.
+   */
   const signedOut = new Map<string, number>();
   const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
   const isLive = ({ key, startedAt, seenAt }: Session): boolean =>

@@ -114,7 +114,7 @@ function isTrustworthy(issuer: string): boolean {
   return url.protocol === "https:" || isLocal(url);
 }
 
-/** Whether it is used without TLS. */
+/** Whether the provider is reached without TLS. */
 export function isLocal({ protocol, hostname }: URL): boolean {
   return protocol === "http:" && /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 }

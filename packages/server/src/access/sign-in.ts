@@ -29,7 +29,7 @@ export interface SignIn {
    */
   start(provider: string, way: { browser: string; redirectUri: string; returnTo: string }): Promise<string>;
   /**
-   * The user who returned.
+   * Completes a sign-in, and returns the user.
    * @throws NOT_FOUND (provider), UNAVAILABLE_SIGN_IN, POLICY_SIGN_IN, POLICY_FORBIDDEN for users without a role here
    */
   finish(provider: string, cameBackTo: URL, browser: string | undefined): Promise<SignInResult>;

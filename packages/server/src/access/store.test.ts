@@ -30,7 +30,7 @@ const session = (key: string, more: Partial<Session> = {}): Session => ({
   ...more,
 });
 
-/** What every driver of the port promises. */
+/** The contract that every `AccessStore` implementation must meet. */
 for (const [driver, open] of [
   ["sqlite", (folder: string) => openSqliteAccessStore(join(folder, "access.db"))],
 ] as const) {

@@ -35,7 +35,7 @@ export interface Session {
   readonly seal?: string;
 }
 
-/** A device that an administrator lets in. */
+/** An administrator's invitation for a device to enroll. */
 export interface Invitation {
   /** SHA-256 of its code, in hexadecimal. */
   readonly key: string;

@@ -94,7 +94,7 @@ async function readTargets(server: TestServer): Promise<LedgerJson[]> {
   return anchoring.places;
 }
 
-/** The n-th ledger or authority, once `holds` is true of it. */
+/** Waits until `holds` is true of the n-th ledger or authority, and returns its status. */
 const targetOnce = (server: TestServer, at: number, holds: (target: LedgerJson) => boolean): Promise<LedgerJson> =>
   eventually(
     async () => (await readTargets(server))[at] as LedgerJson,
@@ -377,7 +377,7 @@ async function putAnchors(data: string, anchors: readonly AnchorRecord[]): Promi
   await store.close();
 }
 
-/** A notary that is closed, with two entries of a batch each, and their checkpoints. */
+/** Creates a closed notary with two entries in separate batches, and returns their checkpoints. */
 async function makeTwo(t: TestContext): Promise<{ data: string; checkpoints: [Checkpoint, Checkpoint] }> {
   const server = await startTestServer(t);
   const checkpoint = async () => {

@@ -30,7 +30,9 @@ export interface AnchoringOptions {
   readHead(): CurrentHead;
   /** The log's ES256 key. */
   readonly signer: Signer;
-  /** Called with the ledger's newest head of the log, or with one that was sent to it: `Continuity.check`. */
+  /**
+   * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
+   */
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Told of damaged anchors. */
   readonly mismatches?: Mismatches;
@@ -48,7 +50,7 @@ export type AnchorSummary = AnchorRecord & { readonly about: LedgerDetails };
 export interface Anchoring extends Omit<StoredAnchors, "list"> {
   /** Starts anchoring. Until then only earlier anchors are available. */
   start(): void;
-  /** Resolves once each ledger was asked what it has of the log, or some seconds after the start. */
+  /** Resolves once each ledger has been asked for its newest head of the log, or a few seconds after the start. */
   awaitAsked(): Promise<unknown>;
   status(): AnchoringStatus;
   /** Anchors, the newest first. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
@@ -137,7 +139,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
     async close(): Promise<void> {
       stopping.abort();
       const waited = new AbortController();
-      // Not waiting for slow nodes: what was sent is in the store, and the next start continues from there.
+      // Does not wait for slow nodes: what was sent is in the store, and the next start continues from there.
       await Promise.race([Promise.all(running), sleep(closeTimeout, undefined, { signal: waited.signal })]);
       waited.abort();
       await store.close();
@@ -145,7 +147,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   };
 }
 
-/** Whether a ledger may know more of the log than this data folder. */
+/** Whether a ledger is outside this data folder, and so may know a newer head of the log. */
 function isElsewhere(config: LedgerConfig | undefined): boolean {
   return config?.kind === "ledger" && config.isLocal !== true;
 }

@@ -1,4 +1,4 @@
-/** Checks a stored anchor or time stamp by itself: its form and its mathematics, without any trust. */
+/** Checks a stored anchor or time stamp by itself: its encoding, hashes and signatures, without a trust file. */
 import {
   AttestryError,
   checkAnchor,

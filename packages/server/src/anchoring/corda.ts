@@ -5,7 +5,7 @@ import { hostOf, scheduleOf } from "./settings.ts";
 export interface CordaLedgerSettings extends Partial<Schedule> {
   /** The address of the bridge beside the member's node. */
   readonly url: string;
-  /** The bridge's. */
+  /** The bridge's access token. */
   readonly token: string;
   /** PEM: who issued the bridge's TLS certificate. Default: the system's authorities. */
   readonly tlsRoots?: string | undefined;

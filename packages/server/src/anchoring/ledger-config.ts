@@ -32,7 +32,7 @@ export interface LedgerConfig extends Schedule {
   readonly url?: string;
   /** True when it is stored in the data folder: then it cannot know more of the log than the anchors beside it. */
   readonly isLocal?: boolean;
-  /** What registers need of it; resolves once it is open. */
+  /** The ledger as a host for registers; resolves once it is open. */
   readonly registers?: Promise<RegisterHost>;
   /** Opens it. Retried with growing pauses while it fails. */
   open(log: AnchoredLog): Promise<OpenLedger>;
@@ -41,8 +41,8 @@ export interface LedgerConfig extends Schedule {
 /** A ledger that can keep registers, too. */
 export interface RegisterHost {
   /**
-   * @param known where the register is already; without it, or if the contract is gone, it gets a new one
-   * @param log the party whose key admits steps
+   * @param known The register's current contract. Without it, or if that contract is gone, a new one is deployed.
+   * @param log The party whose key admits steps.
    * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
    */
   openRegister(known: LedgerAddress | undefined, log: Party): Promise<RegisterLedger>;

@@ -1,6 +1,6 @@
 /**
- * Anchors the log on one configured ledger, in the background: opens it, however long that takes, compares what it has
- * of the log, and runs its anchorer.
+ * Anchors the log on one configured ledger, in the background: opens it, however long that takes, compares its newest
+ * head with the log, and runs its anchorer.
  */
 
 import { once } from "node:events";
@@ -29,7 +29,9 @@ export interface LedgerWorkerOptions {
   readHead(): CurrentHead;
   /** The log's ES256 key. */
   readonly signer: Signer;
-  /** Called with the ledger's newest head of the log, or with one that was sent to it: `Continuity.check`. */
+  /**
+   * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
+   */
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Whether another worker has opened a ledger of that name. */
   isOpen(name: string): boolean;
@@ -46,7 +48,7 @@ export interface LedgerStatus extends AnchorerStatus {
 export interface LedgerWorker {
   /** Undefined until the ledger is open. */
   readonly opened: OpenLedger | undefined;
-  /** Resolves when the ledger has answered what it has of the log, or could not be asked at once. */
+  /** Resolves when the ledger has reported its newest head of the log, or when the first attempt to ask has failed. */
   readonly asked: Promise<void>;
   status(): LedgerStatus;
   /** Resolves when the signal has aborted and everything is closed. */
@@ -66,7 +68,10 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   const pauseAfter = (failures: number): Promise<void> =>
     pause(backOff(failures, 1000, maxPause), { signal, ref: false });
 
-  /** Compares what the ledger has of the log, which may be more than this copy. @returns whether it answered */
+  /**
+   * Compares the ledger's newest head with the log, which may be an older copy.
+   * @returns Whether the ledger answered.
+   */
   async function compare({ name, readNewest }: Ledger): Promise<boolean> {
     try {
       const newest = await readNewest?.(origin);

@@ -58,7 +58,7 @@ export interface AppOptions extends HttpOptions {
   readonly vault?: Vault;
   /** Registers; without them their routes do not exist. */
   readonly registers?: Registers | undefined;
-  /** Why there are none. */
+  /** Why the notary has no registers. */
   readonly noRegisters?: string | undefined;
   /** Audits on request; without it their route does not exist. */
   readonly auditing?: Auditing;
@@ -82,7 +82,7 @@ export interface AppOptions extends HttpOptions {
   readonly networks?: Networks | undefined;
   /** Folder of the built portal, served at `/`. Without it there is a plain front page. */
   readonly portal?: string;
-  /** Whose portal it is. */
+  /** The agency that the portal names as its operator. */
   readonly agency?: Agency | undefined;
 }
 

@@ -22,8 +22,8 @@ const memoryCap = 512e6;
 const publicUrl = "https://notary.example.gov";
 
 /**
- * With the heap that Node allows itself in a container of that size. The whole is checked by the kernel's count of its
- * peak resident memory: `ulimit` would also count the address space that each thread only reserves.
+ * Starts a notary with the heap limit that Node chooses in a container of that size. Total memory is checked by the
+ * kernel's peak resident size, since `ulimit` would also count the address space that each thread only reserves.
  */
 async function startCapped(t: TestContext, data: string): Promise<{ url: string; peak(): Promise<number> }> {
   const program = join(import.meta.dirname, "../../test-kit/http/flooded-child.ts");
@@ -81,7 +81,7 @@ test("during a flood the owner can still follow and object, within the bounds of
   const { hash: rules } = await stage.anybody.rules("land");
   await stage.server.close();
   using database = new DatabaseSync(join(data, "registers.db"));
-  // What many addresses leave behind in a day: a table of webhooks that is nearly full.
+  // Simulates a day of requests from many addresses: a table of webhooks that is nearly full.
   database.exec(`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${strangerLimits.follows - 10})
     INSERT INTO follows (id, url, time) SELECT i, 'unused', 0 FROM n`);

@@ -3,7 +3,7 @@
  * implementation: the server runs no ledger.
  */
 
-/** What the form asks for. */
+/** The values from the portal's form. */
 export interface NetworkRequest {
   readonly kind: string;
   readonly members: readonly string[];

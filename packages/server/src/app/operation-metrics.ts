@@ -1,4 +1,4 @@
-/** Metrics of what stops a notary sooner or later: its disk, its certificates, witnesses, backups and security log. */
+/** Metrics that warn of upcoming failures: disk space, certificates, witnesses, backups and the security log. */
 import { getFips, X509Certificate } from "node:crypto";
 import { readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ export interface OperationParts {
   tls(): { readonly cert: string; readonly clientCa?: string } | undefined;
 }
 
-/** Values by label. An unknown value has no sample, since a 0 would mean something. */
+/** Values by label. An unknown value has no sample, since a 0 would be misread as a measurement. */
 type Samples = Readonly<Record<string, number | undefined>>;
 
 export function addOperationMetrics({ notary, folder, securityLog, tls }: OperationParts): void {

@@ -18,5 +18,5 @@ export const schemas: readonly Schema[] = [
   registersSchema,
 ];
 
-/** Those that are in the shared database, if the notary has one. */
+/** The schemas that are in the shared database, if the notary has one. */
 export const sharedSchemas: readonly Schema[] = schemas.filter(({ isLocal }) => !isLocal);

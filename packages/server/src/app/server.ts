@@ -1,6 +1,6 @@
 /**
- * A notary with its HTTP server: opens the data folder, applies what its address requires, and stops without losing an
- * answer.
+ * A notary with its HTTP server: opens the data folder, applies the safeguards for a public address, and shuts down
+ * gracefully.
  */
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
@@ -78,7 +78,7 @@ export interface RunningServer {
   /** E.g. `http://127.0.0.1:8080`. */
   readonly url: string;
   readonly notary: Notary;
-  /** Why it keeps no registers; undefined when it does. */
+  /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
   /** What the operator must know about this start. */
   readonly warnings: readonly string[];
@@ -161,7 +161,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     earlierIssuers: vault.earlierIssuers,
     publicUrl,
     ledgerRegisters: options.ledgerRegisters,
-    // That ends no pending application.
+    // A notary that only serves changes no rules, so it ends no pending application.
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
     alertNetworks: options.alertNetworks,
     strangerLimits: options.strangerLimits,

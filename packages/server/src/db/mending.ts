@@ -1,7 +1,7 @@
-/** What the repairs of features share: rows are handed over as evidence before they are replaced. */
+/** Shared by the repairs of all features: rows are saved as evidence before they are replaced. */
 
 export interface Repaired {
-  /** For people: `the stored record 4f…`. */
+  /** What was repaired, for people: `the stored record 4f…`. */
   readonly mended: string[];
   /** What neither the log nor the older copy can bring back. */
   readonly needsBackup: string[];

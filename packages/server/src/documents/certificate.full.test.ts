@@ -75,7 +75,7 @@ function run(program: string, ...given: readonly [Uint8Array, ...string[]]): str
   return stdout.toString();
 }
 
-/** What a reader of the tags hears, each run of white space as one space. */
+/** The text that a screen reader would read from the tags, with white space collapsed. */
 const textOf = (pdf: Uint8Array): string => run("pdftotext", pdf).replaceAll(/\s+/g, " ");
 
 function assertInOrder(text: string, parts: readonly string[]): void {

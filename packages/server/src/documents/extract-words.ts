@@ -1,4 +1,4 @@
-/** What an extract from a register says, in the languages that it comes in. A text that one of them lacks does not compile. */
+/** The texts of a register extract in each language. A missing translation does not compile. */
 import type { CertificateLanguage } from "./words.ts";
 
 export interface ExtractWords {

@@ -9,13 +9,13 @@ import { createSheet, type Row, type Section } from "./sheet.ts";
 import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
 
 export interface ExtractOptions {
-  /** With the names that its reader may see. */
+  /** The record, with only the names that the extract's reader may see. */
   readonly record: RegisterRecord;
   /** The register's title, as its rule file has it. */
   readonly title: string;
   /** Whether the record's state is one in which it is valid. */
   readonly isInForce: boolean;
-  /** The log's. */
+  /** The log's origin. */
   readonly origin: string;
   readonly language: CertificateLanguage;
   /** Where people reach the notary, without a slash at the end. */

@@ -65,7 +65,10 @@ export interface IssuerCertificate {
 }
 
 export interface AnchorFact {
-  /** What identifies the ledger, and where on it the anchor is, as core names them: `{ chainId: 1, contract: "0x…", block: 12 }`. */
+  /**
+   * What identifies the ledger, and where on it the anchor is, with core's field names: `{ chainId: 1, contract: "0x…",
+   * block: 12 }`.
+   */
   readonly facts: Readonly<Record<string, string | number>>;
   readonly blockHash: Uint8Array;
   readonly time: number;

@@ -1,5 +1,5 @@
 /**
- * Renders certificates one by one, each on its own thread: reading fonts and laying out pages takes some tenths of a
+ * Renders certificates one at a time, each on its own thread: reading fonts and laying out pages takes some tenths of a
  * second of processor time, which must not delay registrations.
  */
 

@@ -38,13 +38,13 @@ export interface DataFolder {
   readonly clock: string;
   /** Latencies of registrations, for plots. */
   readonly latency: string;
-  /** The notary's marks, which the audit compares with. */
+  /** Signed counts of what the notary has stored, which the audit compares with the databases. */
   readonly mark: string;
   /** The result of the last audit that the notary ran. */
   readonly lastAudit: string;
   /** Exists while the last `attestry audit` has failed. */
   readonly failedAudit: string;
-  /** The mismatches that are not mended yet. */
+  /** The mismatches that are not repaired yet. */
   readonly alarms: string;
   /** How the people on duty are reached; written by the operator. */
   readonly notices: string;
@@ -57,9 +57,9 @@ export interface DataFolder {
   readonly vaultPassphrase: string;
   /** Registers of land, births and court orders. */
   readonly registers: string;
-  /** A second copy of the secret that hides their facts from readers of the log. */
+  /** A second copy of the secret that hides the registers' facts from readers of the log. */
   readonly registersBlinding: string;
-  /** The passphrase for the names in them; as the vault's. */
+  /** The keyring for the names in the registers, in the same format as the vault's. */
   readonly registersKeyring: string;
   readonly registersPassphrase: string;
 }
@@ -114,7 +114,7 @@ export function createDataFolder(folder: string): DataFolder {
 /** In a witness's `keys/`. */
 export const witnessKeyFiles = { ed25519: "witness-ed25519.pem", mlDsa44: "witness-mldsa44.pem" } as const;
 
-/** Also one that has lost its `witness.db`. */
+/** True even for a witness's folder that has lost its `witness.db`. */
 export function isWitnessFolder({ folder, keys, witness }: DataFolder): boolean {
   return (existsSync(witness) || existsSync(join(keys, witnessKeyFiles.ed25519))) && !hasNotary({ folder, keys });
 }

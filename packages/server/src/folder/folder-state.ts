@@ -1,4 +1,6 @@
-/** The marks that backups and restores leave in a data folder, so that no notary continues from the wrong copy. */
+/**
+ * The marker files that backups and restores leave in a data folder, so that no notary continues from the wrong copy.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
@@ -20,7 +22,7 @@ export function retire(folder: string, why: string): Promise<void> {
   return replacePrivateFile(join(folder, retiredName), `${why}\n`);
 }
 
-/** Undefined when the folder may register. */
+/** Why the folder must not register; undefined if it may. */
 export function whyRetired(folder: string): string | undefined {
   const path = join(folder, retiredName);
   return existsSync(path) ? readFileSync(path, "utf8").trim() : undefined;

@@ -1,6 +1,6 @@
 /**
- * Disk space for starts on a full disk. SQLite needs some to open a database, even to read it. The file `reserve` gives
- * up one portion at each such start, since whatever filled the disk takes all that is freed.
+ * Disk space for starts on a full disk. SQLite needs some to open a database, even to read it. Each such start frees
+ * only one portion of the file `reserve`, since whatever filled the disk would take all that is freed.
  */
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";

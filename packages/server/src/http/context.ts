@@ -12,7 +12,7 @@ export interface Limits {
 export interface HttpContext {
   readonly intake: Intake;
   readonly limits: Limits;
-  /** Counts statements; undefined: not limited. */
+  /** The rate limit on statements; undefined if there is none. */
   readonly registering: RateLimiter | undefined;
   readonly isStopping: () => boolean;
   /**

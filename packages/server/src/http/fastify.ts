@@ -81,7 +81,7 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
 function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout }: HttpOptions): FastifyInstance {
   const whole = requestTimeout ?? 30_000;
   const timeouts = {
-    requestTimeout: 0, // `createTimeLimit` does it, since some requests may take longer
+    requestTimeout: 0, // `createTimeLimit` enforces it, since some requests may take longer
     headersTimeout: Math.min(headersTimeout ?? 10_000, whole),
     connectionsCheckingInterval: Math.min(1000, whole / 2), // how often node checks for requests that timed out
     maxHeaderSize: 16 * 1024,

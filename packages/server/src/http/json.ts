@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { measureJson } from "../system/json-shape.ts";
 
-/** A body may have one container, and one value, for each so many bytes of its route's size limit. */
+/** A body may have at most one container, and one value, per this many bytes of its route's size limit. */
 export const jsonLimits = { depth: 32, bytesPerContainer: 32, bytesPerValue: 8 } as const;
 
 export function countJsonBodies(app: FastifyInstance): void {

@@ -6,9 +6,9 @@ import { createRateLimiter, networkOf, type RateLimit } from "./rate-limit.ts";
 
 export interface MeterLimits {
   readonly requests?: RateLimit | undefined;
-  /** The limit on body bytes. Its burst is also the most that one client may have under way at once. */
+  /** The limit on body bytes. Its burst is also the most that one client may have in flight at once. */
   readonly bytes?: RateLimit | undefined;
-  /** The most bytes that all clients may have under way. Small bodies are accepted beyond it. */
+  /** The most bytes that all clients may have in flight. Small bodies are accepted beyond it. */
   readonly underWay?: number | undefined;
 }
 
@@ -69,7 +69,7 @@ function chargeAsItArrives(body: Readable, charge: (length: number) => void): Re
       done(null, part);
     },
   });
-  // A refusal must leave the connection open for its answer, and may come when nobody reads any more.
+  // A refusal must leave the connection open for the answer. It may also come after the reader has gone.
   counted.on("error", () => body.resume());
   body.once("error", (error) => counted.destroy(error));
   return body.pipe(counted);

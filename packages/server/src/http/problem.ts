@@ -26,7 +26,10 @@ export interface Problem {
   readonly detail: string;
   /** Seconds. */
   readonly retryAfter: number | undefined;
-  /** What prevents an action on a record. Whoever may request the action may also read this in the record. */
+  /**
+   * What prevents an action on a record. This reveals nothing new: whoever may request the action may also read the
+   * record.
+   */
   readonly data?: Readonly<Record<string, unknown>>;
 }
 

@@ -19,8 +19,8 @@ export interface RateLimiter {
 }
 
 /**
- * Clients in each of two generations. A client in neither has not been seen for longest and is dropped, which refills
- * its bucket.
+ * Buckets are kept in two generations of this size. When the newer one is full the older one is dropped, so the least
+ * recently seen clients get a full bucket.
  */
 const generationSize = 5000;
 

@@ -19,5 +19,5 @@ export function resource(
   return schema;
 }
 
-/** Those of the modules that are loaded, by name. */
+/** The resources of the loaded modules, by name. */
 export const resources: ReadonlyMap<string, TSchema> = known;

@@ -9,7 +9,9 @@ declare module "fastify" {
   }
 }
 
-/** Tokens and certificates have no sign-in: their first use from an address is written, and again after this long. */
+/**
+ * Tokens and certificates have no sign-in: their first use from an address is written, and again after this interval.
+ */
 const hour = 3_600_000;
 const maxRemembered = 10_000;
 

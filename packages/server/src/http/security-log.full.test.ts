@@ -7,7 +7,7 @@ import { startVaultServer } from "../../test-kit/http/vault.ts";
 import { createIssuer, refusal, temporaryFolder } from "../../test-kit/notary.ts";
 import { openSecurityLog } from "./security-log.ts";
 
-/** Each line as the values that it has of these members. */
+/** Returns these members' values for each line of the security log. */
 function linesOf(path: string, ...names: string[]): string[] {
   const lines = readFileSync(path, "utf8").trimEnd().split("\n");
   return lines.map((line) => names.flatMap((name) => JSON.parse(line)[name] ?? []).join(" "));

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import { systemReason } from "../system/system-reason.ts";
 
-/** Never a secret, a body or a query. */
+/** A security event. It never contains a secret, a body or a query. */
 export interface SecurityEvent {
   readonly event:
     | "started"
@@ -93,7 +93,7 @@ function checkWritable(path: string): void {
   }
 }
 
-/** Leaves no part of a line in a file, which would spoil the next one. */
+/** Never leaves a partial line in the file, which would corrupt the next line. */
 function appendLine(path: string, line: string): void {
   if (path === "-") return void writeFileSync(2, line);
   const file = openSync(path, "a", 0o600);

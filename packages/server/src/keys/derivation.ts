@@ -14,10 +14,16 @@ export const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
 /** As OWASP recommends. */
 export const pbkdf2Iterations = 600_000;
 
-/** Who made a passphrase. One of 192 random bits cannot be guessed at any cost, so it gets the least that readers accept. */
+/**
+ * Who made a passphrase. A generated one has 192 random bits and cannot be guessed, so it gets the lowest cost that
+ * readers accept.
+ */
 export type PassphraseOrigin = "chosen" | "generated";
 
-/** For what is encrypted now: PBKDF2 in FIPS mode, or when $ATTESTRY_KDF asks for it. @throws USAGE */
+/**
+ * The cost for newly encrypted keys: PBKDF2 in FIPS mode, or when $ATTESTRY_KDF asks for it.
+ * @throws USAGE
+ */
 export function newCost(origin: PassphraseOrigin = "chosen"): Cost {
   const wanted = process.env["ATTESTRY_KDF"] || (getFips() ? "pbkdf2" : "scrypt");
   if (wanted === "pbkdf2") return { iterations: pbkdf2Iterations };

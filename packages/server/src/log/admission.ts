@@ -55,7 +55,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
     return enrolled.key;
   }
 
-  /** Settled already if the threads knew the key, as they usually do. */
+  /** No promise is needed if the threads knew the key, as they usually do. */
   function admitChecked(checked: CheckedStatement, bytes: Uint8Array): AdmittedEntry | Promise<AdmittedEntry> {
     const time = now();
     checkTime(checked.issuedAt, time, maxAhead);

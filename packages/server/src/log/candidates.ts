@@ -7,7 +7,7 @@ import type { LogStore } from "./store/log-store.ts";
 export interface Candidates {
   /** The next index; undefined at the end, and when the limit of work is reached. */
   next(): Promise<number | undefined>;
-  /** Every candidate from this index on was returned. */
+  /** All candidates at or above this index have been returned. */
   readonly before: number;
 }
 
@@ -21,7 +21,7 @@ export interface CandidateRange {
 
 /** The most look-ups of one search, so that frequent keys without a common entry do not delay others. */
 const maxLookUps = 200;
-/** Rows of a look-up, after a key's first. */
+/** The number of rows that each look-up of a key reads, after its first look-up. */
 const rowsAtOnce = 256;
 
 /** Without keys, every index of the range is a candidate. */

@@ -1,7 +1,7 @@
 /**
- * Whether the clock's time may go into heads. One head from the future would stop every notary of the log until that
- * time. So the clock is compared with how long this machine has run (including sleep) and with other clocks; after a
- * restart, only with the latter.
+ * Checks that the clock is plausible before its time goes into a head. One head from the future would stop every notary
+ * of the log until that time. So the clock is compared with how long this machine has run (including sleep) and with
+ * other clocks; after a restart, only with the latter.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { uptime } from "node:os";

@@ -1,6 +1,6 @@
 /**
- * Whether the log still is the one that others have seen. If it lacks a head that it once published, it was restored
- * from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
+ * Checks that the log is still the one that others have seen. If it lacks a head that it once published, it was
+ * restored from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
  */
 import { rm } from "node:fs/promises";
 import { AttestryError, checkConsistency, encodeUtf8, isAttestryError } from "@attestry/core";
@@ -16,7 +16,7 @@ export type SeenHead = Pick<Head, "size" | "rootHash">;
 export interface Continuity {
   /** Why registration has stopped; permanent until the next start. */
   readonly refusal: AttestryError | undefined;
-  /** The same reason without the advice: the log may have entries that this copy lacks. */
+  /** Why the log may have entries that this copy lacks: `refusal` without the advice. */
   readonly behind: string | undefined;
   /**
    * Compares the log with what somebody has seen of it. The caller must know that the log published that head.
@@ -107,7 +107,8 @@ export async function createContinuity({ store, signer, path, logger }: Continui
   }
 
   async function checkSavedCheckpoint(): Promise<void> {
-    const saved = await readPrivateFile(path).catch(() => undefined); // a safety net, not a record
+    // Best effort: the saved checkpoint is only a safety net.
+    const saved = await readPrivateFile(path).catch(() => undefined);
     if (saved !== undefined && (await checkNote(encodeUtf8(saved), "Somebody"))) await rm(path, { force: true });
   }
 

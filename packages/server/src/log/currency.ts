@@ -15,11 +15,14 @@ export interface LedgerDoubts {
 export interface Currency {
   /** As `Notary.behind`. */
   readonly behind: string | undefined;
-  /** The same after the ledgers were asked, and the database's newest head was read. Never rejects. */
+  /** As `behind`, after asking the ledgers and reading the database's newest head. Never rejects. */
   check(): Promise<string | undefined>;
-  /** Thumbprints of the keys that the notary signs its own events with, or did. */
+  /** Thumbprints of the notary's own current and earlier keys. */
   ownKeys(): Promise<Uint8Array[]>;
-  /** What this log lacks of its predecessors. @throws as `LogState.read` */
+  /**
+   * The entries of predecessor logs that this log lacks.
+   * @throws as `LogState.read`
+   */
   loss(): Promise<Loss | undefined>;
   /** Why the log may lack a later statement about that entry: it was lost, or only a ledger has the step behind it. */
   whyUnknown(entry: FoundEntry): Promise<string | undefined>;
@@ -51,7 +54,7 @@ export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: C
     return undefined;
   }
 
-  /** A succession is registered before a notary serves, so it is looked for once. */
+  /** A succession is registered before a notary serves, so it is read only once. */
   function loss(): Promise<Loss | undefined> {
     knownLoss ??= findLoss().catch((error: unknown) => {
       knownLoss = undefined;

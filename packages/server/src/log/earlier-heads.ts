@@ -18,9 +18,14 @@ import type { CurrentHead, SignedHead } from "./store/log-store.ts";
 export interface EarlierHeads {
   /** Whether earlier keys signed the stored head of that size. */
   has(head: { readonly size: number }): boolean;
-  /** @throws FATAL_CORRUPT unless the earlier keys signed it, and it is of the tree that they handed over */
+  /**
+   * @throws FATAL_CORRUPT unless the earlier keys signed the head, and it is consistent with the tree at the key change
+   */
   signAgain(head: SignedHead): Promise<CurrentHead>;
-  /** The head's note with the witnesses' lines of the stored one; the stored one if it cannot be read. */
+  /**
+   * The head's note with the cosignatures from the stored note. If the stored note cannot be parsed, it is returned
+   * unchanged.
+   */
   withCosignatures(head: CurrentHead, stored: Uint8Array): Uint8Array;
 }
 

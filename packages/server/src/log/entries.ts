@@ -13,7 +13,7 @@ import type { Head, LogStore, SignedHead } from "./store/log-store.ts";
 
 /** All methods throw FATAL_CORRUPT for what is missing or differs from the log, and UNAVAILABLE_STORAGE. */
 export interface Entries {
-  /** Whether the log has that many entries, also by other notaries of its database. */
+  /** Whether the log has that many entries, counting those that other notaries of its database wrote. */
   hasSize(size: number): Promise<boolean>;
   /** @throws NOT_FOUND */
   read(index: number): Promise<FoundEntry>;
@@ -21,7 +21,10 @@ export interface Entries {
   headOf(index: number): Promise<SignedHead>;
   /** The entries that supersede or revoke the one with that leaf hash, by one issuer or by any; newest first. */
   about(target: Uint8Array, issuer?: string): Promise<number[]>;
-  /** The same for a statement and its twin. Those of its own issuer come first: others must not displace them. */
+  /**
+   * As `about`, for a statement and its twin (the same statement with the other valid form of its ECDSA signature).
+   * Those of its own issuer come first: others must not displace them.
+   */
   later(statement: Statement): Promise<number[]>;
 }
 
@@ -45,7 +48,7 @@ export function createEntries(options: EntriesOptions): Entries {
     return size <= head().size;
   }
 
-  /** Turns a failed check into the notary's own fault, so that nobody blames a file. */
+  /** Reports a failed check as damage to the notary's storage, so that nobody suspects the file being verified. */
   async function proved<T>(what: string, prove: () => Promise<T | undefined>): Promise<T> {
     let cause: unknown;
     const value = await prove().catch((error: unknown) => {
@@ -57,7 +60,7 @@ export function createEntries(options: EntriesOptions): Entries {
       state.mismatches.clear("log", what);
       return value;
     }
-    reader.forget(); // a damaged tile must not outlast its repair
+    reader.forget(); // so that a damaged tile does not stay cached after its repair
     state.mismatches.report("log", what);
     throw new AttestryError("FATAL_CORRUPT", `The stored data of ${what} is damaged. Run attestry audit.`, { cause });
   }

@@ -22,7 +22,7 @@ export interface Gathering {
 export function createGathering(longest: number): Gathering {
   let expected = 0;
   let waiting = 0;
-  let since = 0; // arrival of the first one
+  let since = 0; // when the first request arrived
   let wake = (): void => {};
 
   const isEnough = (): boolean => expected === 0 || waiting >= enoughRequests;

@@ -30,7 +30,7 @@ export const keyFiles: KeySet<string> = {
   es256: "log-es256.pem",
 };
 
-/** In the order in which they are moved: the last one shows that a change is not finished. */
+/** These files are moved into place in this order. While the last one is still prepared, the change is unfinished. */
 const changedFiles: readonly string[] = [...Object.values(keyFiles), changesFile];
 
 export function preparedPath(folder: string, name: string): string {
@@ -65,7 +65,10 @@ async function readChanges(path: string): Promise<KeyChange[]> {
   }
 }
 
-/** Moves prepared files into place if the log has their change. Can be interrupted, and repeated. @returns whether it had */
+/**
+ * Moves prepared files into place if the log has their change. Can be interrupted, and repeated.
+ * @returns Whether the log has the change.
+ */
 export async function finishKeyChange(folder: string, store: LogStore): Promise<boolean> {
   const change = (await readChanges(preparedPath(folder, changesFile))).at(-1);
   if (change === undefined || !(await hasChange(store, change))) return false;

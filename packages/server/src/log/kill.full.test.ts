@@ -11,7 +11,8 @@ import { openSqliteStore } from "./store/sqlite/log-store.ts";
 
 const child = await bundled("log/kill-child.ts");
 
-// Where a process kills itself: at opening, and at each step of a batch. A row is one of the statements of the transaction.
+// The points at which a process kills itself: at opening, and at each step of a batch. "row" is one SQL statement of
+// the transaction.
 const steps = [
   "before pragma:1",
   "open:1",

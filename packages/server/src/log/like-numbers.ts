@@ -1,4 +1,6 @@
-/** The record numbers that somebody may mean by what they typed. The index has whole numbers only, so each is tried. */
+/**
+ * Variants of a record number that a user may have meant. The index finds only exact numbers, so each variant is tried.
+ */
 import { spellingsOf, tidyText } from "@attestry/core";
 
 const maxDigits = 10;

@@ -47,7 +47,7 @@ test("an older, forked or wrongly signed head is ignored", async (t) => {
     newest.follow(async () => ({ head: undefined })),
     corrupt,
   );
-  // The other branch: shorter, as long, and longer.
+  // The heads of a fork: shorter, equally long, and longer.
   for (const width of [19, 1, 40]) {
     const head = await appendEntries(fork, sampleEntries(width, `fork-${width}`), 2000 + width);
     await assert.rejects(

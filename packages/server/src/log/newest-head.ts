@@ -13,7 +13,7 @@ export interface NewestHead {
   moveTo(head: CurrentHead): void;
   /**
    * Reads the store, and advances to its head.
-   * @param read returns the stored head, with whatever else is read in the same go
+   * @param read returns the stored head, with whatever else is read at the same time
    * @throws FATAL_CORRUPT when it is shorter than the known one, of another log, or not signed by this log's keys
    */
   follow<T extends { readonly head: CurrentHead | undefined }>(read: () => Promise<T>): Promise<T>;

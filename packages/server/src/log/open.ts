@@ -40,7 +40,8 @@ export interface OpenedLog {
 /** @throws as `createNotary` */
 export async function openLog(folder: DataFolder, options: OpenLogOptions): Promise<OpenedLog> {
   await using opening = new AsyncDisposableStack();
-  opening.defer(lockFolder(folder.folder)); // with a database too: the folder's marks and anchors have one writer
+  // Also with a database, since the folder's marks and anchors must have only one writer.
+  opening.defer(lockFolder(folder.folder));
   const storage = opening.adopt(await openStorage(folder, options.database), (one) => one.close());
   if (options.mustExist === true && !(await hasLog(storage))) throw noLog(folder);
   const { store, signer } = await openStore(storage, folder, options, opening);

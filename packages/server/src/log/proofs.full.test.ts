@@ -72,7 +72,7 @@ test("quoted checkpoints of other logs or trees are accepted, but not proven", a
   }
 });
 
-test("only checkpoints that the log signed are given out for quoting", async (t) => {
+test("only checkpoints that the log signed are offered for statements to quote", async (t) => {
   const server = await startTestServer(t);
   await server.batch([await server.issuer.statement()]);
   const note = await (await server.fetch("/log/checkpoint")).text();

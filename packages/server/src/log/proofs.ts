@@ -48,8 +48,8 @@ export interface Prover {
   /** As `receipt`, for a given head that was just signed and need not be checked again. */
   receiptOf(index: number, head: CurrentHead): Promise<Uint8Array>;
   /**
-   * An entry's proof file, with later statements about it, and why there may be more. @throws NOT_FOUND, FATAL_CORRUPT instead of returning an
-   * invalid one
+   * An entry's proof file, with later statements about it, and a reason if these may be incomplete.
+   * @throws NOT_FOUND, FATAL_CORRUPT instead of returning an invalid one
    */
   proofFile(index: number): Promise<Uint8Array>;
   /** Whether later statements may be about these entries. Those that the log lacks are left out. */
@@ -118,9 +118,9 @@ export function createProver(options: ProverOptions): Prover {
   }
 
   /**
-   * As `receiptOf`, for stored data: if that is damaged, the error names the notary's storage, so that nobody blames
-   * the file.
-   * @param beside a proof file needs the key changes beside its first receipt only
+   * As `receiptOf`, for stored data: if that is damaged, the error names the notary's storage, so that nobody suspects
+   * the file being verified.
+   * @param beside What to attach. A proof file needs the key changes only in its first receipt.
    */
   async function checkedReceipt(
     entry: FoundEntry,
@@ -189,7 +189,7 @@ export function createProver(options: ProverOptions): Prover {
     ]);
   }
 
-  /** Anchors are optional: a proof without the unavailable ones is as good as before they were made. */
+  /** Anchors are optional: a proof is still valid without those that cannot be read. */
   async function readAnchored(index: number): Promise<VouchedHead[]> {
     try {
       const found = (await anchored(index)).filter((vouched) => vouched.size <= size());

@@ -95,7 +95,7 @@ test("a tile is cached until the tree outgrows it", async () => {
   const reads = tiles.source.reads;
   for (let index = 768; index < 1000; index++) await reader.inclusionPath(index, 1000);
   await reader.inclusionPath(700, 900);
-  assert.equal(tiles.source.reads, reads + 1); // the tile of index 700
+  assert.equal(tiles.source.reads, reads + 1); // the tile that contains index 700
   tiles.grow(10);
   await reader.inclusionPath(900, 1000);
   assert.equal(tiles.source.reads, reads + 1);

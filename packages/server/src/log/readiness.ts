@@ -1,5 +1,5 @@
 /**
- * Whether a statement would be registered now, for load balancers. It is tested by a write: an idle notary has no
+ * Tells load balancers whether a statement would be registered now. It is tested by a write: an idle notary has no
  * recent batch to judge by, and an unreachable database sends no notice.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -51,7 +51,7 @@ function silent(): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", message);
 }
 
-/** Storage errors while it is open contain no path and no address. */
+/** Errors of an open storage contain no path or address, so their messages can be public. */
 function withReason(error: unknown): unknown {
   if (!isAttestryError(error) || error.code !== "UNAVAILABLE_STORAGE") return error;
   const data = { ...error.data, reason: error.message };

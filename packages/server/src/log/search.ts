@@ -41,7 +41,7 @@ export interface FoundPage {
 /** The most entries that one page reads, so that many entries under colliding keys do not delay others. */
 const maxExamined = 1000;
 
-/** Where a search reads entries and relations when the store is not believed (`Entries`). */
+/** The proved source of entries and relations (`Entries`), for searches that do not trust the store. */
 export interface ProvedSearch {
   read(index: number): Promise<FoundEntry>;
   about(target: Uint8Array, issuer?: string): Promise<number[]>;
@@ -115,7 +115,7 @@ export function parseStored(entry: Uint8Array, index: number): Statement {
   }
 }
 
-/** The look-up keys that a matching entry has, those first that are usually rare. */
+/** The look-up keys that a matching entry must have, with the usually rare ones first. */
 function keysOf({ digest, relatesTo, subject, issuer }: EntryQuery): Uint8Array[] {
   const keys: Uint8Array[] = [];
   if (digest !== undefined) keys.push(digestKey(digest));

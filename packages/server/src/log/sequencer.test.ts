@@ -145,7 +145,7 @@ test("a request waits for others that are being checked, to share their head, bu
 
 test("a single entry is written at once", async (t) => {
   const sequencer = await openSequencer(openStore(t));
-  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] }); // and never run
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] }); // the mocked timers never fire
   assert.deepEqual(indexes(await sequencer.submit([sampleEntry("alone")])), [0]);
 });
 
@@ -171,7 +171,7 @@ test("too many waiting entries or bytes are refused until there is room", async 
     const starting = openSequencer(store, limits);
     await letOne();
     const sequencer = await starting;
-    const large = sequencer.submit(sampleEntries(20)); // nothing waits: it is taken, whatever its size
+    const large = sequencer.submit(sampleEntries(20)); // an empty queue accepts a request of any size
     await assert.rejects(sequencer.submit([sampleEntry("one")]), { code: "PUSHBACK" });
     assert.equal(sequencer.queued.entries, 20);
     await letOne();

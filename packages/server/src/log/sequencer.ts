@@ -162,7 +162,7 @@ function createSubmission(
   };
 }
 
-/** Callers match on codes; an unexpected error gets one that invites a retry, like the others. */
+/** Gives an unexpected error a retryable code, since callers match on codes. */
 function foreseen(cause: unknown): AttestryError {
   return isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL", undefined, { cause });
 }

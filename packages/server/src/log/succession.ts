@@ -9,7 +9,10 @@ export const successionKind = {
   contentType: "application/vnd.attestry.succession+json",
 } as const;
 
-/** How many of its entries the log took over from a predecessor. @param own names of the notary's own keys */
+/**
+ * How many entries the log took over from a predecessor.
+ * @param own The names of the notary's own keys.
+ */
 export async function inheritedSize(store: LogStore, own: readonly string[]): Promise<number> {
   return (await listSuccessions(store, own)).at(-1)?.index ?? 0;
 }

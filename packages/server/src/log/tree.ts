@@ -87,7 +87,10 @@ export function growTree(tree: Tree, leafHashes: readonly Uint8Array[]): { tree:
   return { tree: { size: frontier.size, rootHash: frontier.root(), nodes: frontier.nodes, unfinished }, tiles };
 }
 
-/** `count` hashes of the level are stored, the last of them in the unfinished tile; `added` follow. */
+/**
+ * Splits a level's hashes into tiles. `count` hashes are stored, the last of them in the unfinished tile; `added`
+ * follow.
+ */
 function cutTiles(level: number, count: number, unfinished: Uint8Array, added: readonly Uint8Array[]): Tile[] {
   const first = Math.floor(count / fullWidth);
   const hashes = new Uint8Array(unfinished.length + added.length * hashLength);

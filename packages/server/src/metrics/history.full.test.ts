@@ -7,7 +7,10 @@ import { createHistory, type HistoryParts } from "./history.ts";
 
 const start = 1_789_999_200; // a full hour
 
-/** A log that has grown to `size` at each of those seconds, and one ledger that had everything after `delay` seconds. */
+/**
+ * A simulated log that has the given size at each of those times, and one ledger that anchors everything after `delay`
+ * seconds.
+ */
 function imagined(heads: readonly { readonly size: number; readonly time: number }[], delay: number) {
   const clock = { at: start };
   let looks = 0;

@@ -21,7 +21,7 @@ export type StatusHistory = Omit<HistoryJson, "from"> & { readonly from: number 
 export interface HistoryParts {
   readonly store: Pick<LogStore, "sizeAt" | "readHeadOf">;
   readonly latency: Pick<Latency, "between">;
-  /** One for each ledger that has one. */
+  /** The first anchor on each ledger that covers the entry. */
   covering(index: number): Promise<readonly CoveringAnchor[]>;
   /** Milliseconds of Unix time. */
   now(): number;

@@ -45,7 +45,7 @@ export function openLatency(path: string, now: () => number): Latency {
   let changed = false;
   const writing = createLock();
   const save = (): Promise<void> => {
-    if (changed) writing.run(() => write(path, rings)).catch(() => {}); // a full disk costs plots, nothing else
+    if (changed) writing.run(() => write(path, rings)).catch(() => {}); // on a full disk only the plots lose data
     changed = false;
     return writing.idle();
   };

@@ -47,7 +47,7 @@ import { createRegistration, type Registered } from "./registration.ts";
  *   (other keys), USAGE (origin), USAGE_PASSPHRASE, USAGE_FILE, UNAVAILABLE_STORAGE
  */
 export async function createNotary(options: NotaryOptions): Promise<Notary> {
-  if (options.origin !== undefined) checkOrigin(options.origin); // before a log exists that has this origin
+  if (options.origin !== undefined) checkOrigin(options.origin); // checked before a log with this origin is created
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
   await using opening = new AsyncDisposableStack();
@@ -233,7 +233,7 @@ async function compose(
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {
-      const row = await store.readLatestCosigned(); // its size counts only as the log signed it
+      const row = await store.readLatestCosigned(); // only a size that the log has signed is trusted
       return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0;
     },
     history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),

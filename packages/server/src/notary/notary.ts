@@ -41,9 +41,9 @@ export interface NotaryOptions {
   /** The passphrase of the keys. */
   readonly passphrase?: string;
   readonly witnesses?: readonly WitnessOption[];
-  /** How many of them make a checkpoint count as cosigned. Default: more than half. */
+  /** How many witnesses must cosign a checkpoint. Default: more than half. */
   readonly witnessQuorum?: number;
-  /** Which of them, where a number does not say it. */
+  /** Which witnesses must cosign, if a number cannot express that. */
   readonly witnessGroup?: WitnessGroup | undefined;
   /** The most milliseconds that an answer waits for cosignatures. Default 1,000. */
   readonly witnessWait?: number;
@@ -89,14 +89,14 @@ export interface Notary
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
   readonly issuers: Issuers;
-  /** What follows from the log, whatever the storage holds. */
+  /** The current state as derived from the log, even if the storage was edited. */
   readonly state: LogState;
   /**
    * Why this copy may lack entries of its log, in sentences for everybody; undefined when nothing suggests that. Such a
    * notary never says that anything is current.
    */
   readonly behind: string | undefined;
-  /** The same after the ledgers were asked, and a shared database's newest head was read. Never rejects. */
+  /** As `behind`, after asking the ledgers and reading a shared database's newest head. Never rejects. */
   checkBehind(): Promise<string | undefined>;
   /**
    * Sets the function that lists, for the map's root statements, the registers whose steps always name their records in
@@ -122,7 +122,7 @@ export interface Notary
    */
   register(statements: readonly Uint8Array[]): Promise<Registered>;
   /**
-   * Resolves when the ledgers were asked what they have seen of the log; some seconds after the start at the latest.
+   * Resolves once the ledgers have been asked for their newest head of the log, at most a few seconds after the start.
    */
   awaitAsked(): Promise<unknown>;
   /**

@@ -78,7 +78,7 @@ test("an entry from after the time as of which its issuer is revoked gets no sta
 test("a revocation cannot be left out, and counts only by somebody who may revoke", async (t) => {
   const { notary, register } = await open(t);
   const [revoked, contested] = [await register(), await register()];
-  await revoked.status(); // a young root from before the revocation is not used again
+  await revoked.status(); // a recent root from before the revocation is not reused
   const court = createIssuer();
   await notary.issuers.addKey(court.signer.publicKey);
   await register(revoked.revocation);
@@ -160,7 +160,7 @@ test("a record's status proof shows that it does not exist, or which step is its
   assert.deepEqual(await ask("births", "3"), ["incomplete", undefined], "its steps do not name their records");
 });
 
-test("a successor of a log that lost entries proves only newer statements current", async (t) => {
+test("a successor of a log that lost entries proves the status only of statements registered after the loss", async (t) => {
   const before = await open(t);
   const inherited = await before.register();
   const after = { origin: "log.example/old", size: 5, rootHash: new Uint8Array(32) };

@@ -5,7 +5,7 @@ import type { MailConfig, NoticeConfig } from "./config.ts";
 export type Channel = "mail" | "webhook";
 
 export interface Message {
-  /** The product's own words, and the log's name. */
+  /** Contains only the product's own text and the log's name. */
   readonly subject: string;
   /** What happened. These may quote users. */
   readonly lines: readonly string[];
@@ -13,7 +13,7 @@ export interface Message {
   readonly more: number;
   /** What to do about it. */
   readonly advice: string;
-  /** A mail address in place of the people on duty. */
+  /** A mail address to send to instead of the people on duty. */
   readonly to?: string | undefined;
 }
 
@@ -89,5 +89,6 @@ async function postWebhook(url: URL, { subject, lines, more, advice }: Message):
   await response?.body?.cancel().catch(() => {});
   if (response?.ok) return;
   const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
-  throw new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${why}.`); // its path is often its secret
+  // A webhook's path is often its secret.
+  throw new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${why}.`);
 }

@@ -7,7 +7,7 @@ import { isMailAddress, readNoticeConfig } from "./config.ts";
 import { type Bundle, type OutboxTimes, openOutbox } from "./outbox.ts";
 
 export interface Notice {
-  /** The product's own words, and no user's. Notices with one subject and recipient are bundled into one message. */
+  /** Must not contain users' text. Notices with one subject and recipient are bundled into one message. */
   readonly subject: string;
   /** What happened, in one line. */
   readonly line: string;

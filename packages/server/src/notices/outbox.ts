@@ -10,11 +10,13 @@ import { createSaver, readSaved } from "./saved-file.ts";
 
 /** Milliseconds. */
 export interface OutboxTimes {
-  /** From a bundle's first notice to its sending. */
+  /** The delay from a bundle's first notice until it is sent. */
   readonly gather: number;
-  /** From a sent bundle to the next with its subject and recipient; also the longest wait between attempts. */
+  /**
+   * The minimum time between two bundles with the same subject and recipient; also the longest wait between attempts.
+   */
   readonly quiet: number;
-  /** From the first failure to the next attempt; it doubles with each further one. */
+  /** The delay after the first failure; it doubles with each further failure. */
   readonly retry: number;
 }
 

@@ -167,7 +167,7 @@ export async function openRegisters({
       await context.transact(renew).catch((error: unknown) => {
         logger.error({ err: error }, "the register rules still name the notary's previous address");
       });
-      return store.isShared ? [] : warnings; // shared registers keep their first page anyway
+      return store.isShared ? [] : warnings; // shared registers keep their first passkey origin anyway
     },
     close: () => opened.disposeAsync(),
   };

@@ -76,7 +76,10 @@ type Answer = (register: string, number: number, answer: SignedAnswer, viewer: V
  * change a register throw as `RegisterContext.transact`. The signer of a request counts as part of its viewer.
  */
 export interface Registers {
-  /** The keys that a pass stands for. @throws POLICY_UNAUTHORISED */
+  /**
+   * The keys that a pass proves to be the caller's.
+   * @throws POLICY_UNAUTHORISED
+   */
   checkPass(register: string, pass: string): Promise<Party[]>;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
   title(register: string): string;
@@ -161,7 +164,10 @@ export interface Registers {
   /** @throws VERIFY_SIGNATURE, POLICY_FORBIDDEN */
   approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;
 
-  /** Where the notary listens: passkeys approve there, unless it has a public address. @returns warnings */
+  /**
+   * Sets the address that the notary listens on. Passkeys approve there, unless it has a public address.
+   * @returns Warnings for the operator.
+   */
   reachedAt(url: string): Promise<string[]>;
   /**
    * Requires a ledger to accept these registers' steps too; runs in the background.
@@ -275,7 +281,7 @@ export function createRegisters(
     unfollow,
 
     async extractStatus(file, viewer) {
-      // What the notary says of the extract itself is in the public log.
+      // These facts about the extract itself are in the public log anyway.
       const issued = await findExtract(context, notary, file);
       const { register, number, version } = issued;
       const record = (await reader.readRecord(register, number)) ?? fail(noRecord(register, number));

@@ -24,7 +24,7 @@ import { openRegisterStore } from "./store.ts";
 
 const logger = pino({ level: "silent" });
 
-/** Resolves for both once both have come. */
+/** A barrier: resolves for both callers once both have arrived. */
 function meeting(): () => Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   let count = 0;

@@ -18,7 +18,7 @@ import { blockLength, blockTree, readBlock } from "./stored.ts";
 
 export interface CheckedFile {
   readonly seal: Uint8Array;
-  /** Its keys' names, and how many time stamps it has. */
+  /** The names of the keys that signed the renewal, and the number of its time stamps. */
   readonly sealers: readonly string[];
 }
 

@@ -8,7 +8,7 @@ export function renewalsFolder(data: string): string {
   return join(data, "renewals");
 }
 
-/** Adds an entry's renewal to its proof. A damaged one is left out: the proof is then as good as before. */
+/** Adds an entry's renewal to its proof. A damaged renewal is left out; the proof is still valid without it. */
 export function createRenewer(data: string, logger: Logger): (proof: Uint8Array, index: number) => Promise<Uint8Array> {
   const folder = renewalsFolder(data);
   let stored: StoredRenewals | undefined;

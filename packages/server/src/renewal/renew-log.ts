@@ -17,7 +17,7 @@ import { blockLength, blockTree, newestRenewal, openRenewals, packBlock, schema 
 export interface RenewLogOptions {
   /** The notary's data folder. */
   readonly data: string;
-  /** As the notary shows them. */
+  /** The log's origin and keys, as the notary's status shows them. */
   readonly status: { readonly receiptKey: string; readonly treeSize: number };
   readonly sealer: Sealer;
   /** An entry's proof, from the notary. */
@@ -38,7 +38,7 @@ export async function renewLog(options: RenewLogOptions): Promise<string> {
     makeFolder(work, 0o700);
     using _ = { [Symbol.dispose]: lockFolder(work) };
     const number = newestRenewal(folder) + 1;
-    // Only a run of the same kind continues another.
+    // An interrupted run is resumed only with the same settings.
     const draft = join(work, `${number}-${sealer.hash}${hashContent ? "-content" : ""}.tmp`);
     closeSync(openSync(draft, "a", 0o600));
     await fill(draft, options);
@@ -98,7 +98,8 @@ function createCollector({
   readProof,
   hashContent,
 }: RenewLogOptions): (from: number, length: number) => Promise<Covered[]> {
-  // From the folder itself: the notary leaves out a renewal that it cannot read, and the next would then hide it.
+  // Read from the folder itself: the notary omits a renewal that it cannot read, and the next renewal would then hide
+  // that loss.
   const earlier = openRenewals(renewalsFolder(data));
   return async (from, length) => {
     const proofs = await Promise.all(Array.from({ length }, (_, at) => readProof(from + at)));

@@ -1,4 +1,4 @@
-/** Dates the root of a renewal: with an ML-DSA-87 key (FIPS 204), and at time stamp authorities (RFC 3161). */
+/** Signs the root of a renewal with an ML-DSA-87 key (FIPS 204), and has it time-stamped by authorities (RFC 3161). */
 import { createPublicKey, generateKeyPairSync, hash, type KeyObject, sign } from "node:crypto";
 import { AttestryError, decodeBase64Url } from "@attestry/core";
 import {
@@ -29,7 +29,7 @@ export interface SealerOptions {
   readonly clock?: () => number;
 }
 
-/** OpenSSL's: many times as fast as core's. */
+/** OpenSSL's hash, which is many times faster than core's. */
 export function nativeHash(name: RenewalHash): HashFunction {
   return (data) => hash(name, data, "buffer");
 }

@@ -3,7 +3,7 @@
 export interface JsonShape {
   /** Objects and lists. */
   readonly containers: number;
-  /** Members and items, about. */
+  /** The approximate number of members and items. */
   readonly values: number;
   readonly depth: number;
 }

@@ -1,2 +1,2 @@
-/** `@attestry/server/make-folder`: the released address of `makeFolder`. */
+/** `@attestry/server/make-folder`: the released import path of `makeFolder`. */
 export { makeFolder } from "@attestry/files";

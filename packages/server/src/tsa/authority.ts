@@ -100,7 +100,7 @@ async function createToken(
     request.imprint,
     derInteger(nextSerial()),
     derTime(time),
-    derSequence(derInteger(1)), // accuracy: fractions of the second are cut off
+    derSequence(derInteger(1)), // accuracy: one second, since fractions are cut off
     request.nonce ?? absent,
   );
   return encodeSignedData(info, await encodeSigner(info, certificate, signer), request.certReq ? chain : []);

@@ -26,7 +26,7 @@ async function submit(ledger: Ledger, journal?: string): Promise<string | undefi
   return saved;
 }
 
-/** A ledger at an authority of ours over HTTP, and how often it was asked. */
+/** A `Ledger` backed by our own authority over HTTP, with a count of its requests. */
 async function atAuthority(t: Parameters<typeof serve>[0], { authority, certificates }: TestAuthority) {
   const count = { asked: 0 };
   const url = await serveAnswers(t, (request) => {

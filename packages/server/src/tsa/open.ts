@@ -23,7 +23,10 @@ export interface OpenedAuthority extends TimeStampAuthority {
   certificates(): Promise<string>;
 }
 
-/** anyPolicy (RFC 5280 §4.2.1.4): the operator's rules are written down nowhere. Programs in Go read no OID of a UUID, which is too long. */
+/**
+ * anyPolicy (RFC 5280 §4.2.1.4): the operator has no written policy. An OID made from a UUID would be too long for Go's
+ * parser.
+ */
 const policy = "2.5.29.32.0";
 const years = 20;
 

@@ -76,7 +76,8 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId); // ciphertext whose key is destroyed
+      // What may remain is ciphertext whose key is destroyed.
+      const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId);
       // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
       // removes it.
       await parts.catalogue

@@ -42,7 +42,7 @@ test("a file with a secret that others can read is refused", async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, "blob"), "secret", { mode: 0o644 });
   const config = { kind: "azure-blob", connectionStringFile: "blob", container: "records" } as const;
-  // Without the package the message names that instead: either way nothing is opened.
+  // Without the Azure package the error names that package instead. Either way nothing is opened.
   await assert.rejects(openAzureObjects(config, folder), (error: { code: string; message: string }) => {
     assert.doesNotMatch(error.message, /secret/);
     return error.code === "USAGE_FILE" || (error.code === "USAGE" && error.message.includes("@attestry/azure"));

@@ -19,7 +19,7 @@ import { createVault } from "./create-vault.ts";
 import { type KeyWrapper, wrapperIdOf } from "./keys/key-wrapper.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 
-/** Everything that audit and sweep have to say. */
+/** All findings of the audit and the clean-up. */
 async function problems(vault: TestVault): Promise<string[]> {
   const store = openSqliteStore({ folder: vault.folder, readOnly: true });
   const { catalogue, objects, keys, issuer } = vault;
@@ -40,7 +40,7 @@ async function problems(vault: TestVault): Promise<string[]> {
   return found;
 }
 
-/** Keys of which a new one can take over. */
+/** Test keys that can be rotated. */
 function rotatingKeys(): KeyWrapper & { rotate(): void } {
   let newest = 1;
   return {
@@ -137,7 +137,7 @@ test("an action waits for an unreachable log, and is completed later", async (t)
   away("before");
   await assert.rejects(vault.hold(id, "case 2", access), { code: "UNAVAILABLE_STOPPING" });
   (vault.issuer as { submit: typeof submit }).submit = submit;
-  await vault.hold(id, "case 3", access); // the next act finishes the one before it
+  await vault.hold(id, "case 3", access); // the next action completes the previous one
   assert.deepEqual((await vault.object(id)).holds, ["case 0", "case 1", "case 2", "case 3"]);
   assert.deepEqual(await problems(vault), []);
 });

@@ -27,7 +27,7 @@ export function createHousekeeping(
 ): Pick<Vault, "sweep" | "rewrap"> & { recover(): Promise<void> } {
   const { catalogue, objects, recorder, abandon, clock, uploadLife } = parts;
 
-  /** Events that a crash left between two steps, and their consequences. */
+  /** Completes the events that a crash interrupted, and applies their effects. */
   async function recover(): Promise<void> {
     for (const { storageId, state } of await recorder.recover()) {
       if (state === "erased") await discard(objects, storageId).catch(unlessInUse);
@@ -62,7 +62,10 @@ export function createHousekeeping(
   };
 }
 
-/** The upload is in use, or was just completed; or the log says that what was to be removed is needed. */
+/**
+ * Ignores the errors that mean: the upload is in use or was just completed, or the log says that the data is still
+ * needed.
+ */
 function unlessInUse(error: unknown): false {
   if (isAttestryError(error) && ["CONFLICT_LOCKED", "NOT_FOUND", "UNAVAILABLE_MISMATCH"].includes(error.code))
     return false;

@@ -5,7 +5,10 @@ import type { DataFolder } from "../folder/data-folder.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { parseKeyring } from "./keys/keyring-file.ts";
 
-/** `unfinished`: it fits, and has a further key from an interrupted replacement. `other`: also a damaged one. */
+/**
+ * `unfinished`: it fits, and has a further key from an interrupted replacement. `other`: it does not fit, or is
+ * damaged.
+ */
 export type KeyringFit = "fits" | "unfinished" | "missing" | "other";
 
 /** @param wrapped the registers' stored key */

@@ -66,7 +66,10 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
   };
 }
 
-/** Whether every part opens under that key. True also when the key is destroyed or damaged, which says nothing of the label. */
+/**
+ * Whether every part opens under that key. Also true if the key is destroyed or damaged, since the label cannot be
+ * checked then.
+ */
 export async function isLabelWhole(
   keys: Pick<KeyWrapper, "unwrap">,
   { id, wrappedKey }: WrappedKey,

@@ -32,7 +32,7 @@ export function createLookUp(reader: Reader): LookUp {
     if (!/^[0-9a-f]{64}$/.test(ref))
       throw new AttestryError("MALFORMED_REQUEST", "This is neither an object's id nor a hash.");
     const { objects: found, refusals } = await reader.find({ contentHash: decodeHex(ref), limit: maxSame });
-    if (refusals.length > 0) throw refusals[0]; // it may be the one that is meant
+    if (refusals.length > 0) throw refusals[0]; // the refused row may be the requested object
     return [...found.filter(({ state }) => state === "whole"), ...found.filter(({ state }) => state !== "whole")];
   }
 

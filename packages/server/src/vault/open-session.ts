@@ -111,7 +111,8 @@ function readTail({ id }: UploadRow, dataKey: Uint8Array, { index, ciphertext }:
 async function copySession(from: Begin, opening: Opening): Promise<Session> {
   const { row, objects, memory, dataKey } = from;
   const storageId = opening.holder;
-  if (storageId === row.storageId) throw lockLost(); // the previous copy is there; the next lock has another name
+  // The previous copy is intact, and the next lock uses another storage id.
+  if (storageId === row.storageId) throw lockLost();
   const stream = createStream(dataKey, row.id);
   const window = createWindow(memory);
   await objects.remove(storageId); // from an earlier attempt

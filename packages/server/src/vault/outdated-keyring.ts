@@ -7,7 +7,7 @@ import type { Catalogue } from "./catalogue/catalogue.ts";
 import { isMissing, type KeyWrapper } from "./keys/key-wrapper.ts";
 
 /**
- * Reads one row: a rotation re-wraps in the order of ids, so the first data key shows it from its beginning.
+ * Reads one row: a rotation re-wraps in the order of ids, so the first data key shows a rotation as soon as it begins.
  * @throws UNAVAILABLE_KEYS when the keyring lacks the key that wrapped it
  */
 export async function refuseOutdatedKeyring(catalogue: Pick<Catalogue, "listKeys">, keys: KeyWrapper): Promise<void> {

@@ -135,7 +135,8 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
         for (const row of pending) {
           try {
             const object = await lock.run([row.objectId], () => settle(row, false));
-            // A row that stays pending after later events was put back; it would be listed for ever.
+            // A row that is still pending after later events must have been restored from an old copy. Otherwise it
+            // would be listed forever.
             if (object.events > row.sequence + 1) stuck.add(row.objectId);
             recovered.push(object);
           } catch (error) {

@@ -63,7 +63,7 @@ interface Derived {
   readonly objects: Map<string, ObjectHistory>;
   /** By their entries. */
   readonly events: Map<number, Uint8Array>;
-  /** Record numbers with a lost event; their rows stay as they are. */
+  /** Record numbers with a lost event; their rows stay unchanged. */
   readonly unknown: Set<string>;
 }
 
@@ -143,7 +143,7 @@ async function repairObjects(
   }
 }
 
-/** Undefined when no source has its data key, or says where its ciphertext is. */
+/** Undefined if no source has the object's data key or its storage id. */
 async function rowOf(
   { issuer, keys }: Repair,
   history: ObjectHistory,

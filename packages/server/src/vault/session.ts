@@ -114,7 +114,7 @@ export function createSession(state: SessionState): Session {
   async function seal(isLast: boolean): Promise<void> {
     const plaintext = hash.memory.subarray(0, filled);
     await window.begin((memory) => {
-      checkGood(); // wiped meanwhile, the memory has zeros
+      checkGood(); // if the session was wiped meanwhile, the memory holds zeros
       return objects.writeSegment(storageId, index, stream.sealSegment(index, plaintext, isLast, memory));
     });
     await hash.update(filled); // on another thread, while this one encrypts the next and the store writes

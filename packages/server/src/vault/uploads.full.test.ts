@@ -152,7 +152,7 @@ test("an upload has one writer, which loses its lock after a silent minute", asy
   await assert.rejects(vault.upload(id), refusal("CONFLICT_LOCKED"));
   vault.clock.now += 61_000;
   const { offset } = await vault.upload(id);
-  assert.equal(offset, firstPlaintextLength); // what the first one had only in memory is gone
+  assert.equal(offset, firstPlaintextLength); // the first writer's unsaved data is lost
   const rest = vault.append(id, offset, inPieces(content.subarray(offset)), { isLast: true });
   silence.resolve();
   await assert.rejects(first, refusal("CONFLICT_LOCKED"));
@@ -189,7 +189,7 @@ for (const { length, last, where } of [
     Object.assign(vault.catalogue, {
       lockUpload: async (...args: Parameters<typeof lockUpload>) => {
         const row = await lockUpload(...args);
-        setImmediate(hang.resolve); // by then it has taken over, and waits for what is on its way
+        setImmediate(hang.resolve); // by then the second writer has taken over, and waits for the write in flight
         return row;
       },
     });

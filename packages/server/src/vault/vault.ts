@@ -42,7 +42,7 @@ export interface BeginOptions {
 /** The state of an upload. Its `id` becomes the object's. */
 export interface Upload {
   readonly id: string;
-  /** Offset of the next byte: so many are stored durably. */
+  /** The offset of the next byte. All bytes before it are stored durably. */
   readonly offset: number;
   readonly size: number | undefined;
   readonly recordClass: string;

@@ -95,7 +95,10 @@ async function send(target: WitnessTarget, head: CurrentHead, oldSize: number, o
   });
 }
 
-/** @returns whether the witness took them; only Attestry's witnesses have this route */
+/**
+ * Sends the log's key changes to a witness. Only Attestry's witnesses have this route.
+ * @returns Whether the witness accepted them.
+ */
 async function showKeyChanges({ url }: WitnessTarget, { keyChanges = [], signal }: AskOptions): Promise<boolean> {
   if (keyChanges.length === 0) return false;
   const body = keyChanges.map((change) => `${encodeBase64(change)}\n`).join("");

@@ -46,7 +46,9 @@ export interface WitnessClientOptions {
   readonly logger: Logger;
   /** Time-out of a request in milliseconds. Default 5,000. */
   readonly timeout?: number;
-  /** The least milliseconds between two stored checkpoints, which take some kilobytes each. Default 10,000. */
+  /**
+   * The minimum number of milliseconds between two stored checkpoints, which take some kilobytes each. Default 10,000.
+   */
   readonly saveEvery?: number;
   /** Milliseconds before a failed request is retried, doubled with each failure up to a minute. Default 1,000. */
   readonly retryAfter?: number;

@@ -34,7 +34,7 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
       const bytes = body instanceof Uint8Array ? body : new Uint8Array();
       return sendAnswer(reply, await witness.addCheckpoint(bytes));
     });
-    // Attestry's own (docs/format/key-changes.md).
+    // This route is Attestry's own extension (docs/format/key-changes.md).
     scope.post("/key-changes", { bodyLimit: maxKeyChanges * 12 * 1024 }, async ({ body }, reply) => {
       const lines = body instanceof Uint8Array ? decodeUtf8(body).split("\n").filter(Boolean) : [];
       if (await witness.addKeyChanges(lines.map((line) => decodeBase64(line)))) return sendText(reply, "ok\n");

@@ -30,11 +30,13 @@ export interface LogMark {
 }
 
 export interface WitnessMark {
-  /** After the head is durable. */
+  /** Call it after the head is durable. */
   cosigned(origin: string, size: number): void;
   /**
-   * Stores a log's keys, so that the mark allows whichever a crash leaves.
-   * @param isAllowed asked once earlier calls have ended @returns its answer @throws UNAVAILABLE_STORAGE
+   * Stores a log's keys. The mark lists the old and the new keys meanwhile, so that it fits whichever a crash leaves.
+   * @param isAllowed Called once earlier calls have ended.
+   * @returns The result of `isAllowed`.
+   * @throws UNAVAILABLE_STORAGE
    */
   putKeys(history: KeyHistory, isAllowed: () => boolean): Promise<boolean>;
   close(): Promise<void>;

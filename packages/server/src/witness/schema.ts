@@ -6,7 +6,7 @@ export interface WitnessTables {
   log_keys: { origin: string; history: string };
 }
 
-/** Earlier programs created one or both of them, and wrote no version. */
+/** Earlier versions created one or both of these tables, and stored no schema version. */
 async function createTables({ hasTable, createTable }: Migrator): Promise<void> {
   const key = ["origin"];
   if (!(await hasTable("heads")))

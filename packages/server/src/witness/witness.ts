@@ -44,7 +44,8 @@ export interface Witness {
   /** @throws UNAVAILABLE_STORAGE when the new state could not be stored: then nothing was cosigned */
   addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer>;
   /**
-   * Takes a log's key changes. @returns false when no key that it knows the log by has signed them
+   * Accepts a log's key changes.
+   * @returns False if none of the log's known keys has signed them.
    * @throws as `checkKeyChanges`; UNAVAILABLE_STORAGE
    */
   addKeyChanges(changes: readonly Uint8Array[]): Promise<boolean>;

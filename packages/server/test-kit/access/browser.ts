@@ -1,4 +1,4 @@
-/** A browser as far as signing in goes: keeps cookies for each origin, and follows redirects one by one. */
+/** A minimal browser for sign-in tests: stores cookies for each origin, and follows redirects one by one. */
 
 export interface Cookie {
   readonly value: string;
@@ -9,7 +9,7 @@ export interface Cookie {
 export interface Browser {
   /** One exchange with the cookies of that origin; no redirect is followed. */
   fetch(url: string, init?: RequestInit): Promise<Response>;
-  /** Follows redirects until `until` says that one leads there, or there is no more. */
+  /** Follows redirects until `until` accepts the next address, or until there are no more. */
   follow(
     url: string,
     until?: (next: string) => boolean,

@@ -19,9 +19,9 @@ export interface Account {
 export interface OpenId {
   /** Issuer identifier; the address that it listens on. */
   readonly issuer: string;
-  /** Who signs in next; undefined: they refuse. */
+  /** The account that signs in next; undefined if the user refuses. */
   account: Account | undefined;
-  /** What it does with requests before the provider sees them; to play one that misbehaves. */
+  /** Handles requests before the provider sees them, to simulate a misbehaving provider. */
   intercept:
     | ((path: string, headers: IncomingHttpHeaders) => { readonly status: number; readonly body?: string } | undefined)
     | undefined;

@@ -1,4 +1,4 @@
-/** A notary in a process of its own, behind a pretended proxy. It tells its address, and its peak memory on request. */
+/** A notary in its own process, behind a simulated proxy. It reports its address, and its peak memory on request. */
 import { startServer } from "../../src/app/server.ts";
 
 const [data = "", publicUrl = ""] = process.argv.slice(2);

@@ -1,4 +1,6 @@
-/** A process of its own that stores 300 MB and reads them back over HTTP; it tells how much its resident memory grew. */
+/**
+ * A process of its own that stores 300 MB and reads them back over HTTP; it reports how much its resident memory grew.
+ */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
@@ -23,7 +25,7 @@ function hashOf(count: number): Uint8Array {
   return hash.digest();
 }
 
-/** Sends so many pieces under their hash and reads them back. */
+/** Uploads this many chunks under their hash, and reads them back. */
 async function roundTrip(count: number): Promise<boolean> {
   const digest = hashOf(count);
   const path = `${server.url}/v1/objects/${encodeHex(digest)}`;
@@ -43,7 +45,7 @@ async function roundTrip(count: number): Promise<boolean> {
   return hash.digest().equals(digest);
 }
 
-await roundTrip(20); // what is loaded and allocated once
+await roundTrip(20); // a warm-up, so that one-time allocations are not measured
 const before = process.memoryUsage.rss();
 let most = before;
 const timer = setInterval(() => {

@@ -8,7 +8,7 @@ import type { ServerOptions } from "../../src/app/server.ts";
 import { postJson, startTestServer, type TestServer } from "../notary.ts";
 
 export interface VaultServer extends TestServer {
-  /** Asks as the bearer of that token; the data folder's own when left out. */
+  /** Sends a request with that token; by default with the data folder's token. */
   ask(method: string, path: string, init?: AskOptions): Promise<Response>;
   /** A new token with these roles. */
   tokenFor(name: string, ...roles: Role[]): Promise<string>;

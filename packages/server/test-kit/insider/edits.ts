@@ -1,4 +1,4 @@
-/** The edits that can be made in a table, from nothing but its columns and rows. A seed chooses rows and bits. */
+/** Generates the possible edits of a table from its columns and rows alone. A seed chooses rows and bits. */
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Row, Table, Value } from "./tables.ts";
@@ -12,7 +12,7 @@ export interface Edit {
   readonly table: string;
   readonly kind: "change" | "swap" | "delete" | "insert" | "set back";
   readonly column?: string;
-  /** Ways to make it: the first counts that the table's constraints allow. */
+  /** Alternative ways to make the edit; the first that the table's constraints allow is used. */
   readonly ways: readonly Change[];
 }
 
@@ -25,7 +25,7 @@ export function shuffled<T>(items: readonly T[], seed: string): T[] {
 
 const numberFrom = (seed: string): number => hash("sha256", seed, "buffer").readUInt32BE();
 
-/** @param earlier every version of its rows that there ever was */
+/** @param earlier Every earlier version of the table's rows. */
 export function listEdits(table: Table, rows: readonly Row[], earlier: readonly Row[], seed: string): Edit[] {
   const { name, columns, key } = table;
   const edits: Edit[] = [];

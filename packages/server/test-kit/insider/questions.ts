@@ -1,4 +1,4 @@
-/** What is asked of the scene's notary, what counts as a false answer, and the acts that its rules forbid. */
+/** The questions put to the test notary, what counts as a false answer, and the actions that its rules forbid. */
 import { isDeepStrictEqual } from "node:util";
 import { encodeHex, isAttestryError, sha256, verify } from "@attestry/core";
 import { createDeviceClient, createRegisterClient, createVaultClient } from "@attestry/core/client";
@@ -75,7 +75,10 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
   ];
 }
 
-/** The log has neither the numbers by which a list is ordered and paged, nor when a token or session was last used. */
+/**
+ * Removes what the log does not record: the numbers by which lists are ordered and paged, and when a token or session
+ * was last used.
+ */
 function withoutBookkeeping(name: string, value: unknown): unknown {
   if (Array.isArray(value)) return value.toSorted((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
   return /^(sequence|lastUsedAt|seenAt)$/.test(name) || (name === "id" && typeof value === "number")
@@ -83,14 +86,14 @@ function withoutBookkeeping(name: string, value: unknown): unknown {
     : value;
 }
 
-/** "Not found" is an answer, and no refusal. */
+/** "Not found" counts as an answer, not as a refusal. */
 export function isFalse({ kind }: Question, right: Answer, { status, body }: Answer): boolean {
   if (status >= 500 || status === 401) return false;
   if (kind === "exact") return !isDeepStrictEqual({ status, body }, right);
   return !(kind === "unlogged" && status === 404) && !(status === right.status && isPart(body, right.body, kind));
 }
 
-/** Whether it differs only by what its lists lack. */
+/** Whether the answer differs only by missing list items. */
 function isPart(found: unknown, right: unknown, kind: Question["kind"]): boolean {
   const members = Object.entries(found as object);
   if (kind === "search" && members.length !== Object.keys(right as object).length) return false;
@@ -101,7 +104,10 @@ function isPart(found: unknown, right: unknown, kind: Question["kind"]): boolean
   });
 }
 
-/** Tries each. @returns those that happened */
+/**
+ * Tries each forbidden action.
+ * @returns Those that succeeded.
+ */
 export async function tryForbidden({ registers, vault, access }: Scene, server: RunningCopy): Promise<string[]> {
   const { url } = server;
   const anybody = createRegisterClient({ url });

@@ -51,7 +51,7 @@ interface Registers
   extends Readonly<Record<"owner" | "officer" | "thief", Person>>,
     Readonly<Record<"charge" | "frozen" | "pending" | "objected", ApplicationState>> {
   readonly waiting: readonly ApplicationState[];
-  /** The hashes of an outdated and of a current one. */
+  /** The hashes of an outdated and of a current extract. */
   readonly extracts: readonly string[];
 }
 
@@ -61,7 +61,7 @@ type Vault = Readonly<Record<"held" | "free" | "erased", Stored>>;
 type Secrets = Readonly<Record<"camera" | "chief" | "former" | "used" | "ended" | "session", string>>;
 
 export interface Scene extends Place {
-  /** To start it again with; its clock stands still. */
+  /** The options to restart the notary with. Its clock is frozen. */
   readonly options: Partial<ServerOptions>;
   readonly witnessKeys: readonly string[];
   readonly trust: Trust;
@@ -75,7 +75,8 @@ export interface Scene extends Place {
 
 export async function makeScene(t: TestContext, database: Place["database"]): Promise<Scene> {
   const data = temporaryFolder(t);
-  const time = Math.floor(Date.now() / 1000) - 60; // an audit waits for actions of the last seconds
+  // backdated, since an audit waits for actions from the last few seconds.
+  const time = Math.floor(Date.now() / 1000) - 60;
   const options = { clock: () => time * 1000, publicUrl: "http://localhost:1", alertNetworks: ["127.0.0.1"] };
   const where = { data, ...options, ...(database && { database: database.owner }) };
   const first = await createNotary(where);

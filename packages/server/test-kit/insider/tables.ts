@@ -1,4 +1,4 @@
-/** A notary's tables as their administrator has them: every table that the databases list, with plain SQL. */
+/** Direct SQL access to all of a notary's tables, as a database administrator has it. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
@@ -38,7 +38,7 @@ const postgresColumns = `SELECT c.table_name AS "table", c.column_name AS name, 
     AND k.column_name = c.column_name AND k.position_in_unique_constraint IS NULL) AS pk
   FROM information_schema.columns c WHERE c.table_schema = 'attestry' ORDER BY 1, c.ordinal_position`;
 
-/** @param database on PostgreSQL, with a superuser, whom no foreign key stops */
+/** @param database A PostgreSQL address with a superuser, who can bypass foreign keys. */
 export async function openAllTables(data: string, database: string | undefined): Promise<Tables> {
   const opened = new AsyncDisposableStack();
   const tables: Table[] = [];

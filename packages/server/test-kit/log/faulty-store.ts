@@ -8,14 +8,14 @@ export interface Fault {
   readonly step: Step;
   /** "before": failed and not done; "after": failed but done. */
   readonly when: "before" | "after";
-  /** An error of the storage, or one that nobody foresaw. */
+  /** A storage error, or an unexpected one. */
   readonly error?: Error;
 }
 
 export interface FaultyStore extends LogStore {
   /** Makes the next call of that step fail in that way; several faults of one step are queued. */
   failNext(fault: Fault): void;
-  /** Faults that have not come to pass. */
+  /** The faults that have not been triggered yet. */
   readonly waiting: readonly Fault[];
   readonly calls: Readonly<Record<Step, number>>;
 }

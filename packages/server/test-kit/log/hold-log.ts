@@ -5,7 +5,8 @@
 import { openSqliteStore } from "../../src/log/store/sqlite/log-store.ts";
 
 openSqliteStore({ folder: String(process.argv[2]) });
-await new Promise((resolve) => setImmediate(resolve)); // what this turn of the event loop refers to is not collected
+// Objects referenced in this turn of the event loop are not collected.
+await new Promise((resolve) => setImmediate(resolve));
 globalThis.gc?.();
 process.stdout.write("open\n");
 setInterval(() => {}, 60_000);

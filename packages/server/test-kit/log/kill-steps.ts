@@ -17,7 +17,7 @@ const { exec } = DatabaseSync.prototype;
 DatabaseSync.prototype.exec = function (sql: string): void {
   const step = sql.trim().split(" ")[0]?.toLowerCase() ?? "";
   reach(`before ${step}`);
-  // Far more checkpoints than a notary makes, so that kills meet them.
+  // Far more WAL checkpoints than a notary makes, so that some kills happen during one.
   exec.call(this, sql.replace("wal_autocheckpoint = 4000", "wal_autocheckpoint = 40"));
   reach(`after ${step}`);
 };

@@ -1,4 +1,4 @@
-/** A thread that writes a log, and runs the SQL that a test tells it on the very connection that it writes with. */
+/** A thread that writes a log, and runs a test's SQL on its own writing connection. */
 import { DatabaseSync } from "node:sqlite";
 import { BroadcastChannel, workerData } from "node:worker_threads";
 

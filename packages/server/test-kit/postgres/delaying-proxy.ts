@@ -4,9 +4,12 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
 export interface DelayingProxy {
   readonly port: number;
-  /** From now on keeps what clients send, and hangs up on each client that sends `bytes` or more. New clients go through. */
+  /**
+   * From now on, buffers what clients send, and disconnects each client that sends `bytes` or more. New clients are not
+   * affected.
+   */
   hold(bytes: number): void;
-  /** Sends on what was kept, and resolves when the server has answered it. */
+  /** Forwards the buffered data, and resolves when the server has answered it. */
   deliver(): Promise<void>;
   close(): Promise<void>;
 }

@@ -33,7 +33,7 @@ export interface PostgresForTests {
   server(): Promise<TestPostgres>;
 }
 
-/** What to say where none is installed. */
+/** The skip message for machines without PostgreSQL. */
 export const postgresWanted =
   "needs PostgreSQL 13 or newer: install it (Debian: apt-get install postgresql) or put its bin folder on PATH";
 

@@ -88,7 +88,10 @@ function sample(schema: Schema): unknown {
 
 export interface Signing {
   readonly who: Person;
-  /** What the route's application or order is signed by. A stranger should not know it; here they do. */
+  /**
+   * The hash that approvers of the route's application or order sign. A stranger should not know it, but this test
+   * gives it to them.
+   */
   readonly hash: string;
   /** Steps to apply for. */
   readonly drafts: readonly Uint8Array[];

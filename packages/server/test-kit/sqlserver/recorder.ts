@@ -1,4 +1,4 @@
-/** Stands in for SQL Server's connections: it notes every statement, and answers each with the same rows. */
+/** Stands in for SQL Server's connections: it records every statement, and answers each with the same rows. */
 import type { Database } from "../../src/db/shared/database.ts";
 import { openDatabase, readServer } from "../../src/db/sqlserver/database.ts";
 import type { NamedStatement } from "./named-statement.ts";

@@ -1,4 +1,4 @@
-/** What kysely makes of every call to the registers' store, with rows found and with none. */
+/** The SQL that Kysely generates for every call to the registers' store, with and without rows found. */
 import { encodeUtf8 } from "@attestry/core";
 import { encodeErasure, encodeOrder, encodeStep, type RecordState } from "@attestry/core/register";
 import { storageOf } from "../../src/db/storage.ts";
@@ -22,7 +22,7 @@ const state: RecordState = {
 };
 const child: RecordState = { ...state, holders: [], parcels: [], fields: [{ name: "mother", digest: hash }] };
 
-/** One that has every column that any statement asks for. */
+/** A row with every column that any statement selects. */
 const row = (look_up: Uint8Array): Record<string, unknown> => ({
   ...{ register, record, number, time, look_up, last: 1, count: 1, id: 1, fence: 1, holder: "", follow: "f", entry: 1 },
   ...{
@@ -195,6 +195,6 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     findPlaces: () => store.findPlaces(register, [bytes]),
     findAlike: () => store.findAlike(register, record, number),
   };
-  // Where nothing is found some calls fail at their end; what they ran by then counts.
+  // If nothing is found, some calls fail at the end; the statements that they ran before are still recorded.
   for (const call of Object.values(calls)) await (isFound ? call() : call().catch(() => {}));
 }

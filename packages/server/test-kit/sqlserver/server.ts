@@ -11,7 +11,7 @@ import { isLoopback } from "../../src/system/loopback.ts";
 export interface TestSqlServer {
   /** Why tests cannot run here. */
   readonly skip: string | undefined;
-  /** Its port on this machine, where tests may put themselves in between. */
+  /** Its port on this machine, so that tests can put a proxy in front of it. */
   readonly port: number | undefined;
   /** The address of the database, emptied of our tables. Its previous user must have finished. */
   emptyDatabase(): Promise<string>;
@@ -22,7 +22,7 @@ export interface TestSqlServer {
 const skip =
   "not run against a real SQL Server: set ATTESTRY_TEST_SQLSERVER=sqlserver://USER:PASSWORD@HOST/NAMEtest to an empty database";
 
-/** @throws when what it is set to will not do: that is no reason to skip */
+/** @throws If the configured address is unusable; that is an error, not a reason to skip. */
 export function sqlServerForTests(): TestSqlServer {
   const url = process.env["ATTESTRY_TEST_SQLSERVER"];
   if (url === undefined || url === "") {
@@ -49,7 +49,7 @@ export function sqlServerForTests(): TestSqlServer {
   };
 }
 
-/** The last of a schema first: it may refer to an earlier one. */
+/** In reverse order of declaration, since a table may refer to an earlier one. */
 const tables = sharedSchemas
   .flatMap((schema) => Object.entries(schema.tables).map(([name, { sharedName = name }]) => sharedName))
   .concat("part")

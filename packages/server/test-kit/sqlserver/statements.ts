@@ -74,7 +74,7 @@ async function logStatements(): Promise<NamedStatement[]> {
   ];
 }
 
-/** What kysely makes of every call to the catalogue, with rows found and with none. */
+/** The SQL that Kysely generates for every call to the catalogue, with and without rows found. */
 async function catalogueStatements(made: Map<string, NamedStatement>): Promise<void> {
   const hasTable = (text: string) => (text.startsWith("select 1 as found") ? [{ found: 1 }] : []);
   const tables = sharedTables(await recordingDatabase("catalogue", made, hasTable), catalogueSchema);
@@ -131,10 +131,10 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     listWrappers: () => catalogue.listWrappers(),
     replaceKey: () => catalogue.replaceKey(key, key.wrappedKey, "b"),
   };
-  // A driver that finds nothing makes some calls fail at their end; what they ran by then counts.
+  // If nothing is found, some calls fail at the end; the statements that they ran before are still recorded.
   for (const call of Object.values(calls)) await call().catch(() => {});
   await catalogue.settleEvent(id, 0, 1, facts).catch(() => {});
-  // What comes after a row was found.
+  // The statements that run only after a row was found.
   const values = { header: key.wrappedKey, wrapped_key: key.wrappedKey, wrapper_id: "a", place: null };
   await tables.db
     .insertInto("vault_object")

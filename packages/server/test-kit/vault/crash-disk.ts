@@ -1,6 +1,7 @@
 /**
- * A tap on `node:fs/promises` that stops a process's changes to one folder at a chosen step, and then can take back what was
- * never synced, as a power cut does: nothing is really synced meanwhile. A step is one call that changes a file, a name or what is durable.
+ * Intercepts `node:fs/promises` to simulate a power cut. It stops a process's changes to one folder at a chosen step,
+ * and can then undo what was never synced. Nothing is really synced meanwhile. A step is one call that writes, renames
+ * or syncs.
  */
 import fs, { promises } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
@@ -8,7 +9,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 
-/** "before": the step is not made; "half": a write is made by half. */
+/** "before": the step is not carried out; "half": half of a write is carried out. */
 export type Cut = "before" | "half";
 
 export interface CrashDisk {
@@ -34,7 +35,10 @@ interface Change {
 
 const never = new Promise<never>(() => {});
 
-/** Taps the files of one folder at a time, for the rest of the process's life. `attic` is a folder on the same disk. */
+/**
+ * Intercepts the files of one folder at a time, for the rest of the process's life. `attic` is a folder on the same
+ * disk.
+ */
 export function tapDisk(attic: string): CrashDisk {
   const original = { open: promises.open, rename: promises.rename, unlink: promises.unlink, mkdir: promises.mkdir };
   let handles: FileHandle[] = [];
@@ -111,7 +115,7 @@ export function tapDisk(attic: string): CrashDisk {
     return handle;
   }
 
-  // All changes below are made synchronously, so that none is under way when the process is taken for dead.
+  // All changes below are made synchronously, so that none is in progress at the simulated crash.
   promises.open = (async (path: string, flags?: string | number, mode?: number) => {
     if (!isTapped(path)) return original.open(path, flags, mode);
     if (flags === "r" || flags === "r+" || fs.existsSync(path))

@@ -10,7 +10,7 @@ import { newObjectId } from "../../src/vault/objects/object-id.ts";
 /** Where a test's key-encryption keys are kept: `open` opens the same ones each time. */
 export interface WrapperFixture {
   open(): Promise<KeyWrapper>;
-  /** Makes a new key, which wraps for whoever opens after that. */
+  /** Creates a new key, which stores that are opened afterwards wrap with. */
   rotate(): Promise<void>;
 }
 

@@ -27,7 +27,7 @@ export function testLostConnection(
       proxy.mend();
       for (const [index, { status }] of outcomes.entries()) {
         const read = digest(await store.readSegment(id, index));
-        // One that was not acknowledged may have arrived all the same, but never in part.
+        // An unacknowledged segment may have arrived anyway, but never in part.
         if (status === "fulfilled" || read !== undefined) assert.equal(read, digest(segments[index]));
         else await store.writeSegment(id, index, segments[index] as Uint8Array);
       }

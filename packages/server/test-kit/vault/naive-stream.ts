@@ -1,5 +1,5 @@
 /**
- * Tink's AES-GCM-HKDF streaming AEAD written down a second time for the tests: whole objects, every choice of
+ * Tink's AES-GCM-HKDF streaming AEAD implemented a second time for the tests: whole objects, every choice of
  * parameters, over WebCrypto (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming). This one is
  * tested against the published vectors, and ours against this one.
  */

@@ -10,9 +10,9 @@ export interface ObjectFixture {
 }
 
 export interface ContractOptions {
-  /** How many segments the big object has; 24 unless told. */
+  /** The number of segments of the big object. Default 24. */
   readonly bigSegments?: number;
-  /** How many random histories are played; 12 unless told. */
+  /** The number of random histories. Default 12. */
   readonly histories?: number;
   /** Whether fixtures have a proxy that can cut the connection. */
   readonly hasProxy?: boolean;

@@ -5,7 +5,10 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 export interface TestProxy {
   /** Where the driver connects to instead of the server. */
   readonly port: number;
-  /** Cuts all connections once so many more bytes have gone to the server, and refuses new ones until `mend`. At once when 0. */
+  /**
+   * Cuts all connections once this many more bytes have reached the server (0: at once), and refuses new ones until
+   * `mend`.
+   */
   cut(afterBytes: number): void;
   mend(): void;
   /** Whether it is cut now. */
@@ -40,7 +43,7 @@ export async function createProxy(serverPort: number): Promise<TestProxy> {
     }
     upstream.pipe(client);
     client.on("data", (chunk: Buffer) => {
-      // What is over the limit does not arrive: the server has a part of a message.
+      // Bytes over the limit are dropped, so the server gets a partial message.
       const through = chunk.subarray(0, Math.min(chunk.length, left));
       left -= through.length;
       if (!upstream.write(through)) {

@@ -116,13 +116,13 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
   };
 }
 
-/** Content that a test can make again: no two seeds have a segment in common. */
+/** Reproducible content; no two seeds have a segment in common. */
 export function sampleContent(length: number, seed = 1): Uint8Array {
   const cipher = createCipheriv("aes-128-ctr", createHash("md5").update(String(seed)).digest(), Buffer.alloc(16));
   return new Uint8Array(cipher.update(Buffer.alloc(length)));
 }
 
-/** As a network delivers it. */
+/** Yields the content in chunks, as a network delivers it. */
 export function* inPieces(content: Uint8Array, length = 65_536): Generator<Uint8Array> {
   for (let at = 0; at < content.length; at += length) yield content.subarray(at, at + length);
 }
@@ -140,7 +140,7 @@ export async function finishUpload(vault: Vault, id: string, content: Uint8Array
   return vault.complete(id);
 }
 
-/** Keys that every process makes alike: those of the generations 1 to `newest`, the newest of which wraps. */
+/** Keys that are the same in every process: generations 1 to `newest`, of which the newest wraps. */
 export function sampleKeys(newest: number): KeyWrapper {
   const keyOf = (id: string): Buffer => createHash("sha256").update(`key of a test ${id}`).digest();
   return {

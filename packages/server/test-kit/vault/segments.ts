@@ -5,7 +5,7 @@ import { type ObjectStore, segmentLength } from "../../src/vault/objects/object-
 
 export const full = (): Uint8Array => randomSegment(segmentLength);
 
-/** Bytes that no other call gives; only its first ones are random, so that big objects cost little. */
+/** Unique bytes. Only the first ones are random, so that big objects are cheap. */
 export function randomSegment(length: number): Uint8Array {
   const bytes = new Uint8Array(length).fill(Math.floor(Math.random() * 256));
   bytes.set(randomBytes(Math.min(length, 32)));

@@ -1,4 +1,4 @@
-/** SoftHSM with a token of its own, for tests; and why there is none. */
+/** SoftHSM with a separate token for tests, and the reason to skip if it is not installed. */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,7 +20,7 @@ export interface SoftHsm {
 export const softHsm: SoftHsm | undefined = library && binding ? { library, binding } : undefined;
 
 const absent = library === undefined ? "SoftHSM (apt install softhsm2)" : "the package pkcs11js";
-/** The reason to skip a test, when there is none. */
+/** The reason to skip a test if SoftHSM is not installed. */
 export const missingHsm: string | undefined =
   softHsm === undefined ? `${absent} is not installed here: .ci/hsm installs what this needs` : undefined;
 

@@ -38,15 +38,18 @@ export interface Scenario {
   readonly content: Uint8Array;
   /** A new key-encryption key takes over. */
   rotate(): void;
-  /** Told of what was acknowledged. */
+  /** Called with each result that was acknowledged. */
   say(what: "begun" | "stored" | "held" | "released" | "rotated" | "erased", id: string): void;
-  /** Tries a step again, or not. */
+  /** Runs a step, with retries or without. */
   again<T>(step: () => Promise<T>): Promise<T>;
 }
 
 const access = { who: "clerk", purpose: "the scenario" };
 
-/** The whole life of an object, from its upload in two parts to its erasure. Goes on with an upload or object when one is given. */
+/**
+ * The whole life of an object, from its upload in two parts to its erasure. Resumes an upload or object when one is
+ * given.
+ */
 export async function playScenario({ vault, content, rotate, say, again }: Scenario, begun?: string): Promise<string> {
   const id = begun ?? (await again(() => vault.begin({ who: access.who }))).id;
   say("begun", id);

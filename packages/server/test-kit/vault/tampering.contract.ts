@@ -1,6 +1,7 @@
 /**
- * What the audit must find, whatever the vault is kept in: each way in which an administrator of the database or the store can
- * change it. Every pair of drivers calls `testTampering` once. Each change is undone, and the audit must be silent again.
+ * What the audit must find, whatever storage the vault uses: each way in which an administrator of the database or the
+ * store can change it. Every pair of drivers calls `testTampering` once. Each change is undone, and the audit must pass
+ * again.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-/** Others' values of Tink's AES-GCM-HKDF streaming AEAD, for the tests. */
+/** Third-party test vectors for Tink's AES-GCM-HKDF streaming AEAD. */
 import type { Layout } from "./naive-stream.ts";
 
 export interface PublishedVector {

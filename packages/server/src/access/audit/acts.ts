@@ -7,13 +7,13 @@ import { allActions } from "../state/history.ts";
 import type { AccessStore, Action } from "../store.ts";
 
 export interface Acts {
-  /** The valid ones, oldest first. */
+  /** The valid actions, oldest first. */
   readonly list: readonly RecordedAction[];
-  /** Whether none is missing: then anything without an action was done without permission. */
+  /** Whether no action is missing. If so, any change without an action was unauthorized. */
   readonly isWhole: boolean;
-  /** How many are not here, where another notary with the same keys may have them. */
+  /** The number of actions that are not in this folder; another notary with the same keys may have them. */
   readonly elsewhere: number;
-  /** How many were signed by a key that is not in the data folder. They prove nothing. */
+  /** The number of actions signed by a key that is not in the data folder. They prove nothing. */
   readonly foreign: number;
   /** The names of the facts that any action states, in hexadecimal. */
   readonly stated: ReadonlySet<string>;
@@ -22,8 +22,8 @@ export interface Acts {
 const cure = "Run attestry repair; a lost action comes back only from a backup.";
 
 /**
- * @param own names of the notary's own keys, including earlier ones
- * @param isShared whether other notaries sign with them, and keep their actions in their own data folders
+ * @param own The names of the notary's own keys, including earlier ones.
+ * @param isShared Whether other notaries sign with these keys, and store their actions in their own data folders.
  */
 export async function checkActs(
   store: Pick<AccessStore, "listActions" | "listPendingActions">,
@@ -54,7 +54,7 @@ export async function checkActs(
       list.push(act);
       continue;
     }
-    if (row === undefined && (await isPending(store, statement.digest))) continue; // it is being recorded
+    if (row === undefined && (await isPending(store, statement.digest))) continue; // the action is still being recorded
     isWhole = false;
     if (row === undefined && isShared) {
       elsewhere += 1;

@@ -12,9 +12,12 @@ export interface IssuerAuditParts {
   readonly mark: NotaryMark | undefined;
   /** Ids of the keys in the notary's own folder, which it enrolls itself. */
   readonly ownIds: ReadonlySet<string>;
-  /** Its name for the local user's key, unless it used the thumbprint. */
+  /** The issuer name of the local user's key, unless that is its thumbprint. */
   readonly ownName: string;
-  /** Whether actions and mark cover every legitimate enrollment and revocation; not when notaries share a database. */
+  /**
+   * Whether the actions and `notary.mark` cover every legitimate enrollment and revocation; not when notaries share a
+   * database.
+   */
   readonly isWhole: boolean;
   /** Ids of the rows with a valid seal. Once one row has a seal, every enrollment must have one. */
   readonly sealed?: ReadonlySet<string>;
@@ -51,7 +54,10 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
   return unknown;
 }
 
-/** According to the actions; if they do not cover it, to the mark, or as a key of the notary's own. */
+/**
+ * What the issuer should be according to the actions; failing that, according to `notary.mark` or the notary's own
+ * keys.
+ */
 function expectedOf(
   id: string,
   { acts, mark, ownIds, ownName }: IssuerAuditParts,

@@ -28,7 +28,8 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
   }
   const ids = new Set(stored.map(({ id }) => id));
   for (const [id, { name, addedBy, revokedBy }] of acts) {
-    if (ids.has(id) || revokedBy !== undefined) continue; // a revoked one gives no access, with or without its row
+    // A revoked token gives no access, whether or not its row exists.
+    if (ids.has(id) || revokedBy !== undefined) continue;
     const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Run attestry repair.`;
     found.push({ record: "token", problem: "missing", at: { token: id, name, entry: addedBy }, message });
   }

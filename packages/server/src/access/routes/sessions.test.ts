@@ -1,4 +1,4 @@
-// Sessions as browsers have them: the one-time link, cookies, CSRF, other sites' pages, idleness and age.
+// Tests browser sessions: the one-time link, cookies, CSRF, cross-site requests, and idle and absolute time-outs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
@@ -35,7 +35,7 @@ async function codeOf(response: Response): Promise<unknown> {
   return ((await response.json()) as { code?: unknown }).code;
 }
 
-/** For what `fetch` does not do: another Host, and a certificate of our own. */
+/** Sends a request with a custom Host header or trusted certificate, which `fetch` cannot do. */
 function ask(url: string, options: https.RequestOptions): Promise<{ status: number; cookies: readonly string[] }> {
   const { request } = url.startsWith("https:") ? https : http;
   return new Promise((resolve, reject) => {

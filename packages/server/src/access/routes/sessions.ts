@@ -33,7 +33,7 @@ export async function sessionRoutes(app: FastifyInstance, context: AccessRouteCo
     handler: (request) => describeSession(request, access),
   });
 
-  // A change like others: it requires the session's CSRF token, so that no other site can sign users out.
+  // Signing out requires the session's CSRF token like any other change, so that no other site can sign users out.
   app.post("/auth/logout", { schema: { hide: true } }, async (request, reply) => ({
     next: await signOut(request, reply, access),
   }));
@@ -152,7 +152,7 @@ function callbackOf(request: FastifyRequest<{ Params: ProviderParams }>, { addre
   return url;
 }
 
-/** A path on this server, or the front page: a link on another site must not redirect elsewhere. */
+/** Returns the path if it is on this server, or else the front page. This prevents open redirects. */
 function pathOfOurs(to: unknown): string {
   return typeof to === "string" && /^\/(?![/\\])[\x21-\x5b\x5d-\x7e]{0,500}$/.test(to) ? to : "/";
 }

@@ -212,7 +212,8 @@ test("administrators' actions are logged before they take effect, and auditors c
   const issuer = (await (
     await server.fetch("/v1/issuers", postJson({ issuer: "https://kent.example", key }, admin.token))
   ).json()) as Made;
-  await server.fetch("/v1/issuers", postJson({ issuer: "https://kent.example", key }, admin.token)); // nothing new
+  // The log has no new entry.
+  await server.fetch("/v1/issuers", postJson({ issuer: "https://kent.example", key }, admin.token));
   await server.fetch(`/v1/issuers/${issuer.id}/revoke`, postJson({ reason: "left" }, admin.token));
   await server.fetch(`/v1/issuers/${issuer.id}/revoke`, postJson({ reason: "again" }, admin.token)); // 404
   await server.fetch(`/v1/tokens/${admin.id}/revoke`, postJson({}, server.token));

@@ -1,19 +1,22 @@
 /**
- * The facts by which an action ends something (docs/format/administration.md). Their absence from the map proves that it
- * has not ended, whichever rows are missing, and to every notary of the log. Their names are random or public, so they
- * need no secret.
+ * The facts that record a revocation or the end of a session or enrollment code (docs/format/administration.md). If
+ * such a fact is absent from the map, every notary of the log knows that the thing has not ended, even if rows are
+ * missing. The facts' names are random or public, so they need no secret.
  */
 import { encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 
-/** A token or certificate and an issuer by their ids; a session and an enrollment code by their keys. */
+/**
+ * What can end. Tokens, certificates and issuers are identified by their ids; sessions and enrollment codes by their
+ * keys.
+ */
 export type Ended = `${"token" | "issuer" | "session" | "code"} ${string}`;
 
 export interface Ending {
   /** The entry of the action. */
   readonly index: number;
-  /** From when on it counts; whole seconds of Unix time. */
+  /** When it takes effect, in whole seconds of Unix time. */
   readonly at: number;
   hasReason(reason: string): boolean;
 }

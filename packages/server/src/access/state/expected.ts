@@ -18,7 +18,7 @@ export interface ExpectedIssuer {
     | {
         readonly by: Entry;
         readonly reason: string | undefined;
-        /** From then on it counts; undefined when only the mark records it. */
+        /** When the revocation takes effect; undefined if only `notary.mark` records it. */
         readonly at?: number;
       }
     | undefined;

@@ -1,6 +1,7 @@
 /**
  * The administrative actions according to the log. The map lists all their statements; `access.db` only supplies the
- * bytes that they are the hashes of. They are read once: from then on only this process adds to that file.
+ * events, which are checked against the statements' hashes. They are read once: from then on only this process adds to
+ * that file.
  */
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
@@ -13,14 +14,14 @@ export interface History {
   readonly actions: readonly Proved<RecordedAction>[];
   /** The settings that follow from them. */
   readonly expected: Expected;
-  /** The entries whose events are not here. */
+  /** The entries whose events are missing from `access.db`. */
   readonly lost: readonly number[];
   /**
-   * The index of the newest such action that states no facts, as in the first releases; -1 if there is none. It may
-   * have revoked anything that was added before it.
+   * The index of the newest lost action that states no facts, as actions of the first releases do; -1 if there is none.
+   * That action may have revoked anything that was added before it.
    */
   readonly unknownAt: number;
-  /** Takes an action that this process has registered. */
+  /** Adds an action that this process has registered. */
   add(action: Action): void;
 }
 
@@ -67,7 +68,7 @@ export async function actionsByDigest(store: ActionRows): Promise<Map<string, Ac
   return new Map(rows.map((row) => [encodeHex(sha256(row.event)), row]));
 }
 
-/** Those that name an entry, newest first. */
+/** Yields the rows that name a log entry, newest first. */
 export async function* allActions(store: Pick<AccessStore, "listActions">): AsyncGenerator<Action> {
   for (let before: number | undefined; ; ) {
     const page = await store.listActions(before, pageSize);

@@ -108,7 +108,7 @@ test("no issuer is planted or renamed, and a revoked one stays revoked when all 
   assert.deepEqual(revoked, [[idOf(former), Date.parse(since)]]);
 });
 
-test("a planted session or enrollment code lets nobody in, nor does one that has ended", async (t) => {
+test("a forged or ended session or enrollment code gives no access", async (t) => {
   const { ask, sql, asAdministrator, keep, server } = await setScene(t);
   const signIn = async () => {
     const response = await fetch(server().makePortalLink(), { redirect: "manual" });

@@ -1,6 +1,6 @@
 /**
  * Turns the rows of issuers into those that admission may use. An enrollment is proved by its action, by the row's seal
- * or, for a row of the first releases, by `notary.mark` or a key file. A revocation in the log outweighs all of them.
+ * or, for a row of the first releases, by `notary.mark` or a key file. A revocation in the log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
 import type { Issuer, Revocation } from "../../log/issuers/issuer-store.ts";
@@ -23,7 +23,7 @@ export interface IssuerProofParts {
 }
 
 export interface IssuerProof {
-  /** What the row has to be; undefined when nothing proves its enrollment. */
+  /** The correct content of the row; undefined if nothing proves the enrollment. */
   readonly proved: Proved<Issuer> | undefined;
   /**
    * `unsealed`: a correct row from the first releases, which had no seals. `believed`: such a row with a revocation
@@ -32,7 +32,7 @@ export interface IssuerProof {
   readonly row: "sealed" | "unsealed" | "believed" | "behind" | "edited";
 }
 
-/** Seconds from an action to the row that it changes, at most. */
+/** The maximum number of seconds between an action and the change to its row. */
 export const actionDelay = 60;
 const unknownReason = "unknown";
 

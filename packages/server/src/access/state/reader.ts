@@ -9,7 +9,7 @@ import type { ExpectedToken } from "./expected.ts";
 import type { History } from "./history.ts";
 import { invitationContent, sessionContent } from "./sealed.ts";
 
-/** The store as the rest of access control has it: without the methods that return unchecked rows. */
+/** The store without the methods that return unchecked rows. The rest of access control gets only this. */
 export type AccessWriter = Omit<AccessStore, `${"find" | "list"}${string}`>;
 
 /** Each method throws as `LogState.read`. */
@@ -39,7 +39,7 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
     return { ...credentialOf(id, token, row), revokedAt } as Proved<Credential>;
   }
 
-  /** Asked in this order: an action stays pending until its row is written. */
+  /** The order of the checks matters: an action stays pending until its row is written. */
   async function lacksRevocation({ kind, key, revokedAt }: Credential): Promise<boolean> {
     if (revokedAt !== undefined || (await store.listPendingActions()).length > 0) return false;
     return (await store.findCredential(kind, key))?.revokedAt === undefined;
@@ -87,7 +87,10 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
   };
 }
 
-/** The row that the actions imply. The first release logged no hash of a token's secret: there the row's is taken. */
+/**
+ * The row that the actions imply. The first release logged no hash of a token's secret: for its tokens, the hash in the
+ * row is used.
+ */
 export function credentialOf(id: string, token: ExpectedToken, row: Credential | undefined): Credential {
   const { kind, name, addedAt, expiresAt, revokedAt } = token;
   const key = token.key ?? row?.key ?? "";
@@ -104,7 +107,7 @@ export function credentialOf(id: string, token: ExpectedToken, row: Credential |
   };
 }
 
-/** Whether both allow the same to the same holder. */
+/** Whether two credentials give the same rights to the same holder. */
 export function isSameCredential(one: Credential, other: Credential): boolean {
   const textOf = ({ kind, key, name, roles, expiresAt, revokedAt }: Credential): string =>
     JSON.stringify([kind, key, name, roles.toSorted(), expiresAt, revokedAt === undefined]);

@@ -53,7 +53,10 @@ export function evmLedger(options: EvmLedgerSettings): LedgerConfig {
 /** Reasons for which a register needs a new contract: there is none at its address, or one of another version. */
 const gone: readonly string[] = ["no-contract", "other-contract"];
 
-/** @param consortium the anchors' contract, whose members decide about the rules too @param deployer as that of `options` */
+/**
+ * @param consortium The anchor contract, whose members also vote on the registers' rules.
+ * @param deployer As in `options`.
+ */
 export function registerHost(
   evm: Evm,
   options: EvmRegisterOptions,

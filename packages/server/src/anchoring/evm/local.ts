@@ -21,8 +21,8 @@ export interface LocalLedgerSettings {
 }
 
 /**
- * An Ethereum chain of one node on this machine, with the contract deployed. It shows how anchoring works; as evidence
- * it is worth no more than this machine's own word.
+ * An Ethereum chain of one node on this machine, with the contract deployed. It shows how anchoring works; it is no
+ * independent evidence.
  */
 export function localLedger({ folder, everyMs = 30_000 }: LocalLedgerSettings): LedgerConfig {
   const { everyEntries } = defaultSchedule;
@@ -57,7 +57,9 @@ async function openLocal(folder: string, log: AnchoredLog, host: (host: Register
   }
 }
 
-/** After the log's keys were replaced. The account is the contract's only member, so it decides alone. */
+/**
+ * Registers the log's new key after a key replacement. The account is the contract's only member, so its vote decides.
+ */
 async function followLogKey(
   evm: Evm,
   at: Awaited<ReturnType<Evm["connect"]>>,

@@ -1,5 +1,5 @@
 /**
- * Keeps mismatches and failed audits until they are repaired, notifies the people on duty, and counts them for
+ * Stores mismatches and failed audits until they are repaired, notifies the people on duty, and counts them for
  * Prometheus.
  */
 import type { Alarm, NotaryStatus } from "@attestry/core/client";
@@ -40,7 +40,7 @@ const subjects: Readonly<Record<Alarm["kind"], string>> = {
   "audit-stopped": "an audit failed",
 };
 
-/** Milliseconds between looks for the result of an `attestry audit`, which runs in another process. */
+/** Milliseconds between polls for the result of an `attestry audit`, which runs in another process. */
 const lookEvery = 10_000;
 
 /** Open it before the features that check their data, so that alarms about data that they find repaired are cleared. */

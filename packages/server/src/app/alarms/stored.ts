@@ -1,4 +1,4 @@
-/** What a data folder says is wrong with the notary's data: mismatches with the log, and failed audits. */
+/** The alarms stored in a data folder: mismatches with the log, and failed audits. */
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { Alarm } from "@attestry/core/client";
 import { type TSchema, Type } from "typebox";
@@ -10,7 +10,7 @@ import { type AuditReport, readReport } from "../audit/report.ts";
 
 export interface SavedAlarms {
   readonly mismatches: readonly Mismatch[];
-  /** The times of the failed audits that the people on duty were told of. */
+  /** The times of the failed audits that the people on duty were notified of. */
   readonly toldAudits: readonly string[];
 }
 
@@ -53,14 +53,15 @@ export function auditAlarms(folder: DataFolder, last: AuditReport | undefined): 
 }
 
 /**
- * Leaves the result of an audit where the notary and its backup see it: an empty file while the last one failed. Where
- * the folder cannot be written, as in a snapshot, nothing is left.
+ * Saves an audit's result for the notary and its backup, as an empty file that exists while the last audit has failed.
+ * If the folder is read-only, as in a snapshot, nothing is saved.
  */
 export function noteAuditResult(data: string, hasFailed: boolean): void {
   const folder = dataFolder(data);
   try {
     if (!hasFailed) rmSync(folder.failedAudit, { force: true });
-    else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, ""); // readable, whoever runs the audit
+    // Readable by the notary, whichever user runs the audit.
+    else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, "");
   } catch {
     // The exit code still reports the result to whoever ran the audit.
   }

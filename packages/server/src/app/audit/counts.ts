@@ -1,6 +1,6 @@
 /**
- * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, and the marks
- * themselves. `notary.mark`, signed by the notary's own key, and each administrative action record it.
+ * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, and `notary.mark`
+ * itself. Their counts are recorded in that signed file and in each administrative action.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -39,7 +39,7 @@ export interface CountsAuditOptions {
   readonly anchors: AnchorCounts;
 }
 
-/** Adds what is missing to `found`, and returns sentences about what nothing records. */
+/** Adds what is missing to `found`, and returns a sentence for each thing that cannot be checked. */
 export async function checkCounts(options: CountsAuditOptions, found: Finding[]): Promise<string[]> {
   const { folder, log, mark, acts, anchors } = options;
   const unknown: string[] = [];

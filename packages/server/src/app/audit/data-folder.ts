@@ -49,7 +49,7 @@ export interface AuditDataOptions {
   readonly passphrase?: string | undefined;
   /** Called now and then with the progress: entries done, and in all. */
   readonly onProgress?: (done: number, total: number) => void;
-  /** Then the same for the vault: objects done, and in all. */
+  /** As `onProgress`, for the vault's objects. */
   readonly onObjects?: (done: number) => void;
 }
 
@@ -60,7 +60,7 @@ export interface DataAuditSummary extends AuditSummary {
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
   readonly registers: Omit<RegistersAuditSummary, "limits"> | undefined;
-  /** Only of a witness's folder, which has none of the others. */
+  /** Set only for a witness's folder, which has no log, vault or registers. */
   readonly witness?: WitnessAuditSummary;
 }
 
@@ -149,7 +149,7 @@ async function* auditAll(
   return { ...summary, limits, unknown: beside.unknown, vault, registers };
 }
 
-/** What is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */
+/** Audits what is stored beside the log: administrators' settings, and data from ledgers, authorities and witnesses. */
 async function* auditBeside(
   folder: DataFolder,
   storage: Storage,

@@ -17,7 +17,7 @@ export interface AuditScope {
   readonly vault?: Pick<VaultAuditSummary, "objects" | "events" | "bytes">;
 }
 
-/** True only without findings and without a problem. */
+/** The report of one audit. `ok` is true only if there is no finding and no problem. */
 export interface AuditReport {
   readonly startedAt: string;
   readonly endedAt: string;

@@ -22,7 +22,7 @@ interface Scene {
   open(every?: number): Auditing;
   /** Lets seconds pass. */
   pass(seconds: number): void;
-  /** Resolves when so many audits have ended. */
+  /** Resolves when this many audits have ended. */
   ended(count: number): Promise<void>;
 }
 

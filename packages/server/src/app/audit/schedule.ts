@@ -67,7 +67,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     timer = setTimeout(look, Math.min(longestWait, Math.max(0, due - now()) * 1000)).unref();
   }
 
-  /** Whether the next audit is due. */
+  /** Starts the next audit if it is due. */
   function look(): void {
     if (due === undefined) return;
     if (now() < due) {
@@ -129,7 +129,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     await saveReport(who, { startedAt, endedAt: time(), by: who.name, findings, limits: [], ...end, named });
   }
 
-  /** The report's hash is in the log, so it cannot be replaced by a better one. */
+  /** The report's hash is in the log, so it cannot be replaced by a more favourable one. */
   async function saveReport(who: Principal, report: AuditReport): Promise<void> {
     const content = JSON.stringify(report);
     const { findings, problem } = report;

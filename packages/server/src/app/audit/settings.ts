@@ -48,7 +48,7 @@ export interface SettingsAudit {
 
 /** Seconds in which a recorded action may not be carried out yet. */
 const underWay = 5;
-/** Where administrators never pause for so long, findings are reported after this many comparisons. */
+/** If administrators keep making changes, findings are reported after this many comparisons. */
 const maxRepeats = 20;
 
 /** Changes nothing, and may run beside the notary. @throws as `readVaultConfig`; UNAVAILABLE_STORAGE */

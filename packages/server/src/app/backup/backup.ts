@@ -35,7 +35,7 @@ export interface BackupOptions extends BackupLocation {
   readonly keep?: number | undefined;
   /** Reads what earlier backups wrote, and replaces what is damaged. */
   readonly reread?: boolean | undefined;
-  /** The notary is stopped, and must never register from this folder again. */
+  /** Marks the last backup of a stopped notary, which must never register from this folder again. */
   readonly isFinal?: boolean | undefined;
   /** Called after each stored record. */
   readonly onRecord?: (() => void) | undefined;
@@ -101,7 +101,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
     erased: listErasures(copy),
     problems,
   };
-  // Before the snapshot, which says that it was done.
+  // This comes before the snapshot is written, since the snapshot records that it was done.
   if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
   await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
@@ -189,7 +189,7 @@ async function checkCopy(copy: string, log: StoredLog): Promise<string[]> {
   return problems;
 }
 
-/** One may be lost, or on a shared database be older than a key that was replaced at another notary. */
+/** Yields the keyrings to try. One may be lost or, on a shared database, lack a key that another notary has added. */
 function* checkKeyrings(copy: string): Generator<string> {
   const folder = dataFolder(copy);
   for (const { wrapped } of rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key"))

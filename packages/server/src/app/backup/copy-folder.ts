@@ -113,7 +113,7 @@ function copyFile(from: string, to: string): void {
     copyFileSync(from, to);
     chmodSync(to, 0o600);
   } catch (error) {
-    if (existsSync(from)) throw error; // one that was removed meanwhile changes the folder's state
+    if (existsSync(from)) throw error; // a file that was removed meanwhile counts as a change of the folder
   }
 }
 

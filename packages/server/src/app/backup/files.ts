@@ -27,7 +27,7 @@ const leftOut = new Set([
 ]);
 const temporary = /(\.(tmp|keeper)|^lock-journal|\.(db|sqlite)-(wal|shm|journal))$/;
 
-/** Everything else, known or not: paths with "/", in order. Symbolic links are followed. */
+/** Lists all files except those in `leftOut`, known or not: sorted paths with "/". Symbolic links are followed. */
 export function listFiles(folder: string, below = ""): string[] {
   const paths = readdirSync(join(folder, below)).map((name) => below + name);
   return paths.sort().flatMap((path) => {

@@ -1,4 +1,4 @@
-/** What clients' proofs show of a log, compared with a restored copy of it. */
+/** Compares the heads in clients' proofs with a restored copy of the log. */
 import {
   checkKeyChanges,
   equalBytes,
@@ -61,7 +61,7 @@ export async function compareProofs(log: StoredLog, proofs: HeldProofs): Promise
   return { seen: largest.lacked ?? largest.held, lost, unclear: [...unclear] };
 }
 
-/** The log's keys may have been replaced after the snapshot. A receipt by the new ones carries the changes. */
+/** The log's keys may have been replaced after the snapshot. A receipt by the new keys includes the key changes. */
 async function withLaterKeys(known: HeadVerifier, { evidence: { keyChanges = [] } }: Receipt): Promise<HeadVerifier> {
   if (keyChanges.length <= known.keyChanges.length) return known;
   const changes = await checkKeyChanges(keyChanges);

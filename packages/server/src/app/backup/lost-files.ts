@@ -5,7 +5,7 @@ import { listSnapshots, readSnapshot, type Snapshot } from "./repository/snapsho
 const lasting = /^([a-z-]+\.db|keys\/registers\.keyring)$/;
 const unchanging = /^(renewals\/\d+\.db|predecessors\/\d+\/(heads\.db|log\.changes|succession\.json))$/;
 
-/** A sentence for each that is gone or changed since the last snapshot without problems. */
+/** Returns a sentence for each such file that is gone or changed since the last snapshot without problems. */
 export async function findLostFiles(repository: Repository, files: Snapshot["files"]): Promise<string[]> {
   const { number, files: before = [] } = (await lastSound(repository)) ?? {};
   const now = new Map(files.map(({ path, chunks }) => [path, String(chunks)]));
@@ -16,7 +16,7 @@ export async function findLostFiles(repository: Repository, files: Snapshot["fil
   });
 }
 
-/** The oldest, where all have problems. */
+/** The newest snapshot without problems; the oldest one if all have problems. */
 async function lastSound(repository: Repository): Promise<Snapshot | undefined> {
   let found: Snapshot | undefined;
   for (const number of await listSnapshots(repository)) {

@@ -14,7 +14,7 @@ import type { Snapshot } from "./repository/snapshot.ts";
 import type { Seen, StoredLog } from "./stored-log.ts";
 
 export interface Sources {
-  /** Their addresses. Their keys are not needed: what they show has the log's own signature. */
+  /** The witnesses' addresses. Their keys are not needed, since their checkpoints carry the log's own signature. */
   readonly witnesses?: readonly string[] | undefined;
   /** Called once the data folder has its files. */
   readonly ledgers?: (() => Promise<readonly LedgerConfig[]>) | undefined;
@@ -44,7 +44,10 @@ type Question = readonly [who: string, ask: () => Promise<Seen | undefined>];
 /** Milliseconds for an answer. */
 const patience = 15_000;
 
-/** Never throws for what a source answers. @param newest of the backup, whichever was restored */
+/**
+ * Does not throw, whatever a source answers.
+ * @param newest The backup's newest snapshot, even if an older one was restored.
+ */
 export async function findMissing(log: StoredLog, data: string, newest: Snapshot, sources: Sources): Promise<Missing> {
   const { proofs, witnesses = [] } = sources;
   const { seen: proven, lost: lostProofs, unclear } = await compareProofs(log, proofs ?? []);
@@ -78,7 +81,7 @@ export async function findMissing(log: StoredLog, data: string, newest: Snapshot
 
 function ownQuestions(log: StoredLog, data: string, newest: Snapshot): Question[] {
   const note = encodeUtf8(newest.lastCheckpoint);
-  // The backup vouches for it, also where the log's keys have changed since.
+  // The backup vouches for this head, even if the log's keys have changed since.
   const questions: Question[] = [["the backup", async () => ({ ...parseCheckpoint(parseNote(note).text), note })]];
   const { missingCheckpoint } = dataFolder(data);
   if (existsSync(missingCheckpoint))

@@ -44,7 +44,10 @@ export function erasedRecords(folder: string): RecordRow[] {
   return [...rowsOf<RecordRow>(folder, "vault.db", "vault_object", "state = 'erased'")];
 }
 
-/** Their clients must restart: an upload that was resumed from an earlier state would use its nonces twice. */
+/**
+ * Drops unfinished uploads, so that their clients start again: an upload that was resumed from an earlier state would
+ * use its nonces twice.
+ */
 export function dropUploads(folder: string): void {
   if (!existsSync(join(folder, "vault.db"))) return;
   using db = new DatabaseSync(join(folder, "vault.db"));

@@ -50,7 +50,7 @@ export interface RestoreResult {
   readonly problems: readonly string[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;
-  /** Undefined when it was only prepared, as are the following. */
+  /** Undefined after a run with `prepare`, like the following members. */
   readonly missing?: Missing;
   readonly successor?: Successor | undefined;
   /** Whether a notary will register from this copy. */
@@ -106,9 +106,9 @@ async function restoreFolder(options: RestoreOptions): Promise<RestoreResult> {
 
 interface Chosen {
   readonly snapshot: Snapshot;
-  /** The newest that can be read. */
+  /** The newest snapshot that can be read. */
   readonly newest: Snapshot;
-  /** A sentence for each after that. */
+  /** A sentence for each newer snapshot that cannot be read. */
   readonly unread: readonly string[];
 }
 
@@ -188,7 +188,7 @@ async function restoreRecords(
   return { erased, problems };
 }
 
-/** Asks what is missing, and sets the folder's marks by the answers. */
+/** Asks ledgers, witnesses and proofs what the copy lacks, and marks the folder accordingly. */
 async function compare(newest: Snapshot, options: RestoreOptions): Promise<Missing> {
   const { data } = options;
   await using log = await openStoredLog(data);

@@ -16,7 +16,7 @@ export interface Seen extends SeenHead {
 export interface StoredLog extends AsyncDisposable {
   readonly store: LogStore;
   readonly verifier: HeadVerifier;
-  /** As of the opening. The log's keys signed it. */
+  /** The log's signed head when it was opened. */
   readonly head: CurrentHead;
   /** Whether the log once had this head. */
   has(seen: SeenHead): Promise<boolean>;

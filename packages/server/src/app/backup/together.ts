@@ -2,7 +2,7 @@
 
 const atOnce = 8;
 
-/** Acts on each item. Ends at the first error, once the running actions have ended. */
+/** Runs the action on each item. After the first error it waits for the running actions, then throws. */
 export async function together<T>(items: Iterable<T>, act: (item: T) => Promise<void>): Promise<void> {
   const queue = (function* () {
     yield* items;

@@ -45,7 +45,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
   const early = await startTestServer(t, { database, data: three });
   await register(one, 3);
   await until(() => early.notary.status.head.size === 3);
-  await early.close(); // it never sees more
+  await early.close(); // this notary never sees a larger log
   const received = "SELECT count(*) FROM attestry.entry";
   await until(async () => (await standby.sql(database, received))[0]?.[0] === "3");
   await standby.cutOff();
@@ -56,7 +56,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
   await standby.promote();
   const promoted = database.replace(`:${primary.port}/`, `:${standby.port}/`);
 
-  // A notary that saw no more than the standby has keeps writing, until another reports what it saw.
+  // A notary that has seen no entry that the standby lacks keeps writing, until another reports what it saw.
   const again = await startTestServer(t, { database: promoted, data: three });
   await assert.rejects(startTestServer(t, { database: promoted, data: two }), (error: Error) => {
     assert.match(error.message, /had 7 entries and now has 3.*Restore the newest copy/);

@@ -1,4 +1,4 @@
-/** What `/readyz` says of a notary whose database lets nobody write. */
+/** Tests what `/readyz` reports when the database accepts no writes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startTestServer } from "../../../test-kit/notary.ts";

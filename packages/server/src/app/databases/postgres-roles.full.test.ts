@@ -1,4 +1,4 @@
-/** The roles that docs/databases.md gives are enough, and not more than enough. */
+/** The database roles in docs/databases.md have the privileges that are needed, and no more. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -28,7 +28,7 @@ const page = readFileSync(join(import.meta.dirname, "../../../../../docs/databas
 
 const storageOn = (database: Database): Storage => storageOf(dataFolder("no-data-folder"), database);
 
-/** The statements under the comment that names them and this test. */
+/** Extracts from the manual the SQL statements that follow the comment with this name. */
 function documented(name: string): string {
   const marked = page.match(
     new RegExp(`<!-- ${name}: run by \\S*roles\\.full\\.test\\.ts -->\n\`\`\`sql\n(.*?)\`\`\``, "s"),

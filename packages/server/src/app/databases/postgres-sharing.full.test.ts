@@ -1,4 +1,4 @@
-/** Several processes write to one log, and die. */
+/** Several processes write to one log, and are killed. */
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -27,7 +27,7 @@ interface Answer {
   readonly isNew: boolean;
 }
 
-/** What a process said while it lived. */
+/** The answers that a process printed before it was killed. */
 interface Writer {
   readonly process: ChildProcess;
   readonly answers: Answer[];
@@ -85,7 +85,10 @@ async function end(writer: Writer): Promise<void> {
   assert.equal(code, 0, writer.errors);
 }
 
-/** Every answer is provable, every entry is new once, and each head that anyone served is one of one log. */
+/**
+ * Checks that every answer is provable, each entry was reported as new only once, and all served heads belong to one
+ * log.
+ */
 async function checkShared(store: LogStore, writers: readonly Writer[]): Promise<number> {
   const leaves = await checkWholeLog(store);
   assert.deepEqual((await collectAudit(store)).findings, []);

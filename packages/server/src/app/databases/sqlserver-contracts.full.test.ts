@@ -1,6 +1,7 @@
 /**
- * What every driver must do, done against a real server when there is one: `ATTESTRY_TEST_SQLSERVER=… npm test --
- * packages/server/src/app/databases/sqlserver-contracts.full.test.ts`. All in one file, since its tests have one database and take turns.
+ * Runs the store contracts against a real SQL Server, if one is configured: `ATTESTRY_TEST_SQLSERVER=… npm test --
+ * packages/server/src/app/databases/sqlserver-contracts.full.test.ts`. All in one file, since its tests share one
+ * database and must run one at a time.
  */
 import { test } from "node:test";
 import { testIssuerStore } from "../../../test-kit/issuers/issuer-store.contract.ts";

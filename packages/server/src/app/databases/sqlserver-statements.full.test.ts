@@ -1,4 +1,6 @@
-/** Without a server: that every statement is T-SQL, by the grammar of sqlfluff, and keeps out of T-SQL's traps. */
+/**
+ * Checks without a server that every statement is valid T-SQL according to sqlfluff, and avoids T-SQL's known pitfalls.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

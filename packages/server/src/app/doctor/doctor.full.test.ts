@@ -84,7 +84,7 @@ test("the doctor names each thing that is wrong, and nothing else", async (t) =>
   await assert.rejects(diagnose({ data: temporaryFolder(t), url }), refusal("USAGE_FILE"));
 });
 
-/** One check's results for a server that answers so. */
+/** The results of one check against a server that gives this answer. */
 async function check(t: TestContext, name: string, answer: RequestListener, more: object = {}): Promise<string> {
   const server = createServer(answer).listen(0, "127.0.0.1");
   t.after(() => server.close().closeAllConnections());

@@ -140,7 +140,7 @@ export const runningChecks: Checks<RunningNotary> = {
   },
 };
 
-/** The head of an answer, over a new connection. Of a body only the start is sent. */
+/** Returns an answer's status and headers, over a new connection. Only the start of a request body is sent. */
 async function ask(url: string, timeout: number, options: http.RequestOptions = {}) {
   const client = url.startsWith("https:") ? https : http;
   const { proxyEnv } = (client.globalAgent as https.Agent).options;

@@ -11,7 +11,7 @@ import { openOrCreatePassphrase } from "../../vault/keys/passphrase-file.ts";
 import { lockKeys } from "./replace.ts";
 
 export interface Passphrases {
-  /** Undefined where the keys have none. */
+  /** The current passphrase; undefined if the keys have none. */
   readonly current: string | undefined;
   readonly next: string;
 }
@@ -55,7 +55,7 @@ export async function changePassphrase(data: string, passphrases: Passphrases): 
 
 async function openKeyFile(path: string, { current, next }: Passphrases): Promise<OpenedFile | undefined> {
   const text = await readFile(path, "utf8");
-  if (!text.includes("PRIVATE KEY-----")) return undefined; // certificates
+  if (!text.includes("PRIVATE KEY-----")) return undefined; // a file of certificates
   const isServers = serversKey.test(basename(path));
   if (!isServers && !text.includes("ENCRYPTED")) return { path, write: undefined };
   const key = await withEither([current, next], async (passphrase) => parseKeyPem(text, passphrase));

@@ -1,4 +1,4 @@
-/** The log's keys are replaced. A thief is played by a copy of the notary's folder from before. */
+/** Tests replacing the log's keys. An earlier copy of the notary's folder acts as the thief. */
 
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -202,7 +202,7 @@ test("after a theft trust does not follow automatically, and old proofs count on
 test("a witness follows a planned change, waits for its operator after a theft, and dates proofs before it", async (t) => {
   const { data, pin, trust: logOnly } = await begin(t);
   const folder = temporaryFolder(t);
-  /** Starts the witness anew, told of that key, and registers one statement. */
+  /** Restarts the witness with that log key, and registers one statement. */
   async function witnessed(at: string, { verifierKeys }: Pick<Pin, "verifierKeys">, witnessWait = 20_000) {
     const { url, witness, close } = await startWitness({ data: folder, port: 0, logs: verifierKeys.slice(0, 1) });
     t.after(close);

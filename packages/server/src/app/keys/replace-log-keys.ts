@@ -32,7 +32,7 @@ import { lockKeys } from "./replace.ts";
 export interface ReplaceLogKeysOptions extends Pick<OpenLogOptions, "database" | "passphrase"> {
   /** The data folder of a notary that is stopped. */
   readonly data: string;
-  /** From when on somebody else may have had the keys; left out for a planned change. */
+  /** The earliest time at which somebody else may have had the keys; omitted for a planned change. */
   readonly stolenSince?: Date | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface ReplacedLogKeys extends KeyHistory {
   readonly index: number;
   /** After a planned change: the file of the old ES256 key, whose signature an anchors' contract asks for. */
   readonly previousKey: string | undefined;
-  /** After a theft: the file of a checkpoint that this copy lacks, and that no longer stops it. */
+  /** After a theft: the new path of a checkpoint that this copy lacks, and that no longer stops registration. */
   readonly setAside: string | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface ReplacedLogKeys extends KeyHistory {
 export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<ReplacedLogKeys> {
   const folder = dataFolder(options.data);
   const isPlanned = options.stolenSince === undefined;
-  lockKeys(folder)[Symbol.dispose](); // for its errors: `openLog` takes the lock
+  lockKeys(folder)[Symbol.dispose](); // called only for its checks: `openLog` takes the lock
   const retired = whyRetired(folder.folder);
   if (retired !== undefined)
     throw new AttestryError("UNAVAILABLE_LOG", `${retired} Replace the keys where the log goes on.`);

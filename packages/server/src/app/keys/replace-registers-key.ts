@@ -16,7 +16,8 @@ export interface ReplaceRegistersKeyOptions {
 }
 
 /**
- * All of them are encrypted again, or none. @returns how many
+ * Re-encrypts all names and values, or none.
+ * @returns How many were re-encrypted.
  * @throws as `lockKeys` and `replaceSecretsKey`; NOT_FOUND, UNAVAILABLE_LOG for a retired folder
  */
 export async function replaceRegistersKey({ data, database, passphrase }: ReplaceRegistersKeyOptions): Promise<number> {

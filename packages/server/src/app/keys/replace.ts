@@ -1,4 +1,4 @@
-/** Replaces the keys of a stopped notary that it creates by itself when their files are missing. */
+/** Replaces those keys of a stopped notary that the notary generates itself when their files are missing. */
 
 import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";

@@ -1,4 +1,6 @@
-/** What a repair replaces is kept in `evidence/` of the data folder: rows as JSON lines, and whole files beside them. */
+/**
+ * A repair saves what it replaces in `evidence/` of the data folder: rows as JSON lines, and whole files beside them.
+ */
 import { renameSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join, relative } from "node:path";
@@ -8,11 +10,11 @@ import { makeFolder, syncFolder } from "@attestry/files";
 import type { SaveEvidence } from "../../db/mending.ts";
 
 export interface Evidence {
-  /** The file of rows; undefined while nothing is kept. */
+  /** The file of saved rows; undefined until a row is saved. */
   readonly path: string | undefined;
   /** The row is on the disk when it resolves. Concurrent calls share one sync. */
   readonly saveRow: SaveEvidence;
-  /** Moves a file of the data folder there. */
+  /** Moves a file of the data folder into `evidence/`. */
   saveFile(path: string): Promise<void>;
 }
 

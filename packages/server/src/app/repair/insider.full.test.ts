@@ -268,7 +268,7 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
   await copy?.[Symbol.asyncDispose]();
 }
 
-/** An audit that stops because the log is gone or is another has told so too. */
+/** An audit that stops because the log is missing or was replaced has also reported the edit. */
 async function checkNamed({ where }: Copy): Promise<void> {
   try {
     for await (const _finding of auditData(where)) return;

@@ -16,7 +16,7 @@ async function audit(server: VaultServer, method = "GET", init: AskOptions = {})
   return (await response.json()) as AuditState;
 }
 
-/** Begins one, and returns its report. */
+/** Starts an audit, and returns its report. */
 async function runAudit(server: VaultServer, token = server.token): Promise<AuditReport> {
   let state = await audit(server, "POST", { token, body: {} });
   assert.ok(state.running);

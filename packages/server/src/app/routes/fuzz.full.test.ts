@@ -48,7 +48,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Sends it, and sees that the answer is one that a client can use. */
+/** Sends the request, and checks that a client can use the answer. */
 async function send(request: InjectOptions): Promise<void> {
   const response = await app.inject(request);
   assert.ok(
@@ -113,7 +113,7 @@ test("POST /v1/entries: arrays of mutated statements and others", async () => {
   const item = fc.oneof(mutated, bytes, fc.integer(), fc.string());
   const batch = fc.array(item, { maxLength: 10 }).map((items) => encodeCbor(items as Uint8Array[]));
   await sendAll(batch, post("/v1/entries", "application/cbor"), 3_000);
-  // What a mutation left valid is a statement that an enrolled issuer signed.
+  // A mutated statement is accepted only if it is still one that an enrolled issuer signed.
   for (let index = size; index < notary.status.head.size; index++) {
     const { statement } = await notary.entry(index);
     assert.ok(seeds.some((seed) => Buffer.compare(parseStatement(seed).toBeSigned, statement.toBeSigned) === 0));

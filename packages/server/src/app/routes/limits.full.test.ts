@@ -9,7 +9,7 @@ import { createHttp } from "../../http/fastify.ts";
 import { listen, stop } from "../../http/listen.ts";
 import { createRateLimiter } from "../../http/rate-limit.ts";
 
-/** A connection of our own, for what no HTTP client would send. */
+/** Opens a raw connection, to send what no HTTP client would. */
 async function openConnection(url: string): Promise<{ socket: Socket; answer: Promise<string> }> {
   const { hostname, port } = new URL(url);
   const socket = connect(Number(port), hostname);
@@ -83,7 +83,7 @@ test("bodies beyond the memory limit are answered 503 with Retry-After, until ot
   assert.equal((await untilStatus(200, () => server.fetch("/v1/entries", postCbor([statement])))).status, 200);
 });
 
-/** Asks until that answer comes; the server sees the other connection's bytes and its end in its own time. */
+/** Repeats the request until it gets that status, since the server handles the other connection asynchronously. */
 async function untilStatus(status: number, ask: () => Promise<Response>): Promise<Response> {
   for (;;) {
     const response = await ask();

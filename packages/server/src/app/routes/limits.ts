@@ -5,7 +5,7 @@ import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
 
 export interface RouteLimit extends MeterLimits {
-  /** For the manual. */
+  /** A description for the manual. */
   readonly what: string;
   readonly routes: readonly string[];
   /** The most bytes of one body; 0 where none is read. */
@@ -67,7 +67,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     body: 0,
     requests: rate(200, 2000),
   },
-  // They are served from memory, and one page needs many of them.
+  // The portal's files are served from memory, and one page needs many of them.
   pages: { what: "the portal's files", routes: [], body: 0, requests: rate(1000, 10_000) },
   batch: {
     what: "batches of statements",
@@ -92,7 +92,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(100, 1000),
     bytes: rate(64 * KiB, MiB),
   },
-  // Room for 16 post-quantum signatures, which C2SP signed-note has verifiers accept.
+  // Room for 16 post-quantum signatures, which C2SP signed-note requires verifiers to accept.
   compare: {
     what: "comparing a checkpoint",
     routes: post("/log/checkpoint"),
@@ -162,7 +162,7 @@ export function limitOf(method: string, url = ""): RouteLimit | undefined {
 
 /**
  * Register it after the access hook, and before the routes. `createHttp` counts the requests of `read`.
- * @param isShared whether others than this machine's user can reach the notary
+ * @param isShared Whether anybody but this machine's user can reach the notary
  */
 export function addRouteLimits(app: FastifyInstance, isShared: boolean): void {
   app.addHook("onRoute", (route) => {

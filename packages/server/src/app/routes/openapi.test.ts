@@ -1,4 +1,4 @@
-// What generators need of every route. `npm run interop` runs real ones.
+// Checks what client generators need from every route. `npm run interop` runs real generators.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startVaultServer } from "../../../test-kit/http/vault.ts";

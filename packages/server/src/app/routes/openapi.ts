@@ -68,7 +68,7 @@ function describe({ manual = {}, ...schema }: FastifySchema, url: string, route:
   };
 }
 
-/** Generators know bytes by `format`, as in OpenAPI 3.0. */
+/** Generators recognize binary bodies by `format`, as in OpenAPI 3.0. */
 function bodyOf([type]: readonly string[]): object {
   return type?.startsWith("text/") ? { type: "string" } : { type: "string", format: "binary" };
 }

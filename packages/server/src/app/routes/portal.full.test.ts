@@ -31,7 +31,7 @@ interface Raw {
   readonly body: Buffer;
 }
 
-/** As the server sends it: `fetch` would undo the coding. */
+/** Fetches the raw response, since `fetch` would decompress it. */
 function get({ url }: TestServer, path: string, headers: Record<string, string> = {}): Promise<Raw> {
   return new Promise((resolve, reject) => {
     request(url + path, { headers }, (answer) => {

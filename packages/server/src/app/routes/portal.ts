@@ -90,9 +90,9 @@ export function hasPortal(folder: string | undefined): folder is string {
   return folder !== undefined && existsSync(join(folder, "index.html"));
 }
 
-/** @param app the whole application: a browser gets a page for whatever any route does not find */
+/** @param app The whole application, so that a browser gets the portal's page for any unknown address. */
 export function addPortal(app: FastifyInstance, folder: string, agency: Agency | undefined): void {
-  const config = { unlimited: true }; // they have a limit of their own
+  const config = { unlimited: true }; // the portal's files have their own rate limit
   const schema = { hide: true };
   const assets = readAssets(folder);
   const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);

@@ -162,7 +162,7 @@ test("a proof file verifies, and is refreshed with later statements of its issue
   const stranger = createIssuer();
   await server.notary.issuers.addKey(stranger.signer.publicKey);
   const revoke = { kind: "revokes", target, reason: "wrong parcel" } as const;
-  // A stranger's many remarks must not crowd out the issuer's own.
+  // Many statements by strangers about an entry must not displace the issuer's own.
   await server.batch([await server.issuer.statement({ relation: revoke })]);
   await server.batch(await Promise.all(Array.from({ length: 30 }, () => stranger.statement({ relation: revoke }))));
   const proof = await bytesOf(await server.fetch("/v1/entries/0/proof"));
@@ -396,7 +396,7 @@ test("a notary that cannot write its log is not ready, even before a statement f
   t.after(() => other.close());
   const ask = (): Promise<Response> => server.fetch("/readyz");
   assert.equal((await ask()).status, 200);
-  other.exec("BEGIN IMMEDIATE"); // as long as it has the lock, whoever writes waits
+  other.exec("BEGIN IMMEDIATE"); // while this connection holds the lock, every writer waits
   let said = "";
   await until(async () => {
     const response = await ask();

@@ -89,7 +89,8 @@ test(
     const [ca, other] = [join(folder, "ca.pem"), join(folder, "other.pem")];
     writeFileSync(ca, pem(root.der));
     writeFileSync(other, pem(stranger.der));
-    await assert.rejects(openDatabase(`${url}?sslmode=verify-full&sslrootcert=${ca}`), refusal("USAGE")); // it has none yet
+    // The server has no certificate yet.
+    await assert.rejects(openDatabase(`${url}?sslmode=verify-full&sslrootcert=${ca}`), refusal("USAGE"));
     await server.sql(url, "ALTER SYSTEM SET ssl = on");
     await server.sql(url, "SELECT pg_reload_conf()");
     await until(async () => (await server.sql(url, "SHOW ssl"))[0]?.[0] === "on");

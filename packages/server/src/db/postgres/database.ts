@@ -100,8 +100,8 @@ function share(pool: Pool, count: { hands: number }): Database {
 
   async function connect(): Promise<PoolClient> {
     const client = await pool.connect();
-    // Otherwise a connection that breaks between two queries ends the process. The same listener each time a client is
-    // lent.
+    // Without a listener, a connection that breaks between two queries would end the process. One listener is reused
+    // for every checkout.
     client.off("error", ignore).on("error", ignore);
     return client;
   }

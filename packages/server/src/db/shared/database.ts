@@ -15,7 +15,7 @@ export interface Statement {
 
 /** Errors: UNAVAILABLE_STORAGE, FATAL_CORRUPT, FATAL_INTERNAL; `data` has the server's own code, if there is one. */
 export interface Querier {
-  /** @param text one of a few: the server keeps each prepared */
+  /** @param text One of a small set of statements, since the server keeps each one prepared. */
   query(text: string, values?: readonly unknown[]): Promise<Row[]>;
 }
 
@@ -42,7 +42,7 @@ export interface Answer {
 
 /** What the errors of a kind of database mean. */
 export interface DatabaseErrors {
-  /** An error of a statement, as ours. */
+  /** Converts a statement's error to an `AttestryError`. */
   translate(error: unknown): AttestryError;
   /** An error when opening, which the operator sees and can correct: also USAGE, with what to do. */
   translateOpen(error: unknown): AttestryError;

@@ -7,7 +7,7 @@ import type { Connection, Database } from "./database.ts";
 /** How often a statement outside a transaction is tried: after a server's restart all idle connections are dead. */
 const mostRuns = 9;
 
-/** It holds a connection of the pool only during a statement or a transaction. */
+/** A Kysely connection that holds a pooled connection only during a statement or a transaction. */
 interface Borrower extends DatabaseConnection {
   held: Connection | undefined;
 }

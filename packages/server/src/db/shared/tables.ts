@@ -44,7 +44,7 @@ export async function prepareTables(database: Database, schema: Schema, options:
     });
 }
 
-/** Statements on a handle, whose tables are taken as they are. Closing them closes it. */
+/** Wraps a database handle without checking or migrating its tables. Closing the result closes the handle. */
 export function sharedTables<DB>(database: Database, schema: Schema<DB>, timeout?: number): Tables<DB> {
   const dialect = database.kind === "postgres" ? postgres : sqlServer;
   const db = createKysely<DB>(schema, dialect, createSharedDriver(database, schema, timeout));

@@ -62,7 +62,7 @@ function compareKeys({ key }: Keyed, one: AnyRow, other: AnyRow): number {
 
 export interface Alignment extends Keyed {
   readonly saveEvidence: SaveEvidence;
-  /** Whether a row stays although the model lacks it. */
+  /** Whether to keep a row that the model table lacks. */
   stays?(row: AnyRow): boolean;
 }
 

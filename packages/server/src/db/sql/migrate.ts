@@ -1,6 +1,6 @@
 /**
  * The one runner of numbered migrations. Kysely's own needs tables of its own and the right to write them at every
- * start; here a notary whose schema is current needs only to read its version, where released versions have kept it.
+ * start; here a notary whose schema is current needs only to read its version, from where released versions stored it.
  */
 import { AttestryError } from "@attestry/core";
 import { sql } from "kysely";

@@ -89,7 +89,7 @@ async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onCo
 
 const loose = <DB>({ db }: Sql<DB>): Kysely<AnyTables> => db as unknown as Kysely<AnyTables>;
 
-/** Keeps a list of alternatives short, since the compiler nests them. */
+/** Keeps an OR list short, since the query compiler nests its terms. */
 const keyWeight = (key: readonly string[]): number => 4 * key.length;
 
 function hasKeyOf(key: readonly string[], rows: readonly Row[]) {

@@ -21,7 +21,7 @@ export interface Schema<DB = AnyTables> {
   readonly tables: { readonly [T in keyof DB]: TableFacts };
   /** The first has number 1. Append only: a released migration never changes. */
   readonly migrations: readonly Migration[];
-  /** A table with one column `version`, where a schema has always kept its version in one. */
+  /** The table with the single column `version`, for a schema that has always stored its version in such a table. */
   readonly versionTable?: string;
   /** The message of CONFLICT_EXISTS, when a row has the key of another. */
   readonly conflict?: string;
@@ -58,14 +58,14 @@ export interface TableFacts {
   readonly isNumbered?: true;
   /** Earlier programs may have left it out, without a difference in the version. */
   readonly isOptional?: true;
-  /** A version or a lock, which each storage keeps for itself: backups and moves leave it out. */
+  /** A table for a version or a lock, which is specific to each storage. Backups and moves leave it out. */
   readonly isNotCopied?: true;
 }
 
 export interface Migration {
   /** Runs in one transaction with all other pending ones, while no other process migrates. */
   up(migrator: Migrator): Promise<unknown>;
-  /** Read-only programs, such as the audit, can read a database that has not had it yet. */
+  /** Whether read-only programs, such as the audit, can read a database that lacks this migration. */
   readonly isOptionalForReaders?: true;
 }
 
@@ -88,9 +88,9 @@ export interface IndexOptions {
   readonly where?: string;
 }
 
-/** What a migration works with. Each method does the right thing in all three databases. */
+/** The operations available to a migration. Each works in all three databases. */
 export interface Migrator {
-  /** For rows, and whatever the methods lack. */
+  /** For changes to rows, and for anything that the other methods do not cover. */
   readonly db: Kysely<AnyTables>;
   readonly dialect: Dialect;
   hasTable(table: string): Promise<boolean>;
@@ -116,7 +116,10 @@ export interface Tables<DB> extends Sql<DB> {
    * may run more than once, when the server requires it.
    */
   transaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
-  /** Resolves once `act` has and all writes so far are synced. @throws when some could not be synced and are lost */
+  /**
+   * Resolves once `act` has resolved and all writes so far are synced.
+   * @throws If some writes could not be synced and are lost.
+   */
   durably<T>(act: () => Promise<T>): Promise<T>;
   /** Removes overwritten data from SQLite's side files. A database server does that on its own schedule. */
   purge(): Promise<void>;

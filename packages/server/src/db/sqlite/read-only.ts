@@ -19,8 +19,8 @@ export function openReadOnly(path: string): DatabaseSync {
     // A running writer would have created both files, so no lock is needed.
     const { href } = pathToFileURL(path);
     if (!statSync(`${path}-wal`, { throwIfNoEntry: false })?.size) return open(`${href}?immutable=1`);
-    // `immutable` would ignore the newest transactions. In exclusive mode their index is in memory; but SQLite then
-    // takes the write-ahead file for its own, and must not be able to delete it.
+    // `immutable` would ignore the newest transactions. In exclusive mode the WAL index is in memory, but SQLite then
+    // acts as the write-ahead file's owner, so it must be prevented from deleting that file.
     if (process.platform === "win32" || isWritable(dirname(path))) throw error;
     return open(`${href}?vfs=unix-none`, "PRAGMA locking_mode = EXCLUSIVE;");
   }

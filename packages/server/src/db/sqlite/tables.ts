@@ -58,14 +58,14 @@ export async function openSqliteTables<DB>(
   }
 }
 
-/** Statements on an open connection, whose tables are taken as they are. Closing them closes it. */
+/** Wraps an open connection without checking or migrating its tables. Closing the result closes the connection. */
 export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Tables<DB> {
   const translated = (error: unknown): unknown => translate(schema, error);
   const transactions = schema.file?.hasGroupCommit
     ? groupedTransactions(database, translated)
     : singleTransactions(database);
   const db = createKysely<DB>(schema, sqlite, createSqliteDriver(database, transactions, translated));
-  /** Runs between transactions. */
+  /** Runs `act` between transactions. */
   const alone = <T>(act: () => T): Promise<T> =>
     db.connection().execute(async () => {
       try {
@@ -90,7 +90,10 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Ta
   };
 }
 
-/** Readers then need to know only the newest schema, and the file stays as it is. Closing them closes the original too. */
+/**
+ * Migrates a temporary copy, so that readers need to know only the newest schema and the file stays unchanged. Closing
+ * the result closes the original too.
+ */
 async function openMigratedCopy<DB>(original: DatabaseSync, schema: Schema<DB>): Promise<Tables<DB>> {
   using opening = new DisposableStack();
   const folder = mkdtempSync(join(tmpdir(), "attestry-"));

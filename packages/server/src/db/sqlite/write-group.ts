@@ -11,7 +11,10 @@ export interface Transactions {
   rollBack(cause: unknown): void;
   /** Syncs what has been committed; not within a transaction. */
   flush(): void;
-  /** Resolves once `act` has and all writes so far are synced. @throws when some could not be synced and are lost */
+  /**
+   * Resolves once `act` has resolved and all writes so far are synced.
+   * @throws If some writes could not be synced and are lost.
+   */
   durably<T>(act: () => Promise<T>): Promise<T>;
 }
 
@@ -21,7 +24,8 @@ export function singleTransactions(database: DatabaseSync): Transactions {
     begin: () => database.exec("BEGIN IMMEDIATE"),
     commit: () => database.exec("COMMIT"),
     rollBack() {
-      if (database.isOpen && database.isTransaction) database.exec("ROLLBACK"); // after some errors SQLite has done it
+      // After some errors SQLite has already rolled back.
+      if (database.isOpen && database.isTransaction) database.exec("ROLLBACK");
     },
     flush() {},
     durably: (act) => act(),
@@ -68,7 +72,7 @@ export function groupedTransactions(database: DatabaseSync, translate: (error: u
       if (group === undefined) {
         database.exec("BEGIN IMMEDIATE");
         group = Promise.withResolvers();
-        group.promise.catch(() => {}); // `durably` reads `losses` too
+        group.promise.catch(() => {}); // `durably` reports the failure through `losses`
         setImmediate(flush);
       }
       database.exec("SAVEPOINT one");

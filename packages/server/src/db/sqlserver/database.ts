@@ -70,7 +70,7 @@ export const readServer = `
     CAST(delayed_durability AS int)
   FROM sys.databases WHERE name = DB_NAME()`;
 
-const azureEditions = [5, 8]; // their version numbers mean nothing
+const azureEditions = [5, 8]; // Azure's version numbers say nothing about features
 const forced = 2;
 
 async function checkServer(pool: Pool): Promise<void> {

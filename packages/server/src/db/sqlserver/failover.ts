@@ -19,7 +19,7 @@ export function retryDuringFailover<T>(
   connect: () => Promise<T>,
   { host, patience, signal }: FailoverOptions,
 ): () => Promise<T> {
-  // Elsewhere, a database that was never open is most likely misspelt, and its operator should hear so at once.
+  // Outside Azure, a database that has never been opened most likely has a misspelt name, so that is reported at once.
   let mayBeMoving = azureHost.test(host);
   return async () => {
     const deadline = performance.now() + patience;

@@ -3,9 +3,12 @@ import { AttestryError } from "@attestry/core";
 import type { SqlServerConnection } from "./driver.ts";
 
 export interface Pool {
-  /** Waits for a free connection. @throws UNAVAILABLE_STORAGE when there is none for seconds; as `connect` */
+  /**
+   * Waits for a free connection.
+   * @throws UNAVAILABLE_STORAGE if none becomes free in time; as `connect`
+   */
   take(): Promise<SqlServerConnection>;
-  /** Returns it. A broken or untrusted connection is closed. */
+  /** Returns a connection to the pool. A broken or untrusted connection is closed. */
   give(connection: SqlServerConnection, isGood: boolean): void;
   close(): Promise<void>;
 }

@@ -67,7 +67,10 @@ export interface CertificateWords {
     readonly meaning: string;
     readonly none: string;
     readonly ledger: string;
-    /** @param facts as core names them: a chain with its contract, a channel with its chaincode … */
+    /**
+     * @param facts What identifies the ledger, with core's field names: a chain and contract, a channel and chaincode,
+     * and so on.
+     */
     readonly anchor: (facts: Readonly<Record<string, string | number>>, time: string) => string;
     readonly blockHash: (hash: string) => string;
     readonly transaction: (id: string) => string;

@@ -39,7 +39,7 @@ async function makeLog(t: TestContext): Promise<string> {
   return folder;
 }
 
-/** Changes the stored rows behind the log's back, then audits. */
+/** Changes the stored rows directly in the database, then audits. */
 async function auditAfter(t: TestContext, tamper: (db: DatabaseSync) => void): Promise<Finding[]> {
   const folder = await makeLog(t);
   const db = new DatabaseSync(join(folder, "log.db"));

@@ -1,5 +1,5 @@
 /**
- * Audits a log: from the entries alone it derives every leaf hash, tile, root hash and index row again, checks every
+ * Audits a log: from the entries alone it derives every leaf hash, tile, root hash and look-up row again, checks every
  * signature, and reports each stored value that differs. Memory use does not depend on the log's size.
  */
 

@@ -4,7 +4,10 @@ import type { Finding } from "./finding.ts";
 
 export interface AuditOptions {
   readonly store: LogStore;
-  /** The rows that an entry requires, as at its admission. @throws when the entry cannot be parsed */
+  /**
+   * Derives the rows that an entry requires, as admission does.
+   * @throws If the entry cannot be parsed.
+   */
   deriveEntry(entry: Uint8Array): Pick<AdmittedEntry, "issuedAt" | "keys">;
   /** Checks both signatures of a head. @throws when one is not valid */
   checkHead(head: SignedHead): Promise<void>;

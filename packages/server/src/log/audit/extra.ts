@@ -32,7 +32,7 @@ export async function* checkTileRows(context: AuditContext, size: number, after?
   }
 }
 
-/** The smallest size of a tree that has all of the tile's hashes; a truncated hash fits none. */
+/** The smallest tree size that includes all of the tile's hashes. No size fits a truncated hash. */
 function sizeFor({ level, index, hashes }: Tile): number {
   const width = hashes.length / hashLength;
   if (level < 0 || index < 0 || !Number.isInteger(width) || width > fullWidth) return Number.POSITIVE_INFINITY;

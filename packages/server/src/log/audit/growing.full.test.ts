@@ -11,7 +11,7 @@ async function rowsRead(t: TestContext, size: number, growth: number): Promise<n
   let [made, pages, rows] = [0, 0, 0];
   const add = (length: number) => sequencer.submit(Array.from({ length }, () => sampleEntry(`entry-${made}`, ++made)));
   const scan: LogStore["scan"] = async (table, after, limit) => {
-    assert.ok(++pages < 80, "the audit follows the log"); // which becomes a finding
+    assert.ok(++pages < 80, "the audit follows the log"); // the audit reports this error as a finding
     if (growth > 0) await add(growth);
     const page = await store.scan(table, after, limit);
     rows += page.length;

@@ -29,8 +29,8 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
   const { store, found } = context;
   let right = 0;
   let recalls = 0;
-  let lastIssued = Number.NEGATIVE_INFINITY; // among the audited entries
-  const expected = new Map<number, Uint8Array>(); // of entries that are findings themselves
+  let lastIssued = Number.NEGATIVE_INFINITY; // counted among the audited entries
+  const expected = new Map<number, Uint8Array>(); // the rows of entries that are already reported
   const wrong = new Set<string>(); // rows that `check` has reported
 
   async function findOne(statement: Statement): Promise<number | undefined> {

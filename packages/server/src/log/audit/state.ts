@@ -21,7 +21,7 @@ export async function openAuditedState(
     if (stored.size > head.size) head = stored;
   }
   await refresh();
-  const logger = { error: (): void => {} }; // the audit reports for itself
+  const logger = { error: (): void => {} }; // the audit reports its own findings
   const mismatches = createMismatches(() => 0, logger);
   const log = await openLogState({
     store,

@@ -120,7 +120,7 @@ async function settle(
   return grown;
 }
 
-/** Which hash of a leaf to continue with. */
+/** Which of a leaf's hashes the audit continues with. */
 type Belief = (leaf: Leaf) => Uint8Array;
 
 const unknownHash = new Uint8Array(hashLength);

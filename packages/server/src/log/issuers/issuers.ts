@@ -24,7 +24,10 @@ export type EnrolledIssuer =
 
 /** Checks rows against evidence that only the notary's own key can have made. */
 export interface IssuerGuard {
-  /** The issuers that the rows stand for, without those that nothing proves. @param replace overwrites a row */
+  /**
+   * Returns the issuers of those rows whose enrollment is proved.
+   * @param replace Overwrites a row.
+   */
   prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
   seal(issuer: Issuer): Promise<string>;
   /** Whether it was revoked, even if its row is gone. */
@@ -62,8 +65,9 @@ export interface Issuers {
   addRoot(certificate: Uint8Array, issuer?: string): Promise<EnrolledIssuer>;
 
   /**
-   * The issuer can no longer register. @throws NOT_FOUND when it does not exist or is already revoked
-   * @param since whole seconds of Unix time: what was registered later does not stay good; now when left out
+   * Revokes an issuer, which can then no longer register.
+   * @param since Whole seconds of Unix time; statements registered later are no longer valid. Default: now.
+   * @throws NOT_FOUND when it does not exist or is already revoked
    */
   revoke(id: string, reason: string, since?: number): Promise<EnrolledIssuer>;
 
@@ -127,7 +131,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
         const other = byId.get(wanted.id);
         if (other !== undefined) return sameOrRefuse(other, wanted);
         if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-        await store.replace(row); // nothing proves the row that is there
+        await store.replace(row); // the existing row is not proved, so it is replaced
       }
       return change(value);
     });

@@ -69,7 +69,8 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
     async putChain(x5t, chain) {
       await addMissingRows(tables, "chains", ["x5t"], [{ x5t, certificates: encodeCbor([...chain]) }]).catch(
         (error) => {
-          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // else another process was first
+          // Otherwise another process wrote it first.
+          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
         },
       );
     },

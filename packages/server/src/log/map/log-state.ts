@@ -1,6 +1,6 @@
 /**
  * The map of current state of one log (docs/format/map.md), kept up with the newest head. Everything that is read here
- * follows from that head, whatever the storage holds.
+ * is proved against that head, even if the storage was edited.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
@@ -21,7 +21,9 @@ export interface ProvedEntry {
 /** All methods throw FATAL_CORRUPT when an entry that they need is damaged, and UNAVAILABLE_STORAGE. */
 export interface LogState {
   readonly mismatches: Mismatches;
-  /** Learns of entries that other notaries of the database have written; without it that takes a fraction of a second. */
+  /**
+   * Reads the entries that other notaries of the database have written. Otherwise they are picked up within a second.
+   */
   refresh(): Promise<void>;
   /** Calls `use` when the map covers every entry that this process knows. `use` may be called twice. */
   read<T>(use: (map: MapReader) => T): Promise<T>;
@@ -35,7 +37,7 @@ export interface LogState {
 }
 
 export interface OpenLogState extends LogState {
-  /** Takes entries that this process has just appended, which spares reading them again. */
+  /** Adds entries that this process has just appended, so that they need not be read again. */
   appended(run: EntryRun): void;
   close(): Promise<void>;
 }
@@ -51,11 +53,11 @@ export interface LogStateOptions extends ProvedSource {
 }
 
 const nothing: Covered = { size: 0, rootHash: emptyRoot };
-/** Milliseconds from a change to its saving. */
+/** The delay between a change and its saving, in milliseconds. */
 const saveDelay = 5000;
 /** Buckets that are hashed without a pause. */
 const hashedAtOnce = 128;
-/** Appended runs that wait in memory; more are read again from the store. */
+/** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxWaiting = 16;
 
 /** Opens at once; a map that is behind catches up in the background. */
@@ -75,7 +77,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
   let isSaved = true;
   let isClosed = false;
 
-  /** Whatever changes the map or its file runs here, one at a time; once more if the file turns out to be damaged. */
+  /** Runs changes to the map or its file one at a time. A change is repeated if the file turns out to be damaged. */
   function change<T>(act: () => Promise<T>): Promise<T> {
     return lock.run(() =>
       act().catch((error: unknown) => {

@@ -114,7 +114,7 @@ function createMapFile(
     if (!(leaves instanceof Uint8Array) || !equalBytes(sha256(leaves), part(bucket, 0)))
       throw new DamagedMapError(`Bucket ${bucket} of the map was changed on the disk.`);
     if (bytes.cached > cacheBytes) {
-      cached.clear(); // keys are random, so no bucket is worth more than another
+      cached.clear(); // keys are random, so any bucket can be evicted
       bytes.cached = 0;
     }
     cached.set(bucket, leaves);

@@ -6,9 +6,9 @@ import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 
 export interface Mismatch {
-  /** The feature that stores it: "registers", "vault", "access", "log". */
+  /** The feature that stores the data: "registers", "vault", "access", "log". */
   readonly part: string;
-  /** What it is, for people, without personal data: `record 4711 of the register "land"`. */
+  /** A description of the data, for people, without personal data: `record 4711 of the register "land"`. */
   readonly what: string;
   /** Whole seconds of Unix time. */
   readonly time: number;
@@ -17,7 +17,7 @@ export interface Mismatch {
 export interface Mismatches {
   /** Notes the mismatch, and returns the error to refuse with: UNAVAILABLE_MISMATCH. */
   report(part: string, what: string): AttestryError;
-  /** Forgets it, after it passed its check again. */
+  /** Removes a mismatch once the data passes its check again. */
   clear(part: string, what: string): void;
   /** Oldest first; the newest thousand. */
   list(): Mismatch[];

@@ -53,13 +53,13 @@ export interface OwnState {
   /** The notary's own events of one kind about a subject, all of them, oldest first. @param kind as for `eventsKey` */
   indexesOf(kind: string, subject: string): Promise<number[]>;
   eventsOf(kind: string, subject: string): Promise<ProvedEntry[]>;
-  /** The entry in which a statement is an event that counts, if there is one. */
+  /** The entry in which the statement is a valid event of the notary, if there is one. */
   findEvent(statement: Statement): Promise<number | undefined>;
-  /** Whether that entry is an event of the notary that counts. */
+  /** Whether that entry is a valid event of the notary. */
   counts(entry: { readonly index: number; readonly statement: EventClaims }): Promise<boolean>;
   /** Whether a key is the notary's, or was. */
   isOwnKey(thumbprint: Uint8Array): boolean;
-  /** Whether the log has these versions with these values: all, none of their names, or other values instead. */
+  /** Whether the log has these fact versions: all with these values, none at all, or with other values. */
   hasStated(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
   /** @param secret hides the facts from readers of the log; empty where names and values cannot be guessed or are public */
   facts(secret: Uint8Array): Facts;
@@ -188,7 +188,9 @@ function findFact(
 
 type Blinded = ReturnType<typeof blind>;
 
-/** For a fact that was read: its first unused version. The search has already computed it, and a write needs it. */
+/**
+ * Caches the first unused version of each fact that was read. The search has already computed it, and a write needs it.
+ */
 const nextVersions = new WeakMap<object, Blinded>();
 
 /** Versions have no gaps, so the newest is found by doubling, then halving. */

@@ -20,7 +20,7 @@ export async function findSigner({ own, older }: Copies, keys: LogKeys): Promise
       await Promise.any([...notes.map(signer.checkNote), ...heads.map(headOf).map(signer.check)]);
       return signer;
     } catch {
-      // That is not the log's name.
+      // Not signed under this origin; try the next one.
     }
   }
   return undefined;
@@ -34,7 +34,7 @@ async function readLogRows({ own, older }: Copies): Promise<AnyRow[]> {
 export interface FoundHeads {
   /** Undefined if no head is valid. */
   readonly newest: CurrentHead | undefined;
-  /** Sizes of heads that a later one follows, and that neither copy has. */
+  /** The sizes of heads that a later head refers to, and that neither copy has. */
   readonly lost: ReadonlySet<number>;
 }
 
@@ -66,7 +66,10 @@ export async function deriveHeads(copies: Copies, signer: HeadSigner, model: Mod
   return { newest: undefined, lost };
 }
 
-/** The head of a valid note beyond that size. The note has all that a head says: its time is in the ML-DSA-44 signature. */
+/**
+ * Rebuilds a head from a valid checkpoint beyond that size. The checkpoint has all the data, since the time is in its
+ * ML-DSA-44 signature.
+ */
 async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): Promise<SignedHead | undefined> {
   const checkpoint = await signer.checkNote(note).catch(() => undefined);
   if (checkpoint === undefined || checkpoint.size <= beyond) return undefined;

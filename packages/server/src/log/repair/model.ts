@@ -1,4 +1,4 @@
-/** The log's tables as they should be, in a temporary file. Of the entries it has only those that must be replaced. */
+/** The log's tables as they should be, in a temporary file. It contains only those entries that must be replaced. */
 import { DatabaseSync } from "node:sqlite";
 import type { AnyRow, Keyed } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql, Tables } from "../../db/sql/schema.ts";

@@ -52,7 +52,8 @@ export async function repairLog(parts: LogRepairParts): Promise<LogRepair> {
   const { newest } = heads;
   const cosigned = await deriveCosigned(copies, createNoteChecker(signer, witnessKeys.map(parseVerifierKey)), model);
   const mark = readHighWaterMark(storage.folder.folder);
-  const known = Math.max(cosigned, mark?.size ?? 0, -toInteger(before?.["size"] ?? 0)); // negative: a reported loss
+  // A negative size records a reported loss.
+  const known = Math.max(cosigned, mark?.size ?? 0, -toInteger(before?.["size"] ?? 0));
   if (known > newest.size) return lacks(`the log from entry ${newest.size} on: it had ${known} entries`);
   const marked = mark && (await model.db.selectFrom("head").selectAll().where("size", "=", mark.size).execute())[0];
   if (marked !== undefined && encodeHex(headOf(marked).rootHash) !== mark?.rootHash)

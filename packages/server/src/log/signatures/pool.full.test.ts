@@ -112,7 +112,7 @@ test("large batches do not block the event loop", async (t) => {
   assertChecked(found, all.length);
 });
 
-test("some statements do not wait for the threads to start", async (t) => {
+test("a few statements do not wait for the threads to start", async (t) => {
   const worker = new Worker(new URL("./worker.ts", import.meta.url)); // starts before the pool's own
   t.after(() => worker.terminate());
   let isReady = false;

@@ -13,7 +13,7 @@ export interface CheckPool {
    * Checks each as `checkStatement` does, with the keys learnt so far; the results are in the order of the statements.
    */
   check(statements: readonly Uint8Array[]): Promise<CheckOutcome[]>;
-  /** Makes a key known to later calls of `check`, until thousands of others were learnt. */
+  /** Makes a key known to later calls of `check`, until thousands of newer keys evict it. */
   learn(thumbprint: Uint8Array, key: PublicKey): void;
   /** Ends the threads; later calls are checked on the calling thread. */
   close(): Promise<void>;
@@ -23,7 +23,7 @@ export interface CheckPool {
 const rush = 16;
 /** Statements in one message: some milliseconds of work. */
 const chunkLength = 128;
-/** Messages that a thread has at once, so that it has work while the main thread writes a batch. */
+/** The number of messages queued for each thread, so that it has work while the main thread writes a batch. */
 const chunksEach = 4;
 
 /** A parsed statement, or the error. */
@@ -67,7 +67,7 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
   const threads = new Set<Thread>();
   let closed = false;
   const queue: Request[] = [];
-  let waiting = 0; // statements in them
+  let waiting = 0; // the number of statements in the queue
   let gathering = false;
 
   function take(most: number): Part[] {

@@ -27,8 +27,9 @@ export interface Roots {
   /**
    * Calls `use` with a root of at most that age that `fits`, and registers one if there is none. The map can be read
    * only during that call.
-   * @param maxAge seconds; below `leastAge` counts as that
-   * @param fits must be false only because of an entry that is newer than the root, and is no root itself
+   * @param maxAge In seconds; raised to `leastAge` if it is lower.
+   * @param fits May return false only because of an entry that is newer than the root and is not itself a root
+   * statement.
    * @throws as `Sequencer.submit`
    */
   use<T>(
@@ -55,13 +56,13 @@ export interface RootsOptions {
   readonly logger: Pick<Logger, "warn">;
 }
 
-/** Seconds for which a root serves everybody, so strangers can add no more than one entry in that time. */
+/** Seconds for which a root is reused for all requests, so that strangers can add at most one entry in that time. */
 export const leastAge = 10;
-/** Seconds between looks for a changed map. */
+/** Seconds between checks whether the map has changed. */
 export const rootInterval = 600;
 /** The fewest milliseconds between two roots, however busy the log. */
 const leastPause = 1000;
-/** A root's map remembers every later change, so it is dropped after so many milliseconds. */
+/** A snapshot of the map has to record every later change, so it is dropped after this many milliseconds. */
 const snapshotLifetime = 60_000;
 
 export function createRoots(options: RootsOptions): Roots {
@@ -89,7 +90,7 @@ export function createRoots(options: RootsOptions): Roots {
       registers: await options.registers(),
       loss: await currency.loss(),
     };
-    const made: Pick<RegisteredRoot, "map" | "statement">[] = []; // several if another notary writes first
+    const made: Pick<RegisteredRoot, "map" | "statement">[] = []; // more than one if another notary writes first
     try {
       const { index, head } = await sequencer.submitNext(async () => {
         const issuedAt = now();

@@ -29,7 +29,7 @@ export function highWaterPath(folder: string): string {
   return join(folder, "log.mark");
 }
 
-/** The mark, or undefined when it is missing or unreadable: it is a safety net, not a record. */
+/** The mark, or undefined when it is missing or unreadable: it is only a safety net. */
 export function readHighWaterMark(folder: string): HighWaterMark | undefined {
   try {
     const match = /^(\d{1,16}) +([0-9a-f]{64})\n$/.exec(readFileSync(highWaterPath(folder), "latin1"));
@@ -59,7 +59,8 @@ export function findRegression(
 
 export function openHighWaterMark(folder: string): HighWaterWriter {
   const descriptor = openSync(highWaterPath(folder), constants.O_RDWR | constants.O_CREAT);
-  if (readHighWaterMark(folder) === undefined) ftruncateSync(descriptor); // or an existing log would stay behind its mark
+  // Otherwise the mark of an existing log would never be raised.
+  if (readHighWaterMark(folder) === undefined) ftruncateSync(descriptor);
   fsyncSync(descriptor);
   syncFolderSync(folder);
   let written = -1;

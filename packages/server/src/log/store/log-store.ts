@@ -102,7 +102,7 @@ export interface LogStore {
   /** Undefined only before the first `append`. A store that was opened for writing returns only durable heads. */
   readHead(): Promise<CurrentHead | undefined>;
 
-  /** Saves for the next start that this process knows a durable head: a log that lacks it is then refused. */
+  /** Records that this process has seen a durable head, so that the next start refuses a log that lacks it. */
   remember(head: Head): void;
 
   /**

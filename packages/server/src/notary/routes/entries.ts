@@ -95,7 +95,7 @@ export async function scrapiRoutes(app: FastifyInstance, { notary }: NotaryRoute
     },
   });
 
-  // Others' verifiers trust every key of the set, so stolen ones are not in it.
+  // Third-party verifiers trust every key of the set, so stolen keys are left out.
   const { keyChanges } = notary;
   const planned = keyChanges.slice(keyChanges.findLastIndex(({ stolenSince }) => stolenSince !== undefined) + 1);
   const receiptKeys = [notary.receiptKey, ...planned.map(({ from }) => from.es256)];

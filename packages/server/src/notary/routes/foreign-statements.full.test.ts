@@ -30,7 +30,7 @@ import {
 } from "../../../test-kit/notary.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
 
-/** A value, or its encoding where ours would differ. */
+/** A value, or its raw encoding if our encoder would write it differently. */
 type Item = CborValue | { readonly hex: string };
 type Pairs = readonly (readonly [label: number | string, item: Item | undefined])[];
 

@@ -58,7 +58,8 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
 
 /**
  * Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
- * that they received and say that others were not checked. Failing it is the only way to make them say so.
+ * that they received and say that others were not checked. So a notary that is behind fails that request: it is the
+ * only way to make them warn.
  */
 export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "checkBehind">): void {
   app.addHook("onRequest", (request, _reply, done) => {

@@ -55,7 +55,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   const { reader, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
-  let planned = Number.POSITIVE_INFINITY; // when the timer ends
+  let planned = Number.POSITIVE_INFINITY; // when the timer fires
   let working: Promise<void> = Promise.resolve();
   const adding = createLock();
   const underway = new Set<Promise<void>>();
@@ -95,11 +95,12 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       if (stopping.signal.aborted) return;
       logger.info({ err: error, follow }, "a register webhook could not be delivered");
     }
-    if ((await store.readFollow(follow)) === undefined) return; // they are gone, and another message may have this one's id
+    // The subscriber is gone, and this message's id may have been reused.
+    if ((await store.readFollow(follow)) === undefined) return;
     const pause = pauses[attempts];
     if (status >= 200 && status < 300) await store.delivered(id);
     else if (status === 410 || pause === undefined)
-      await store.removeFollow(follow); // 410: they want to hear nothing more
+      await store.removeFollow(follow); // 410 Gone: the subscriber wants no more messages
     else await store.delay(id, now() + pause);
   }
 
@@ -170,7 +171,8 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
         throw new AttestryError("POLICY_FORBIDDEN", message);
       }
       await adding.run(async () => {
-        await checkRoom(store, context.allowance.limits, subscription); // others may have come during the challenge
+        // Other subscriptions may have been added during the challenge.
+        await checkRoom(store, context.allowance.limits, subscription);
         await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
       });
       return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };

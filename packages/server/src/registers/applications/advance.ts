@@ -37,7 +37,8 @@ export interface Outcome {
 export async function reconsider(tx: Transaction, register: string, records?: readonly string[]): Promise<void> {
   for (const { number } of await tx.reader.listWaiting(register, records).catch(skipMismatch([]))) {
     const reconsiderOne = async (): Promise<void> => {
-      const application = await tx.reader.readApplication(register, number); // an earlier one may have changed it
+      // Deciding an earlier application may have changed this one.
+      const application = await tx.reader.readApplication(register, number);
       if (application !== undefined && isPending(application)) await advance(tx, application);
     };
     await reconsiderOne().catch(skipMismatch(undefined));

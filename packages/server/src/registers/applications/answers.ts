@@ -125,8 +125,8 @@ async function isHeard(context: ReadContext, application: Application, party: Pa
 }
 
 /**
- * Strangers' objections, settled ones included; undefined if this party is no stranger. An owner who is registered only
- * by name is among them.
+ * Strangers' objections, settled ones included; undefined if this party is not a stranger. An owner who is registered
+ * only by name counts as a stranger.
  */
 async function listStrangersObjections(
   context: ReadContext,
@@ -196,7 +196,7 @@ export function setAside(
   });
 }
 
-/** The signer of the answer. */
+/** Checks the answer's signature, and returns its signer. */
 async function checkAnswer(
   { rules }: ReadContext,
   application: Application,

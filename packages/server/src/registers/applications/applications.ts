@@ -109,7 +109,8 @@ async function receive(
       const { reason: code, message } = decision;
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
-    await tx.dropUnsigned(tx.now() - longestUnsigned); // after the number was drawn, so that none is given twice
+    // After the number was assigned, so that no number is given twice.
+    await tx.dropUnsigned(tx.now() - longestUnsigned);
     tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)), address);
     return { application: await tx.putApplication(application, application, secrets) };
   });
@@ -125,7 +126,7 @@ async function sealValues(context: ReadContext, step: Step, values: readonly Reg
     if (named.has(digest)) return [digest, secret];
     throw new AttestryError("MALFORMED_STEP", `The step has no hash of the value supplied for "${field}".`);
   });
-  return [...new Map(sealed).values()]; // each once
+  return [...new Map(sealed).values()]; // without duplicates
 }
 
 /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, NOT_FOUND, CONFLICT_EXISTS when it is already decided */

@@ -40,7 +40,7 @@ test("a buyer who signs alone does not keep the owner from selling to somebody e
   assert.equal(alone.state, "waiting");
   const sale = await apply({ record: "1", name: "transfer", change: give(owner.party, second) }, owner, second);
   assert.equal(sale.reason, "APPROVALS");
-  await approve(alone, owner); // from now on it goes first
+  await approve(alone, owner); // from now on this application has priority
   assert.equal((await approve(sale, officer)).reason, "EARLIER");
 });
 

@@ -57,7 +57,7 @@ export function createEvaluator(
   const titles = new Map<string, Set<string>>(); // by parcel
   const waiting = new Map<string, Application[]>(); // by record
 
-  /** The number of the step that `decide` was given last. It is new, so nobody has objected to it. */
+  /** The number of the step last passed to `decide`. That step is new, so it has no objections. */
   let newest: number | undefined;
 
   async function load(numbers: readonly string[]): Promise<void> {

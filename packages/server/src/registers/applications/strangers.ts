@@ -61,7 +61,7 @@ const sizeOf = (approval: WrittenApproval): number => JSON.stringify(approval).l
 
 /**
  * Keeps a received application out of the lists and the log, if only strangers have signed it, and it is refused or
- * exceeds their allowance. Undefined when it may go on to that status.
+ * exceeds their allowance. Undefined if the application may move to that status.
  */
 export async function holdBack(
   tx: Transaction,
@@ -101,7 +101,9 @@ async function admit(context: ReadContext, application: Application): Promise<bo
   return allowance.admit(application, Math.min(signers, maxApprovals), allowance.sizeOf(application) || bytes.length);
 }
 
-/** Deletes an application that was never listed, and returns it in that last status. Undefined if it was listed. */
+/**
+ * Deletes an application that was never listed, and returns it with the given final status. Undefined if it was listed.
+ */
 export async function drop(tx: Transaction, application: Application, last: Status): Promise<Application | undefined> {
   if ((await tx.dropUnlisted(application.register, [application.number])) === 0) return undefined;
   tx.allowance.forget(application);

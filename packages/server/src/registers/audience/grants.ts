@@ -42,7 +42,9 @@ export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, rec
   return viewer.parties.some((party) => named.includes(party)) || isAsked(rules, viewer, step, records);
 }
 
-/** Whether the step needs an office of theirs, or a right that they have in its records. */
+/**
+ * Whether the step needs the approval of an office that the viewer holds, or of a right that they have in its records.
+ */
 function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   const isOwn = ({ party }: { readonly party?: Party | undefined }): boolean => viewer.parties.includes(party ?? "");
   return (rules.steps[step.name]?.needs.flat() ?? []).some((word) => {

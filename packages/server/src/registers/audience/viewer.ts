@@ -1,4 +1,4 @@
-/** The person or program that asks. The rule file's `visibility` says what they may see. */
+/** The person or program that makes a request. The rule file's `visibility` says what they may see. */
 import type { Party } from "@attestry/core/register";
 
 export interface Viewer {

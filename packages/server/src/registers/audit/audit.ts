@@ -201,7 +201,7 @@ function missing(entry: number, { subject }: Statement, location: string): Findi
   return { record: "step", problem: "missing", at: { entry, subject }, message };
 }
 
-/** Whether it is just being recorded, or was since the rows were read. */
+/** Whether the row is being recorded right now, or was recorded after the rows were read. */
 async function isRecordedSince(store: RegisterStore, entry: number, { digest }: Statement): Promise<boolean> {
   if ((await store.scanEntries(entry - 1, 1)).some((row) => row.entry === entry)) return true;
   return (await store.listPending()).some(({ body }) => equalBytes(sha256(body), digest));

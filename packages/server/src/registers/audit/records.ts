@@ -60,7 +60,8 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     let records = 0;
     for (let last = after; ; ) {
       const scanned = await store.scanRecords(register, last, rangeLength);
-      const at = scanned.findIndex(({ record }) => record === to); // not by comparing: a database sorts in its own way
+      // Found by equality, since a database may sort differently.
+      const at = scanned.findIndex(({ record }) => record === to);
       const page = at < 0 ? scanned : scanned.slice(0, at + 1);
       const ahead = await lookAhead(store, register, page.map(({ record }) => record)); // biome-ignore format: one line
       // In lockstep, all records parse, then check signatures, then decide: each kind of work stays in the processor's caches.

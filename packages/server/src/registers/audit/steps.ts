@@ -1,6 +1,6 @@
 /**
- * Checks that each step is in the history of every record that it changed. The replay starts from the records, so alone it
- * would miss one that was deleted, or set back to an earlier version together with its history.
+ * Checks that each step is in the history of every record that it changed. The replay starts from the records, so by
+ * itself it would miss a record that was deleted, or set back to an earlier version together with its history.
  */
 import { isAttestryError } from "@attestry/core";
 import { parseRegisteredStep, parseStep, recordsOf } from "@attestry/core/register";

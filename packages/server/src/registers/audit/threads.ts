@@ -5,7 +5,7 @@ import type { Finding } from "../../log/audit/finding.ts";
 import type { RegisterStore } from "../store.ts";
 import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
 
-/** What a thread is asked, and its answer. */
+/** A request to a thread, and its answer. */
 export interface Asked {
   readonly id: number;
   readonly range: RecordRange;
@@ -71,7 +71,7 @@ async function* rangesOf(store: RegisterStore, registers: Iterable<string>): Asy
   return undefined;
 }
 
-/** Gives each the next range as soon as it has answered. */
+/** Gives each thread its next range as soon as it has answered. */
 async function* collect(
   checks: readonly CheckRange[],
   ranges: AsyncIterator<RecordRange>,

@@ -1,7 +1,7 @@
 /**
- * States the facts of registers that an earlier version stored, once. Records, parcels, erasures and extracts are derived
- * from the log and not read from their rows, so an edit made before the upgrade is refused like any other. A run that is
- * interrupted starts again, and leaves out what is stated already.
+ * A one-time upgrade: writes facts to the log for registers that an earlier version stored. Records, parcels, erasures
+ * and extracts are derived from the log and not read from their rows, so an edit made before the upgrade is refused
+ * like any other. A run that is interrupted starts again, and leaves out what is stated already.
  */
 import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
@@ -138,7 +138,7 @@ async function adoptRecords(
     if (value.length > 0) firsts.push(firstOf({ kind: "extracts", register, id, value }));
     outdated.push(...extracts.filter((extract) => !value.includes(extract)).map(outdatedEntry));
   }
-  // The log has never had which values were supplied, so one that is missing now counts as withheld.
+  // The log never recorded which values were supplied, so a value that is missing now counts as withheld.
   const hashes = records.flatMap(({ state }) => (state === undefined ? [] : hashesWithValues(state)));
   const stored = await store.readSecrets(hashes);
   for (const hash of hashes)
@@ -155,14 +155,14 @@ async function adoptRecords(
   await logWriter.write(entries);
 }
 
-/** A subject has up to 2 kB, and an entry 64. */
+/** A subject has up to 2 kB, and an entry up to 64 kB. */
 const namedAtOnce = 25;
 
 function firstOf(change: ItemChange): First {
   return { name: nameOf(change), value: digestOf(change.value), ...(hasOwnRows(change) && { change }) };
 }
 
-/** States those that have no value yet. Of several with one name, the first counts. */
+/** Writes the facts that have no value yet. Of several with the same name, the first is used. */
 async function stateFirst(
   { issuer, blinding, logWriter }: AdoptParts,
   register: string,

@@ -140,8 +140,8 @@ async function checkOrders(parts: CaseworkParts): Promise<ItemChange[]> {
 }
 
 /**
- * A proposal that needs no approval is the notary's own, which it makes again. A stored one could have been planted by
- * anybody.
+ * A proposal that needs no approval is the notary's own, and the notary creates it again. A stored one is not trusted,
+ * since anybody could have inserted it.
  */
 async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   const { store, register, files } = parts;
@@ -172,7 +172,7 @@ async function areValid({ files }: CaseworkParts, hash: Hash, approvals: readonl
   return true;
 }
 
-/** The check's result; undefined if it is false or finds the row malformed, which is reported. */
+/** The check's result. If the check returns false or finds the row malformed, this reports it and returns undefined. */
 async function orReport<T>(
   parts: CaseworkParts,
   item: ItemId,

@@ -36,7 +36,8 @@ test("missing records are derived from their steps, and a lost register is not s
   const before = read();
   for (const lost of [
     "DELETE FROM records; DELETE FROM found_by; DELETE FROM touched",
-    "DELETE FROM records WHERE record LIKE 'T%'; DELETE FROM touched WHERE record LIKE 'T%'", // as when it was cut off
+    // As after an interrupted rebuild.
+    "DELETE FROM records WHERE record LIKE 'T%'; DELETE FROM touched WHERE record LIKE 'T%'",
   ]) {
     const database = new DatabaseSync(path);
     database.exec(lost);

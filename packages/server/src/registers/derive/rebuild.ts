@@ -22,7 +22,7 @@ const pause = 5000;
 
 interface RulesInForce {
   readonly files: readonly Rules[];
-  /** The entry from which each was in force. */
+  /** The entry from which each rule file was in force. */
   readonly begins: readonly number[];
 }
 

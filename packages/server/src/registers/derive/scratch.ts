@@ -10,7 +10,7 @@ export interface DerivedRecord {
   readonly number: string;
   /** Undefined if one of its steps is missing, or was not allowed. */
   readonly state: RecordState | undefined;
-  /** Whether the log names it, as the subject of a step or as a further one. */
+  /** Whether the log names the record as a step's subject, or as one of its further subjects. */
   readonly isNamed: boolean;
 }
 

@@ -34,19 +34,22 @@ export async function startRegisters(
   if (mustAdopt) await adopt(state, parts);
 }
 
-/** An older copy lacks each register's newest application. Reading it raises the alarm before anybody is refused. */
+/**
+ * An older copy of the database lacks each register's newest application. Reading that application raises the alarm
+ * before any request is refused.
+ */
 export async function checkNewest({ reader, rules }: RegisterState): Promise<void> {
   for (const register of rules.registers) {
     try {
       const number = await reader.lastNumber(register);
       if (number > 0) await reader.readApplication(register, number);
     } catch (error) {
-      if (!isAttestryError(error)) throw error; // the notary starts, and whoever asks gets the refusal
+      if (!isAttestryError(error)) throw error; // the notary still starts, and requests for that data are refused
     }
   }
 }
 
-/** Until it is done, the log would say that no record exists. */
+/** Until this upgrade is done, the log would prove that no record exists. */
 async function adopt(state: RegisterState, parts: Parts): Promise<void> {
   const { rules, blinding, logWriter, ruleFiles } = state;
   try {

@@ -9,7 +9,7 @@ import { createProver, type Prover } from "../state/prover.ts";
 import { isSealed } from "../state/seal.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
 
-/** An item whose rows do not fit the log. Nothing that depends on it can be judged. */
+/** Whether an item's rows do not match the log. Nothing that depends on such an item can be checked. */
 export const doubtful: unique symbol = Symbol("doubtful");
 
 export type Examined<T> = T | undefined | typeof doubtful;
@@ -27,7 +27,7 @@ export interface Examiner {
     ids: readonly string[],
   ): Promise<Map<string, Examined<ItemValues[K]>>>;
   records(register: string, numbers: readonly string[]): Promise<Map<string, Examined<RecordState>>>;
-  /** One that is in the log, or under a valid seal. */
+  /** An application that is in the log, or has a valid seal. */
   application(register: string, number: number): Promise<Examined<Application>>;
   /** Whether the fact's entry is still pending, as after a crash: the next start writes its rows. */
   isPending(fact: Fact): Promise<boolean>;
@@ -39,7 +39,7 @@ export function createExaminer(
   const { store, state, secrets, blinding } = parts;
   let isStopped = false;
   const settled = async (): Promise<void> => {
-    if (!isStopped) isStopped = !(await othersSettle(store)); // a stopped notary is not waited for twice
+    if (!isStopped) isStopped = !(await othersSettle(store)); // if the notary is stopped, wait only once
     await state.log.refresh();
   };
   const prover = createProver({ store, state, blinding, settled });

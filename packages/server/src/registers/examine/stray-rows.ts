@@ -1,6 +1,6 @@
 /**
- * Finds the rows that nothing in the log accounts for. Every table has its rule here, so the type checker names a new one.
- * A row that belongs to a doubtful item is left alone: the item itself is reported (`lacking.ts`).
+ * Finds the rows that nothing in the log accounts for. Every table has its rule here, so the type checker reports a new
+ * table without one. A row that belongs to a doubtful item is left alone: the item itself is reported (`lacking.ts`).
  */
 import { encodeHex, encodeUtf8, equalBytes, isAttestryError, parseStatement, sha256 } from "@attestry/core";
 import {
@@ -55,7 +55,7 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   places: ofRecord(
     async (record, { register, digest }, { store }) =>
       hasField(soughtFieldsOf(record), digest) ||
-      // Earlier places and names stay in the index.
+      // A record's earlier places and names stay in the index.
       (await store.readSteps(register, record.number)).some((step) =>
         holds(() => hashesIn(parseHistoryStep(step).parsed.change).has(encodeHex(digest))),
       ),
@@ -127,7 +127,7 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
 
 const pageLength = 400;
 
-/** Each is yielded only if it is still there, and still stray, after the writes that were underway. */
+/** Yields a row only if it is still there, and still unaccounted for, once the writes in progress have finished. */
 export async function* findStrayRows(on: Examiner, without: readonly TableName[] = []): AsyncGenerator<StrayRow> {
   for (const table of Object.keys(rules) as TableName[]) if (!without.includes(table)) yield* findIn(on, table);
 }

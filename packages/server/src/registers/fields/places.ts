@@ -26,7 +26,7 @@ export function isOutline(value: string): boolean {
   );
 }
 
-/** The record's public fields. In records that are not about land, a location may be somebody's home. */
+/** The record's public location fields. In records that are not about land, a location may be somebody's home. */
 export function placesOf({ parcels, fields }: RecordState): RecordState["fields"] {
   return parcels.length === 0 ? [] : fields.filter(({ name }) => isPlaceField(name));
 }

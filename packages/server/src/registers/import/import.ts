@@ -179,7 +179,7 @@ function createOpener(
       const end = until === undefined ? undefined : parseEnd(until);
       if (Number.isNaN(end))
         return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
-      const digest = text === undefined ? undefined : keep("name", text); // as the command line asks for one
+      const digest = text === undefined ? undefined : keep("name", text); // the same field that the command line uses
       change.push({
         verb: "add",
         kind,

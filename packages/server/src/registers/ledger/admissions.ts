@@ -49,7 +49,7 @@ export function createAdmissions({
     async add(step) {
       const statement = await issuer.sign(step.bytes, { contentType: appliedContentType, subject: subjectOf(step) });
       await issuer.submit(statement);
-      const issuedAt = parseStatement(statement).issuedAt as number; // the notary states a time
+      const issuedAt = parseStatement(statement).issuedAt as number; // the notary's statements always have a time
       known.set(hashOf(step), issuedAt);
       return issuedAt;
     },

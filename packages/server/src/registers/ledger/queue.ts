@@ -16,8 +16,8 @@ export interface LedgerQueue {
   start(): void;
   setProblem(register: string, application: number, problem: string | undefined): void;
   /**
-   * When an application in flight can be ended, in seconds of Unix time. Until then the ledger could still accept it,
-   * although it refuses it now. Undefined until the ledger has refused it.
+   * From when an application that was sent to the ledger can be ended, in seconds of Unix time. Until then the ledger
+   * could still accept it, although it refuses it now. Undefined until the ledger has refused it.
    */
   endsFrom(register: string, application: number): number | undefined;
   /** Why the ledger refuses an application, if it gave a reason. */
@@ -50,7 +50,7 @@ export interface LedgerQueueParts {
 }
 
 interface Waiting extends QueuedStep {
-  /** How often it was sent and came too early. */
+  /** How often the step was sent too early for the ledger's clock. */
   misses: number;
 }
 
@@ -73,7 +73,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
   const begun = now();
   const waiting = new Map<string, Waiting>();
   const problems = new Map<string, string>();
-  const sentAt = new Map<string, number>(); // by application: the last signature of the log for it, in seconds of Unix time
+  const sentAt = new Map<string, number>(); // by application: when the log last signed it, in seconds of Unix time
   const stopping = new AbortController();
   let working: Promise<void> | undefined;
   let isPaused = false; // it will be tried again later
@@ -154,7 +154,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
     for (const { application, rules } of steps) sentAt.set(nameOf(rules.register, application), now());
   }
 
-  /** Ends early when the notary stops. */
+  /** Pauses; ends early when the notary stops. */
   function rest(milliseconds: number): Promise<void> {
     return sleep(milliseconds, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
   }

@@ -52,7 +52,7 @@ export function takeOrder(
     if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The order is refused: ${fault}.`);
     await checkCourt(rules, encodeHex(sha256(given.order)), given.approvals);
     const drafts = given.applications.map(({ step, values }) => ({ step: readDraft(step, order), values }));
-    // Before the order is stored, because that uses up its number.
+    // Checked before the order is stored, since storing uses up its number.
     for (const { step } of drafts) {
       const isOpened = rules.steps[step.name]?.from.includes("none") === true;
       if (!isOpened && (await reader.readRecord(register, step.record)) === undefined)

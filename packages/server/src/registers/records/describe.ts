@@ -115,7 +115,8 @@ async function openFields(context: ReadContext, record: RecordState, grants: Gra
   );
   return (digest) => {
     const opening = digest === undefined ? undefined : opened(digest);
-    // A step can give a public field the hash of a closed value; the value knows which field it was made for.
+    // A step can put the hash of a private value into a public field. So the field name that is stored with the value
+    // decides.
     return opening !== undefined && isFieldGranted(record, opening.field, grants) ? opening.value : undefined;
   };
 }
@@ -190,7 +191,7 @@ function describeStep(
     registeredAt: isoTime(registered.entered),
     entryIndex: entry,
   };
-  // All steps that are not granted look alike.
+  // All steps that the viewer may not see look alike.
   if (!isGranted(grants, "step", name)) return { ...when, name: "change", instruments: [] };
   return {
     ...when,

@@ -56,7 +56,7 @@ async function findDigests(
   const lost = await secrets.lost(all, await reader.readRecords(register, [number]));
   const hashes = all.filter((hash) => !lost.has(hash));
   const opened = await secrets.open(hashes);
-  // A name that is gone cannot be compared, so any name stands for it.
+  // An erased name cannot be compared, so it matches any name.
   const found = [...lost].filter((hash) => {
     const field = valuesIn(changes).find(({ digest }) => digest === hash)?.name;
     return isAll || (field === undefined || isNameField(field) ? wanted.size > 0 : fields?.includes(field));

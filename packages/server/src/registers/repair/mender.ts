@@ -15,9 +15,9 @@ export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 export interface Mender {
   readonly store: RegisterStore;
   readonly older: RegisterStore | undefined;
-  /** Keeps the rows with these values as evidence. */
+  /** Saves the rows with these values as evidence. */
   saveRows(...query: Parameters<RawRows["find"]>): Promise<void>;
-  /** Makes it the table's row with that key, unless it is already. */
+  /** Stores the row under its key, unless the table already has exactly this row. */
   put<T extends TableName>(table: T, row: RegisterTables[T]): Promise<void>;
   restoreStep(step: LoggedStep, after: readonly RecordState[]): Promise<void>;
   restoreBlinding(secret: Uint8Array): Promise<void>;
@@ -38,7 +38,7 @@ export function createMender(
   const note = (table: TableName): void => void mended.add(`rows of the registers' table ${table}`);
 
   async function remove<T extends TableName>(table: T, row: RegisterTables[T]): Promise<void> {
-    // A name that was erased by order must not live on as evidence.
+    // A name that was erased by order must not survive in the evidence file.
     await saveEvidence(table, "sealed" in row ? { ...row, sealed: `SHA-256 ${hash("sha256", row.sealed)}` } : row);
     await store.rows.remove(table, row);
     note(table);

@@ -33,7 +33,7 @@ export interface RepairRegistersParts {
   readonly logger: Logger;
 }
 
-/** What each concerns, for people. */
+/** Each list describes its items for people. */
 export interface RegistersRepair {
   readonly mended: string[];
   readonly needsBackup: string[];

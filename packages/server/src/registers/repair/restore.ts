@@ -25,7 +25,10 @@ export interface Restoring {
   readonly logWriter: RegisterLogWriter;
 }
 
-/** The rows that an item's restoration replaces. Items that are lists of others are repaired with those. */
+/**
+ * The rows that an item's restoration replaces. Items that are lists of others are repaired together with their
+ * members.
+ */
 const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => Parameters<Mender["saveRows"]> } = {
   record: (register, record) => ["records", { register, record }],
   application: (register, id) => ["applications", { register, number: Number(id) }],
@@ -83,7 +86,7 @@ async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>):
   return candidates.find((value) => value !== undefined && fits(fact, value)) as ItemValues[K] | undefined;
 }
 
-/** A record's list of orders follows from the orders, of which a deleted one is known only to the older copy. */
+/** A record's list of orders follows from the orders, and only the older copy knows a deleted order. */
 async function restoreOrders(parts: Restoring, { register }: ItemId): Promise<void> {
   const { store, older } = parts.mender;
   const numbers = new Set([

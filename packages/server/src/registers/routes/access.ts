@@ -23,7 +23,10 @@ export function accountOf({ principal }: Pick<FastifyRequest, "principal">): Vie
   };
 }
 
-/** Who asks: by their account, and by their pass. @throws NOT_FOUND, POLICY_UNAUTHORISED for a pass that is not valid */
+/**
+ * Identifies the viewer by account and by pass.
+ * @throws NOT_FOUND, POLICY_UNAUTHORISED for a pass that is not valid
+ */
 export async function viewerOf(registers: Registers, request: FastifyRequest): Promise<Viewer> {
   const pass = request.headers["x-attestry-pass"];
   if (typeof pass !== "string") return accountOf(request);

@@ -4,6 +4,6 @@ import type { Registers } from "../registers.ts";
 
 export interface RegisterRouteContext extends AccessRouteContext {
   readonly registers: Registers | undefined;
-  /** Why there are none. */
+  /** Why the notary has no registers. */
   readonly noRegisters: string | undefined;
 }

@@ -46,7 +46,7 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
   const [seller, buyer, last] = [phone(publicUrl), person(), person()];
   const { server, registrar, officer, ownTitle, apply, approve } = await startRegister(t, { data, ...onChain() });
   await awaitLedger(server.url);
-  await ownTitle("4711", seller).catch(() => {}); // the ledger may take longer than an answer waits
+  await ownTitle("4711", seller).catch(() => {}); // the ledger may take longer than the request waits
   await awaitVersion(registrar, 2);
   const extract = encodeHex(sha256((await registrar.extract("land", "4711")).pdf));
   await backUp({ data, location });

@@ -46,7 +46,10 @@ export async function catchUpWithLedger(
   }
 }
 
-/** Oldest first. The search ends at the newest block of which the register has every step. */
+/**
+ * The ledger's steps that the register lacks, oldest first. The search ends at the newest block whose steps are all in
+ * the register.
+ */
 async function findLacking(context: ReadContext, register: string, ledger: RegisterLedger): Promise<Application[]> {
   const blocks: Application[][] = [];
   for await (const steps of ledger.readBack(context.rules.current(register).rules)) {
@@ -67,7 +70,7 @@ function toApplication({ step, approvals }: TakenStep): Application {
 
 /**
  * Nothing is written unless the rules allow the step, and it leads to the version that the ledger has.
- * @param lastNumber before catching up; an import may have used any number up to it
+ * @param lastNumber The highest application number before catching up; an import may have used any number up to it.
  * @returns why it cannot be registered
  * @throws VERIFY_SIGNATURE
  */

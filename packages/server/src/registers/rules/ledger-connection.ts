@@ -53,7 +53,8 @@ async function connectWithRetries(
       if (entry === undefined || !isSameAddress(known, ledger.address))
         await moveToContract(context, register, ledger.address);
       context.ledgers.use(register, ledger);
-      // A node may have dropped old transactions. Each record is compared with the ledger when it is used, too.
+      // A node may have dropped old transactions. That is safe, since each record is also compared with the ledger when
+      // it is used.
       await catchUpWithLedger(context, register, ledger, logger).catch((error: unknown) => {
         logger.error({ err: error, register }, "the newest steps on the register's ledger cannot be read");
       });

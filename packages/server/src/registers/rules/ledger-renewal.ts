@@ -62,7 +62,7 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     const rules = parseRules(next.text);
     const isLeaving = !isSameAddress(context.rules.current(register).rules.ledger, rules.ledger);
     const ledger = context.ledgers.of(register);
-    if (!isLeaving && ledger === undefined) return; // once it can be reached, `connectLedger` comes back to this
+    if (!isLeaving && ledger === undefined) return; // `connectLedger` resumes this once the ledger can be reached
     if (ledger !== undefined) await awaitStepsInFlight(context, register, rules, signal);
     if (signal.aborted) return;
     if (!isLeaving) await ledger?.follow(rules);

@@ -1,13 +1,13 @@
 /**
- * Signatures are made for a register's terms, which include the page of its passkeys and its ledger. Verifiers accept a
- * step only under the terms that it names, so a start that changes either would end all pending work.
+ * Signatures are made for a register's terms, which include its passkey origin and its ledger. Verifiers accept a step
+ * only under the terms that it names, so a start that changes either would end all pending work.
  */
 import { AttestryError } from "@attestry/core";
 import type { ReadContext } from "../state/context.ts";
 import { listProposals } from "./proposals.ts";
 
 export interface StartSettings {
-  /** The page of the notary's public address, if it has one. */
+  /** The origin of the notary's public address, if it has one. */
   readonly page: string | undefined;
   /** Registers that are to be on a ledger. */
   readonly ledgerRegisters: readonly string[];
@@ -38,7 +38,7 @@ export async function checkSettings(context: ReadContext, { page, ledgerRegister
 
 /**
  * A port changes more often than a public address, so the notary starts on any port. Registers with pending work keep
- * their passkey page until a later start.
+ * their passkey origin until a later start.
  * @returns a warning for each of them
  */
 export async function deferPageChanges(context: ReadContext, page: string): Promise<string[]> {

@@ -225,7 +225,7 @@ export async function enforce(tx: Transaction, { register, id, text, approvals }
   await tx.putRules(register, approvals.length === 0 ? text : withApprovals(text, approvals));
   await tx.dropProposals(register);
   for (const one of others) if (before !== undefined) await proposeAgain(tx, one, before);
-  await reconsider(tx, register); // refuses what was made for other rules
+  await reconsider(tx, register); // refuses the applications that were made under other rules
   return describeChange(tx, register);
 }
 
@@ -238,7 +238,8 @@ async function proposeAgain(tx: Transaction, { register, text: old, time }: Prop
     ([office, parties]) => office !== "keeper" && parties.join() !== before.officials[office]?.join(),
   );
   const next = book.prepare(register, newVersion(text, rules.version, Object.fromEntries(changed)));
-  if (describeAmendment(rules, parseRules(next)).length === 0) return; // they came into office with the other change
+  // These officials were already appointed by the other change.
+  if (describeAmendment(rules, parseRules(next)).length === 0) return;
   await tx.putProposal({ register, id: parseRules(next).draft, text: next, approvals: [], time });
 }
 

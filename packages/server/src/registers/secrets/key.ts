@@ -86,7 +86,7 @@ export async function replaceSecretsKey(location: RegistersLocation, store: Regi
 /** A separate keyring, because the vault's keyring drops keys that its records no longer need. */
 async function open({ folder, passphrase }: RegistersLocation, store: RegisterStore): Promise<Opened> {
   const path = folder.registersKeyring;
-  const hasValues = await hasSecrets(store); // first, since another notary may store a key and values meanwhile
+  const hasValues = await hasSecrets(store); // read first, since another notary may store a key and values meanwhile
   const stored = await store.readKey();
   if (stored === undefined && hasValues) {
     const message = "The key of the registers' names is missing from the database. Run attestry repair --from BACKUP.";

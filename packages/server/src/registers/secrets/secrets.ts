@@ -38,16 +38,18 @@ export interface Secrets {
   /** The name of a party that is known by its key. */
   sealName(party: Hash, name: string): Secret;
   /**
-   * Looks up what is known of these hashes.
-   * @param of an application whose values can be opened as well
-   * @param records those that the hashes are from; a value that they should have must then not be missing
+   * Looks up the values behind these hashes.
+   * @param of An application whose values are included.
+   * @param records The records that contain the hashes. If given, a value that they should have must not be missing.
    */
   open(
     digests: Iterable<Hash>,
     of?: Pick<Application, "register" | "number">,
     records?: readonly RecordState[],
   ): Promise<Openings>;
-  /** 24 bytes that sign the alerts to a follower. Derived from the key, and stored only once that was replaced. */
+  /**
+   * 24 bytes that sign the alerts to a follower. Derived from the key, and stored only after the key has been replaced.
+   */
   followSecret(id: string): Promise<Uint8Array>;
   /** The search key of a name or place, independent of case, accents and punctuation. */
   lookUpOf(name: string): Uint8Array;
@@ -59,12 +61,12 @@ export interface Secrets {
 export interface KeyedSecrets extends Secrets {
   /** @throws FATAL_CORRUPT */
   unseal(digest: Uint8Array, sealed: Uint8Array): Opening;
-  /** Under a digest that is taken as given. */
+  /** Encrypts a value under the given digest, without checking the digest. */
   sealAs(digest: Uint8Array, opening: Opening): Secret;
   sealFollowSecret(id: string, secret: Uint8Array): Secret;
 }
 
-/** Shorter than a hash, so that no step can name it, and have the secret shown as a value. */
+/** Shorter than a hash, so that no step can refer to it and thereby reveal the secret as a value. */
 const followDigest = (id: string): Uint8Array => sha256(encodeUtf8(`follow ${id}`)).subarray(0, 20);
 
 const noSalt = new Uint8Array();
@@ -86,7 +88,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
   }
 
-  /** Only these are searchable. */
+  /** Only these fields are searchable. */
   function findableBy(field: string, value: string): Uint8Array | undefined {
     if (isNameField(field) || isPlaceField(field)) return lookUpOf(value);
     return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
@@ -140,7 +142,7 @@ function createRandom(): (length: number) => Uint8Array {
   };
 }
 
-/** @param location where it was kept */
+/** @param location Where the secret was stored. */
 function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, location: string): Opening {
   try {
     const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);

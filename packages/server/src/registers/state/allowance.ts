@@ -21,7 +21,7 @@ export interface StrangerLimits {
   readonly listedBytesOfNetwork: number;
   /** What each of their changes counts as, besides its own size. */
   readonly changeBytes: number;
-  /** Their listed applications that may wait on one public record. */
+  /** The most listed applications by strangers that may wait on one public record. */
   readonly waitingOnRecord: number;
   /** Their objections to one application, withdrawn ones included. Beyond those, each network can still send its first. */
   readonly objections: number;
@@ -51,7 +51,7 @@ export interface Allowance {
   readonly limits: StrangerLimits;
   /** Counts bytes that were stored for an unlisted application. @param address the IP address that lodged it */
   store(application: Unlisted, bytes: number, address?: string): void;
-  /** The bytes counted for it; 0 when it is from before the start. */
+  /** The bytes counted for the application; 0 if it was stored before this process started. */
   sizeOf(application: Unlisted): number;
   /** Stops counting an application that is now listed or deleted. */
   forget(application: Unlisted): void;

@@ -50,7 +50,7 @@ export type ReasonCode = RefusalReason | WaitReason | OwnReason;
 export interface Status {
   readonly state: ApplicationPhase;
   readonly code: ReasonCode;
-  /** For people; it may be somebody's own words. Programs go by `code`. */
+  /** For people; it may be a user's own text. Programs use `code`. */
   readonly message: string;
 }
 
@@ -101,7 +101,7 @@ export function parseApplication({ step: bytes, reason: message, reasonCode, ...
 
 export function encodeApplication(application: Application): StoredApplication {
   const { register, number, record, time, bytes, approvals, state, code, supplied, signedAt, decidedAt } = application;
-  const reason = application.message.replaceAll("\0", ""); // PostgreSQL's texts cannot hold it
+  const reason = application.message.replaceAll("\0", ""); // PostgreSQL's text type cannot store this character
   return {
     register,
     number,

@@ -41,7 +41,7 @@ export interface Drafting {
   readonly subjectOf: (register: string, record: string) => string;
 }
 
-/** Sets the application, its place in the line of each of its records, and its claims on parcels. */
+/** Updates the application, its position in the queue of each of its records, and its claims on parcels. */
 export async function draftApplication(draft: Draft, application: Application): Promise<void> {
   const { register, number, step, state } = application;
   const item = { kind: "application", register, id: String(number) } as const;
@@ -60,7 +60,10 @@ export async function draftApplication(draft: Draft, application: Application): 
   }
 }
 
-/** The entries of steps. Before each come those that mark extracts as outdated, so that no crash leaves one current. */
+/**
+ * The log entries for steps. Each step is preceded by the entries that mark its extracts as outdated, so that no crash
+ * leaves an extract current.
+ */
 export async function draftSteps(
   drafting: Drafting,
   steps: readonly NewStep[],
@@ -120,7 +123,7 @@ export function outdatedEntry({ register, record, entry, leafHash }: Extract): N
   return { kind: "outdated", register, number: entry, about, isPlain: true, ...nothing };
 }
 
-/** The hashes whose marks the steps may change. An import runs alone, and needs no lock for them. */
+/** The hashes whose `ValueMark` the steps may change. An import runs alone, so it needs no lock for them. */
 export function sharedHashes(steps: readonly NewStep[], secrets: readonly Secret[]): string[] {
   const named = steps.flatMap(({ application }) => {
     if (application === undefined) return [];
@@ -131,7 +134,7 @@ export function sharedHashes(steps: readonly NewStep[], secrets: readonly Secret
   return [...new Set(named)];
 }
 
-/** Marks the values that the step brings, and those that it names without bringing them. */
+/** Records the `ValueMark` of each value that the step supplies, and of each that it names without supplying it. */
 async function draftValues(
   { draft, prover, findStored }: Drafting,
   { register, after, application }: NewStep,
@@ -140,7 +143,7 @@ async function draftValues(
 ): Promise<void> {
   const parties = after.flatMap(({ holders, entries }) => [...holders, ...entries].flatMap(({ party }) => party ?? []));
   const added = new Set(newHashes(before, after));
-  const names = parties.filter((party) => given.has(party) && !added.has(party)); // of parties with keys
+  const names = parties.filter((party) => given.has(party) && !added.has(party)); // the names of parties with keys
   if (application === undefined)
     return markValues(prover, draft, names, (_, mark) => (mark === "erased" ? "usual" : mark));
   const { supplied, number } = application;

@@ -12,7 +12,7 @@ export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "
   /** The number of the application that it concerns, and how many records it opens: both go into the tally. */
   readonly application?: number | undefined;
   readonly opened?: number;
-  /** Its facts are the same for every record, so their number need not be hidden. */
+  /** Whether the entry has the same number of facts for every record, so that it needs no padding. */
   readonly isPlain?: boolean;
 }
 

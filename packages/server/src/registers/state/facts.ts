@@ -1,6 +1,6 @@
 /**
  * The facts that the log holds about registers (docs/format/map.md): their names, and their values. An item's fact is
- * the hash of its value, so a row that was edited, deleted or set back no longer fits.
+ * the hash of its value, so a row that was edited, deleted or set back no longer matches.
  */
 import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import { type Hash, isByName, type RecordState } from "@attestry/core/register";
@@ -46,7 +46,7 @@ export function describeItem({ kind, register, id }: ItemId): string {
 /** The value of an item that does not exist, or of an empty list. */
 const nothing = new Uint8Array(32);
 
-/** The value of an item that could not be derived from the log. No row fits it. */
+/** The value of an item that could not be derived from the log. No row matches it. */
 export const unknown: Uint8Array = new Uint8Array(32).fill(255);
 
 export function digestOf(value: ItemValues[ItemKind] | undefined): Uint8Array {
@@ -76,7 +76,7 @@ function canonical(value: unknown): string {
   return `{${members}}`;
 }
 
-/** How far a register has come. */
+/** A register's counters, which are stored as a fact. */
 export interface Tally {
   readonly records: number;
   /** The highest application number that the log knows. */

@@ -37,7 +37,7 @@ export function proveSteps(
 ): Promise<Proved<HistoryStep>[]> {
   const { register, number, version, changed } = record;
   return prover.confirm(`the history of ${describeItem({ kind: "record", register, id: number })}`, async () => {
-    const stored = (await store.readSteps(register, number)).slice(0, version); // it may have more by now
+    const stored = (await store.readSteps(register, number)).slice(0, version); // the record may have more steps by now
     const steps: HistoryStep[] = [];
     for (const row of stored) {
       if (row.entry === steps.at(-1)?.entry || !(await isLogged(prover.state, row.entry, stepContentType, row.step)))

@@ -22,7 +22,7 @@ export interface RegisterLogWriter {
   write(entries: readonly NewEntry[], secrets?: readonly Secret[]): Promise<number | undefined>;
   /** Finishes what was left pending, so that the next decision sees it. @throws as `write` */
   settle(): Promise<void>;
-  /** Call it when another notary may have left something pending, or finished what this one left. */
+  /** Makes the next `settle` reread the pending items. Call it when another notary may have added or finished some. */
   lookAgain(): void;
   /** Resolves when everything that is in the log by now has its rows. @throws UNAVAILABLE_STORAGE when that takes long */
   settled(): Promise<void>;
@@ -61,7 +61,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
 
   function enqueue(pending: Pending, facts: readonly StatedFact[]): Promise<number> {
     const done = Promise.withResolvers<number>();
-    done.promise.catch(() => {}); // an item that was left over has no caller
+    done.promise.catch(() => {}); // an item from an earlier run has no waiting caller
     queue.push({ pending, facts, done });
     return done.promise;
   }
@@ -70,7 +70,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   function work(): Promise<void> {
     working ??= (async () => {
       try {
-        await undefined; // `working` is set before it is cleared
+        await undefined; // ensures that `working` is set before it is cleared
         while (queue.length > 0) await settleBatch(queue.slice(0, batchLength));
         isStuck = false;
       } catch (error) {
@@ -108,7 +108,9 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     }
   }
 
-  /** An item whose rows cannot be written at all is given up, and fails its checks. It must not hold up the others. */
+  /**
+   * An item whose rows cannot be written at all is abandoned, and then fails its checks. It must not block the others.
+   */
   async function apply(taken: readonly Pending[], indexes: readonly number[]): Promise<void> {
     try {
       await store.settle(taken, indexes);

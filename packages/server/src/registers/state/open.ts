@@ -33,7 +33,7 @@ type Reads = Pick<ReadContext, "reader" | "secrets">;
 
 export interface RegisterState extends Reads {
   readonly rules: RuleBook;
-  /** As the log had them when this was opened. */
+  /** The rule files that the log had when this state was opened. */
   readonly ruleFiles: RuleFiles;
   readonly blinding: Blinding;
   readonly logWriter: RegisterLogWriter;
@@ -90,7 +90,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
     return { prover, reader, secrets };
   }
 
-  /** After another notary has written. */
+  /** Reloads the state after another notary has written. */
   async function catchUp(): Promise<void> {
     logWriter.lookAgain();
     await state.log.refresh();

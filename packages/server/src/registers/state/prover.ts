@@ -19,7 +19,10 @@ export interface ProvedItem<K extends ItemKind = ItemKind> {
 /** All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT. */
 export interface Prover {
   readonly state: OwnState;
-  /** In the order of the ids; an error in the place of each that does not fit, which is reported. */
+  /**
+   * Returns the items in the order of the ids. An item that does not match the log is reported, and replaced by an
+   * error.
+   */
   check<K extends ItemKind>(
     kind: K,
     register: string,
@@ -27,7 +30,9 @@ export interface Prover {
   ): Promise<(ProvedItem<K> | AttestryError)[]>;
   /** As `check`. @throws UNAVAILABLE_MISMATCH */
   items<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<K>[]>;
-  /** The values of those that exist and fit, for searches and lists. The others are reported, and left out. */
+  /**
+   * The values of those that exist and match the log, for searches and lists. The others are reported, and left out.
+   */
   fitting<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Proved<ItemValues[K]>[]>;
   facts(names: readonly string[]): Promise<Fact[]>;
   /**
@@ -54,7 +59,10 @@ export type ReadSet = Map<string, ProvedItem>;
 
 const part = "registers";
 
-/** @param seen that of a transaction, during which no other notary writes; without it each read asks for the newest head */
+/**
+ * @param seen The read set of a transaction, during which no other notary writes. Without it, each read asks for the
+ * newest head.
+ */
 export function createProver({ store, state, blinding, settled }: ProverParts, seen?: ReadSet): Prover {
   const { mismatches, refresh } = state.log;
 
@@ -72,7 +80,10 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
     return proved;
   }
 
-  /** The row is read before the fact, and after the fact's previous version was written: so they differ only if it changed. */
+  /**
+   * The row is read after the fact's previous version was written and before the fact is read again, so a remaining
+   * difference means that the row was edited.
+   */
   async function checkAgain<K extends ItemKind>(item: ItemId<K>, first: Fact): Promise<ProvedItem<K> | AttestryError> {
     for (let before = first; ; ) {
       await settled();
@@ -85,7 +96,7 @@ export function createProver({ store, state, blinding, settled }: ProverParts, s
     }
   }
 
-  /** Rows that the log knows nothing of are not even read. */
+  /** Rows that have no fact in the log are not read. */
   async function check<K extends ItemKind>(
     kind: K,
     register: string,

@@ -228,7 +228,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
   };
 }
 
-/** Candidates of a search by place that are checked. */
+/** The most candidates that a search by place checks. */
 const maxPlaces = 2000;
 
 function listedAs({ state }: Application): Application["state"] {

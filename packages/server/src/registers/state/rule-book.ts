@@ -50,7 +50,7 @@ export interface RuleBook {
   refresh(): Promise<void>;
   /** Sets the notary's address: the origin of the page where passkeys approve. */
   setPage(page: string): void;
-  /** Leaves the page in the register's rules as it is, whatever the notary's address. */
+  /** Keeps the passkey origin in the register's rules unchanged, whatever the notary's address. */
   freezePage(register: string): void;
   /** Routes the register's steps through that ledger; `begin` records this in a new version of the rules. */
   setLedger(register: string, ledger: LedgerAddress): void;
@@ -68,8 +68,9 @@ export type WriteRules = (register: string, text: string) => Promise<void>;
 
 export interface RuleWriter {
   /**
-   * The rule file in force, with the notary as keeper, registered before any step follows it. On a ledger new rules are in force there first,
-   * so there the notary's own changes wait (`renewal`). @throws as `current`, `RegisterLogWriter.write`
+   * The rule file in force, with the notary as keeper, registered before any step follows it. For a register on a
+   * ledger, new rules take effect on the ledger first, so the notary's own changes wait (`renewal`).
+   * @throws as `current`, `RegisterLogWriter.write`
    */
   begin(register: string, write: WriteRules): Promise<RuleFile>;
   /** Puts it in force. @throws as `RegisterLogWriter.write` */
@@ -88,7 +89,7 @@ export async function openRuleBook(
   const shipped = new Map<string, RuleFile>();
   const ledgers = new Map<string, LedgerAddress>();
   const frozenPages = new Set<string>();
-  let isLocal = false; // whether the page is on this very machine
+  let isLocal = false; // whether the passkey origin is this machine
   let files = await readFiles();
   const reading = createLock(); // so that an older result never replaces a newer one
 

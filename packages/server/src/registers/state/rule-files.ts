@@ -30,7 +30,7 @@ export function createRuleFiles(
   const names = new Set(shippedRules.keys());
   const named = new Set<number>();
 
-  /** Pending ones first: a text moves from there to its table, never back. */
+  /** Reads pending texts first: a text moves from the pending table to its own, never back. */
   async function readTexts(): Promise<Map<string, string>> {
     const texts: string[] = [];
     for (const store of stores) {

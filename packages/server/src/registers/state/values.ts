@@ -32,7 +32,7 @@ export function checkSecrets(
   prover: Prover,
   reader: Pick<RegisterReader, "readApplication">,
 ): CheckedSecrets {
-  /** For each hash that must have a value unless the log says otherwise: what it belongs to. */
+  /** Maps each hash that should have a value to the record or application that it belongs to. */
   async function findOwners([, of, records = []]: Open): Promise<Map<Hash, string>> {
     const owners = new Map<Hash, string>();
     for (const record of records) {
@@ -94,7 +94,10 @@ function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "da
   }
 }
 
-/** States the marks that differ from the log's. @param change gives a hash's next mark */
+/**
+ * Writes the `ValueMark`s that differ from the log's.
+ * @param change Returns a hash's next mark.
+ */
 export async function markValues(
   prover: Prover,
   draft: Draft,

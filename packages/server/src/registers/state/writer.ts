@@ -72,7 +72,9 @@ export interface RegisterWriter {
   putProposal(proposal: Proposal): Promise<void>;
   dropProposals(register: string): Promise<void>;
 
-  /** Notes it, so that it is marked as outdated when its record changes. Hand it out only after this. */
+  /**
+   * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
+   */
   addExtract(extract: Extract): Promise<void>;
   /** Subscribes the followers of titles to their successors. */
   passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
@@ -113,7 +115,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     return index;
   }
 
-  /** A change without a document of its own. One that changes nothing gets no entry. */
+  /** Logs a change that has no document of its own. A change without effect gets no entry. */
   async function writeState(
     register: string,
     change: (draft: Draft) => Promise<void>,
@@ -146,7 +148,8 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
   async function nextNumber(register: string): Promise<number> {
     const stored = await store.lastReceived(register);
     for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
-      const isReceived = await reader.isReceived(register, number); // first: it may be entering the log
+      // Read first, since that application may be entering the log.
+      const isReceived = await reader.isReceived(register, number);
       const logged = await reader.lastNumber(register);
       if (!isReceived && number > logged) return number;
       number = Math.max(number, logged) + 1;

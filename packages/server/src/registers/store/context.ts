@@ -15,7 +15,10 @@ export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, 
   droppedUntil: number;
 }
 
-/** A column of JSON. A damaged one reads as null, which fits no fact: so it costs its own item, and not the whole query. */
+/**
+ * A column of JSON. A damaged one reads as null, which matches no fact, so only that item fails and not the whole
+ * query.
+ */
 export function fromJson<T>(text: string): T {
   try {
     return JSON.parse(text) as T;

@@ -76,6 +76,7 @@ export async function writeDerived(
       fieldsOf(one).map(({ digest }) => ({ register, digest: decodeHex(digest), record: one.number })),
     );
   await addMissingRows(on, "likenesses", ["register", "record", "digest"], digests(likenessOf));
-  // Earlier places stay, since no index leads to them from the record. Readers check the record's current content.
+  // Rows for a record's earlier places stay, since they cannot be found from the record. Readers check the record's
+  // current content.
   await addMissingRows(on, "places", ["register", "digest", "record"], digests(soughtFieldsOf));
 }

@@ -7,8 +7,9 @@ import { putSecrets } from "./secret-rows.ts";
 import type { Application, Extract, Objection, Proposal, StoredOrder } from "./values.ts";
 
 /**
- * Also stores the events of its new state. Its values become permanent if it is registered, and are deleted if it is refused.
- * @param seal of one that is not in the log, in base64
+ * Also stores the events of its new state. Its values become permanent if it is registered, and are deleted if it is
+ * refused.
+ * @param seal In base64, for an application that is not in the log.
  */
 export async function writeApplication(on: RegisterSql, application: Application, seal = ""): Promise<void> {
   const { register, number, record, time, step, state, reason, signedAt = 0, decidedAt = 0 } = application;
@@ -65,7 +66,7 @@ export async function writeProposals(on: RegisterSql, register: string, proposal
   await putRows(on, "proposals", ["register", "id"], rows);
 }
 
-/** The record's other extracts are outdated. */
+/** Stores the record's current extracts, and marks all its others as outdated. */
 export async function writeOpenExtracts(
   on: RegisterSql,
   register: string,

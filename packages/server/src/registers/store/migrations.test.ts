@@ -14,7 +14,7 @@ test("an application that was on its way to the ledger at the upgrade becomes su
   const sentence = "The ledger has not taken the step yet.";
   insert.run(1, "waiting", sentence);
   insert.run(2, "waiting", "Still to approve: officer.");
-  insert.run(3, "refused", sentence); // anybody who refuses can type it
+  insert.run(3, "refused", sentence); // a person who refuses an application can type the same sentence
   old.close();
 
   const store = await openRegisterStore(filesIn(data));

@@ -28,7 +28,7 @@ export async function addNews(
   await insertRows(on, "deliveries", deliveries);
 }
 
-/** Changes run one after the other, so nobody else takes it. */
+/** Changes run one after the other, so no other change takes the same id. */
 async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
   const query = db.selectFrom(table).select(({ fn }) => fn.max("id").as("last"));
   return ((await query.executeTakeFirst())?.last ?? 0) + 1;

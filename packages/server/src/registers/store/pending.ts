@@ -78,12 +78,12 @@ type Effects = Pick<Pending, "after" | "changes">;
 function encodeEffects({ after, changes }: Effects): string {
   if (changes.length === 0) return JSON.stringify(after);
   return JSON.stringify({ after, changes }, function (this: Record<string, unknown>, key, value: unknown) {
-    const own = this[key]; // as it is before a Buffer's toJSON
+    const own = this[key]; // the value before a Buffer's toJSON converts it
     return own instanceof Uint8Array ? { bytes: encodeBase64(own) } : value;
   });
 }
 
-/** Nothing, if the text is damaged: the items then fail their checks. */
+/** Returns no effects if the text is damaged; the items then fail their checks. */
 function parseEffects(text: string): Effects {
   try {
     const parsed = JSON.parse(text, (_, value) =>

@@ -12,7 +12,7 @@ import { openRegisterStore } from "../store.ts";
 /** The tables that have rows for every record. */
 const large = "steps|touched|records|found_by|secrets|places|likenesses";
 const readsAll = new RegExp(`^SCAN (${large})\\b|^SEARCH (${large}) .*\\(register=\\?\\)`);
-/** Counts, and the ends of an index. */
+/** The statements that may scan a table: counts, and reads of the first or last row of an index. */
 const mayReadAll = /count\(\*\)|max\(number\)|order by "(entry" desc|digest") limit/;
 
 test("no statement reads all rows of a register to find a few", async (t) => {

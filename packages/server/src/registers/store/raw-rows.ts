@@ -38,7 +38,7 @@ const primaryKeys: { readonly [T in TableName]: readonly (keyof RegisterTables[T
   likenesses: ["register", "record", "digest"],
 };
 
-/** The columns that tell a row from the others of its table. */
+/** The columns that identify a row in its table. */
 export function keyOfRow<T extends TableName>(table: T, row: RegisterTables[T]): Partial<RegisterTables[T]> {
   return Object.fromEntries(primaryKeys[table].map((column) => [column, row[column]])) as Partial<RegisterTables[T]>;
 }

@@ -113,8 +113,8 @@ export async function findPlaces(
 }
 
 /**
- * Possible duplicates: records that have two values or more in common with this one, as it is or as the application
- * would have it; three at most. It compares keyed hashes, and reads no value.
+ * Possible duplicates: records that have two values or more in common with this one, in its current state or after the
+ * application. Returns at most three. It compares keyed hashes, and reads no value.
  */
 export async function findAlike(
   { db, dialect }: RegisterSql,

@@ -35,7 +35,7 @@ export interface RegisterTables {
     /** 0 for never. */
     signed_at: number;
     decided_at: number;
-    /** Empty once it is in the log. */
+    /** Empty once the application is in the log. */
     seal: string;
   };
   /** The other records that an application touches, which is rare. */

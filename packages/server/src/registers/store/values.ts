@@ -101,7 +101,7 @@ export interface Objection {
   readonly time: number;
   /** Over the `answerHash` of the objection. */
   readonly signed: StoredApproval;
-  /** What ended it; undefined while it is open. */
+  /** How the objection ended; undefined while it is open. */
   readonly settled: string | undefined;
 }
 
@@ -194,13 +194,13 @@ export interface Delivery {
   readonly due: number;
 }
 
-/** The units of a register's state that the log has a fact about, by their kinds. Each has an id within its register. */
+/** The units of a register's state that each have a fact in the log, by kind. Each has an id within its register. */
 export interface ItemValues {
   /** By its number. */
   record: RecordState;
   /** By parcel: the records that have it, open or closed; sorted. */
   titles: readonly string[];
-  /** By its number. Not one that no concerned party ever signed. */
+  /** By its number. Applications that no concerned party has signed are not items. */
   application: Application;
   /** By application. */
   objections: readonly Objection[];

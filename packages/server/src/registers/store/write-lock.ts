@@ -49,11 +49,14 @@ export function createWriteLock(database: Database, db: RegisterSql["db"]): Writ
         throw new AttestryError("UNAVAILABLE_STORAGE", "Another notary is changing the registers. Try again later.");
   }
 
-  /** Whether another notary has held the lock, or the outcome of this one's lease is unknown. */
+  /**
+   * Moves the fence. Returns whether another notary has held the lock, or the outcome of this notary's last lease is
+   * unknown.
+   */
   async function moveFence(): Promise<boolean> {
     const found = await db.selectFrom("turn").select(["holder", "fence"]).executeTakeFirstOrThrow();
     if (found.holder === own && isCertain) return false;
-    isCertain = false; // until it has caught up
+    isCertain = false; // stays set until this notary has caught up
     const next = found.fence + 1;
     const moving = db.updateTable("turn").set({ holder: own, fence: next }).where("fence", "=", found.fence);
     const { numUpdatedRows } = await moving.executeTakeFirst(); // waits for the previous holder's running writes

@@ -81,7 +81,7 @@ const aboutTheStep: ReadonlySet<string> = new Set<ReasonCode>([
   ...(["APPROVALS", "NOTICE", "OBJECTION"] as const),
 ]);
 
-/** @param described all that is known of it */
+/** @param described The application's full description. */
 export function showApplication(
   application: Application,
   described: ApplicationState,

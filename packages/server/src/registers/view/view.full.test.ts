@@ -107,7 +107,7 @@ test("a court makes an order confidential, or its existence, and can lift that",
   assert.equal((await anybody.record("court-orders", "C")).state, "in force");
 });
 
-test("a step that names the hash of a closed value does not open it", async (t) => {
+test("a step that names the hash of a private value does not reveal it", async (t) => {
   const { anybody, apply, as } = await start(t);
   const { digest = "" } = (await anybody.record("land", "1")).fields.find(({ name }) => name === "price") ?? {};
   const change: Change[] = [{ verb: "set", field: "place", digest }];
@@ -142,7 +142,7 @@ test("a pass counts only at its own notary, for a short time, and for the key th
   }
 });
 
-test("a rule file decides what is shown, and what it does not list is closed", async (t) => {
+test("a rule file decides what is shown, and what it does not list is hidden", async (t) => {
   const { server, admin, anybody } = await start(t);
   const file = JSON.parse((await admin.rules("births")).text) as object;
   const create = async (register: string, visibility: object | undefined): Promise<void> => {

@@ -171,7 +171,7 @@ async function openSegment(
 const maxTries = 256;
 const maxTriesElsewhere = 8;
 
-/** Reports for each damaged segment what it is: another one of the same object, one of another object, or changed. */
+/** Reports for each damaged segment whether it was moved within its object, moved from another object, or changed. */
 export async function* nameDamage(audit: VaultAudit, damage: DamageList): AsyncGenerator<void> {
   const others = await otherObjects(audit, damage);
   for (const { object, segment } of damage.items) {

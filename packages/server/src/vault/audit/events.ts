@@ -97,7 +97,7 @@ export async function checkEvent(
   return undefined;
 }
 
-/** The entry from which on that issuer's statements are not the notary's own; 0 for other issuers. */
+/** The index from which that issuer's statements no longer count as the notary's own; 0 for other issuers. */
 function endOf({ issuers, replaced }: VaultAudit, { issuer }: Statement): number {
   return issuers.includes(issuer) ? (replaced?.get(issuer) ?? Number.POSITIVE_INFINITY) : 0;
 }

@@ -28,7 +28,7 @@ async function* checkUploads({ catalogue, isSealed, found }: VaultAudit): AsyncG
   for await (const upload of pages((after) => catalogue.listUploads(after, pageSize))) {
     const { id, seal } = upload;
     const at = { object: id };
-    // One without a seal is of the first releases, and counts as gone.
+    // An upload without a seal is from the first releases, and counts as removed.
     if (seal !== undefined && !(await isSealed(uploadContent(upload), seal))) {
       found.push({ record: "upload", problem: "changed", at, message: `Upload ${id} was inserted or edited.` });
     } else if ((await catalogue.readObject(id).catch(() => undefined)) && (await catalogue.readUpload(id))) {

@@ -94,7 +94,7 @@ export interface Lock {
 }
 
 export interface LockedUpload extends UploadRow {
-  /** The previous holder, if it did not release the lock as settled; may be the same holder. */
+  /** The previous holder, unless it released the lock with all its segments stored; may be the same holder. */
   readonly leftBy: string | undefined;
 }
 
@@ -134,8 +134,8 @@ export interface Catalogue {
    */
   lockUpload(id: string, lock: Lock): Promise<LockedUpload>;
   /**
-   * Releases the lock; no error when it was lost. Unless it is settled, the next holder learns who had it: some sealed
-   * segments may not be stored.
+   * Releases the lock; no error when it was lost. Unless all writes are settled, the next holder is told who held the
+   * lock, since some encrypted segments may not be stored.
    */
   unlockUpload(id: string, holder: string, isSettled: boolean): Promise<void>;
   /** @throws CONFLICT_LOCKED when the holder has lost the lock, or the upload does not exist any more */

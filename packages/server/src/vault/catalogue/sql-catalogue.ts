@@ -22,7 +22,7 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
   if (options.readOnly === true) return sqlCatalogue(tables);
   try {
     await addListingIndexes(tables);
-    await createLabelTable(tables).catch(() => {}); // the first label tries again, and reports it
+    await createLabelTable(tables).catch(() => {}); // storing the first label tries again, and reports the error
     if (options.freeLocks === true) await tables.db.updateTable("vault_upload").set({ lock_until: 0 }).execute();
     return sqlCatalogue(tables);
   } catch (error) {

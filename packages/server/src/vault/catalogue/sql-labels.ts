@@ -19,7 +19,7 @@ export async function createLabelTable(database: CatalogueDatabase): Promise<voi
   try {
     await createMigrator(catalogueSchema, database as unknown as Sql<AnyTables>).createTable("vault_label", labelTable);
   } catch (error) {
-    if (!(await hasLabelTable(database))) throw error; // else another process was first
+    if (!(await hasLabelTable(database))) throw error; // otherwise another process created it first
   }
 }
 

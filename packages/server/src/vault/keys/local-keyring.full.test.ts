@@ -23,7 +23,7 @@ async function temporaryFolder(t: { after(clean: () => Promise<void>): void }): 
   return folder;
 }
 
-/** A keyring of one key whose passphrase is five times as fast to try, for the time that the tests take. */
+/** Writes a keyring with one key, at a fifth of the usual derivation cost to keep the tests fast. */
 async function writeKeyring(path: string, passphrase: string): Promise<void> {
   const lock = { ...newLock(), cost: { N: 16_384, r: 8, p: 1 } };
   const name = { id: `local:${randomBytes(8).toString("hex")}`, created: "2026-11-22T14:00:00Z" };
@@ -89,7 +89,7 @@ test("a wrong passphrase is refused, and an empty one at once", async (t) => {
 test("any changed, missing or added byte is reported as damage, with a remedy", async (t) => {
   const { path } = await newKeyring(t);
   const text = await readFile(path, "latin1");
-  const version = text.indexOf("1\n"); // another digit there is another version
+  const version = text.indexOf("1\n"); // a different digit there would mean a different version
   for (let at = 0; at < text.length; at += 1) {
     const other = String.fromCharCode(text.charCodeAt(at) ^ (1 << (at % 7)));
     const changed = text.slice(0, at) + other + text.slice(at + 1);

@@ -97,7 +97,7 @@ export async function openKeyring(path: string, passphrase: string): Promise<Key
   return keyringOf(path, { keys, lock: file.lock, lockKey, text });
 }
 
-/** With the first of a passphrase's forms that fits. */
+/** Decrypts with the first form of the passphrase that works. */
 async function unseal(
   file: SealedKeyring,
   [form = "", ...others]: readonly string[],

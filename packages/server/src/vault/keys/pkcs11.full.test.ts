@@ -189,7 +189,7 @@ function testSoftHsm(found: SoftHsm): void {
 
   test("PKCS#11: a wrong PIN and a missing token have their own errors", async (t) => {
     const { module, slot } = administer(t);
-    module.C_CloseAllSessions(slot); // else the process is logged in already
+    module.C_CloseAllSessions(slot); // otherwise the process is already logged in
     await assert.rejects(openPkcs11({ ...options, pin: "0000" }), (error) => {
       return isAttestryError(error) && error.code === "USAGE_PASSPHRASE" && !error.message.includes("0000");
     });

@@ -183,7 +183,7 @@ test("a hold prevents erasure until its order is released; erasure leaves the ha
     assert.deepEqual(await act("hold", body), [400, "MALFORMED_REQUEST"], JSON.stringify(body));
 });
 
-test("a record class keeps its records, and a record can only move to one that keeps it as long", async (t) => {
+test("a record class enforces its retention, and a record can only move to a class whose retention is at least as long", async (t) => {
   const data = temporaryFolder(t);
   writeFileSync(join(data, "vault.json"), JSON.stringify({ recordClasses: { bodycam: 30, deeds: "forever" } }));
   let now = Date.now();

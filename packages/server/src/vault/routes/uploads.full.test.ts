@@ -239,7 +239,8 @@ test("only uploads are exempt from the time limit", async (t) => {
       async pull(controller) {
         for (const byte of content) {
           controller.enqueue(Uint8Array.of(byte));
-          await new Promise((resolve) => setTimeout(resolve, 400)); // together more than the limit and the time between looks
+          // In total longer than the limit plus the timer's interval.
+          await new Promise((resolve) => setTimeout(resolve, 400));
         }
         controller.close();
       },

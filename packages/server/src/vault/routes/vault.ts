@@ -114,7 +114,8 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
         return await vault.rotate({ forget, onBegin: () => record("keys-rotated") });
       } catch (error) {
         const problem = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
-        await record("keys-not-rotated", { problem }).catch(() => {}); // when nothing can be recorded, nothing was done
+        // An action that cannot be recorded is not carried out.
+        await record("keys-not-rotated", { problem }).catch(() => {});
         throw error;
       }
     },

@@ -39,7 +39,7 @@ export interface HistoryParts {
 }
 
 interface Folded {
-  /** How many of the record number's statements are folded, and the entry of the last. */
+  /** How many of the record number's statements have been applied, and the entry of the last one. */
   count: number;
   last: number | undefined;
   readonly objects: Map<string, ObjectHistory & { readonly entries: number[] }>;
@@ -72,7 +72,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
 
   async function findEvent(index: number, digest: Uint8Array): Promise<Uint8Array | undefined> {
     const settled = () => catalogue.scanEvents(index - 1, 1);
-    // Settled ones are asked for twice: the event may stop being pending between the two queries.
+    // Settled events are queried twice, since an event may stop being pending between the two queries.
     for (const list of [settled, () => catalogue.listPending(maxPending), settled]) {
       const row = (await list().catch(unlessDamaged))?.find(({ event }) => equalBytes(sha256(event), digest));
       if (row !== undefined) return row.event;

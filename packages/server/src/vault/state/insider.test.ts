@@ -1,4 +1,5 @@
-// An insider edits the vault's tables while the notary runs. That makes one record unavailable, and gains nothing else.
+// An insider edits the vault's tables while the notary runs. That makes one record unavailable, and has no other
+// effect.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -28,7 +29,7 @@ async function setScene(t: TestContext) {
   return { vault, held, other, db, setBack, undo: snapshot("right") };
 }
 
-test("no edit of a held record's rows is believed, while the notary runs or after a restart", async (t) => {
+test("no edit of a held record's rows is trusted, while the notary runs or after a restart", async (t) => {
   const scene = await setScene(t);
   const { held, other, db, setBack, undo } = scene;
   let { vault } = scene;

@@ -1,6 +1,6 @@
 /**
- * The only way from the catalogue's rows to the rest of the vault. An object is handed on when its row is what its
- * events in the log say; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
+ * The only way from the catalogue's rows to the rest of the vault. An object is returned only if its row matches its
+ * events in the log; otherwise that object alone is refused with UNAVAILABLE_MISMATCH.
  */
 import { type AttestryError, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
@@ -162,7 +162,7 @@ function subjectOf(events: readonly CustodyRow[]): string | undefined {
   return undefined;
 }
 
-/** An index of the database may be false too. */
+/** Checks the object against the query, since a database index may have been tampered with too. */
 function matches(object: StoredObject, { contentHash, subject, recordClass, state }: ObjectQuery): boolean {
   return (
     equalBytes(contentHash ?? object.contentHash, object.contentHash) &&

@@ -76,7 +76,7 @@ export async function auditWitness({ folder, keys, witness }: DataFolder): Promi
   }
 }
 
-/** @param marks as of before and after the copy: a log's keys may have changed in between */
+/** @param marks The mark as read before and after the copy, since a log's keys may have changed in between. */
 async function checkLog(
   origin: string,
   state: WitnessState,

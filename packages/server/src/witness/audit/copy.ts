@@ -7,8 +7,9 @@ import { systemReason } from "../../system/system-reason.ts";
 const headerLength = 32;
 
 /**
- * Copies what a crash at one moment would have left. Closing the file releases this process's locks on it, so a witness
- * must not run in the same one. @throws UNAVAILABLE_STORAGE
+ * Makes a crash-consistent copy. Closing the file releases this process's locks on it, so a witness must not run in the
+ * same one.
+ * @throws UNAVAILABLE_STORAGE
  */
 export function copyDatabase(path: string, target: string): void {
   const readBoth = (): [Buffer, Buffer] => [read(path), read(`${path}-wal`)];

@@ -26,7 +26,7 @@ export async function readKey(store: BackupStore, given: string | undefined): Pr
     try {
       return { secret: openSeal(keyring, key), isProtected: beside === undefined };
     } catch {
-      // the other one may fit
+      // the other passphrase may be the right one
     }
   }
   const message =

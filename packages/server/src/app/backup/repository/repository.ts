@@ -87,7 +87,7 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       const sealed = Buffer.concat([salt, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
       await store.put(name, sealed);
       if (sealed.equals((await store.get(name)) ?? new Uint8Array())) return;
-      await store.remove(name); // or the next backup would rely on it
+      await store.remove(name); // otherwise the next backup would rely on the damaged file
       throw new AttestryError(
         "UNAVAILABLE_STORAGE",
         `The backup's storage returned different content for ${name} than was written.`,

@@ -16,7 +16,7 @@ export interface Writer extends Pick<Repository, "idOf"> {
 export const segmentName = (storageId: string, index: number): string =>
   `objects/${storageId.slice(0, 2)}/${storageId}.${index}`;
 
-/** The chunks of keys are kept apart. */
+/** Chunks of key files are stored in a separate location. */
 export const chunkName = (id: string, isKey: boolean): string =>
   isKey ? `keys/chunks/${id}` : `chunks/${id.slice(0, 2)}/${id}`;
 

@@ -94,7 +94,7 @@ test(
 );
 
 test(
-  "PostgreSQL: an append that waits for a lock when its connection is lost is fenced off, or seen",
+  "PostgreSQL: an append that waits for a lock when its connection is lost is fenced off, or visible to the next read",
   skip,
   async (t) => {
     const server = await postgres.server();
@@ -119,7 +119,8 @@ test(
       assert.equal(await appending, "UNAVAILABLE_STORAGE");
       proxy.mend();
       reading = store.readHead().then((head) => head?.size);
-      await until(async () => (await server.sql(direct, waiting))[0]?.[0] === "2"); // the one that was cut off waits still, and so does the reader
+      // The interrupted append is still waiting, and so is the reader.
+      await until(async () => (await server.sql(direct, waiting))[0]?.[0] === "2");
     });
     const size = await reading;
     const busy = "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' AND application_name = 'attestry'";
@@ -273,7 +274,7 @@ test(
     const heads: number[] = [];
     const two = await openSequencer(stores[1], { onHead: ({ size }) => void heads.push(size) });
     const [first] = await one.submit(sampleEntries(300));
-    await until(() => two.head.size === 300); // it is told within a fraction of a second
+    await until(() => two.head.size === 300); // it notices within a fraction of a second
     assert.deepEqual(two.head, first?.head);
     assert.deepEqual(heads, [300]);
     // The same statement again, at the process that did not register it.

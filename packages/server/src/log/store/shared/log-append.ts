@@ -84,7 +84,7 @@ function wrongSize(size: number, headSize: number): string {
   return `The table log says that there are ${size} entries, and the newest head says ${headSize}.`;
 }
 
-/** Problems, one line each: at most that the two stored sizes differ. */
+/** Returns one line for each problem. The only possible one is that the two stored sizes differ. */
 export async function checkSize(database: Database, sql: LogSql): Promise<string[]> {
   const { size, headSize } = await readState(database, sql);
   if (size < 0) return [describeLoss(size)];

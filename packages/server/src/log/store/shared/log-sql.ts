@@ -31,7 +31,7 @@ export interface LogSql {
   readonly tryWrite: string;
   /** The log's size; negative when entries were lost. */
   readonly readSize: string;
-  /** The lost size, negative. It becomes the log's, unless a greater loss was reported before. */
+  /** Stores the lost size, negated, as the log's size, unless a greater loss was reported before. */
   readonly reportLoss: string;
   /** The server's clock, whole seconds of Unix time. */
   readonly readTime: string;

@@ -10,7 +10,10 @@ const rowsAtOnce = 32;
  */
 export type InsertRows = (values: readonly SQLInputValue[]) => void;
 
-/** @param onConflict not SQLite's default, ABORT, which copies each page that it changes so as to undo one statement */
+/**
+ * @param onConflict Avoid SQLite's default, ABORT, which copies each changed page so that it can undo a single
+ * statement.
+ */
 export function prepareInsertRows(
   db: DatabaseSync,
   table: string,

@@ -218,7 +218,7 @@ test("SQLite: damaged pages under the newest head are found when the log is open
   }
 });
 
-/** A store, and a function that runs SQL on the connection that it writes with. */
+/** Opens a store, and returns it with a function that runs SQL on its writing connection. */
 async function openTold(
   t: TestContext,
 ): Promise<{ store: LogStore; folder: string; tell(sql: string): Promise<unknown> }> {
@@ -292,7 +292,7 @@ test("SQLite: a full disk refuses whole batches, and the log continues once ther
 
 test("SQLite: an open reader does not make the write-ahead log grow without limit", async (t) => {
   const { store, tell, folder } = await openTold(t);
-  await tell("PRAGMA journal_size_limit = 100000"); // 64 MiB otherwise
+  await tell("PRAGMA journal_size_limit = 100000"); // the default is 64 MiB
   const file = join(folder, "log.db-wal");
   const reader = new DatabaseSync(join(folder, "log.db"), { readOnly: true });
   t.after(() => reader.close());

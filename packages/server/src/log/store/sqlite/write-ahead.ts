@@ -6,7 +6,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { sizeOf } from "../../../db/sqlite/write-ahead.ts";
 import { databasePath } from "../../../folder/data-folder.ts";
 
-/** How many times the size that SQLite truncates the file to (`journal_size_limit`, 64 MiB) is allowed: 1 GiB. */
+/** The file's maximum size, as a multiple of `journal_size_limit` (64 MiB): 1 GiB. */
 const mostTimes = 16;
 /** Milliseconds to wait for readers. */
 const patience = 100;

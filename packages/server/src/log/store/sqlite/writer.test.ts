@@ -29,7 +29,8 @@ test("a batch reaches the thread unchanged", async (t) => {
       const batch = { expectedSize, entries, tiles, head };
       const packed = packBatch(batch);
       const sent = structuredClone(packed, { transfer: [packed.numbers.buffer, packed.bytes.buffer] });
-      assert.deepEqual(structuredClone(unpackBatch(sent)), structuredClone(batch)); // both without Node's own kind of bytes
+      // Compared as plain Uint8Array, not Buffer.
+      assert.deepEqual(structuredClone(unpackBatch(sent)), structuredClone(batch));
     }),
   );
 });
@@ -41,7 +42,7 @@ test("while a batch waits for the disk, the event loop and reads continue", asyn
   await appendEntries(store, sampleEntries(5));
   const other = new DatabaseSync(join(folder, "log.db"));
   t.after(() => other.close());
-  other.exec("BEGIN IMMEDIATE"); // as long as it has the lock, whoever writes waits
+  other.exec("BEGIN IMMEDIATE"); // while this connection holds the lock, every writer waits
   let written = false;
   const writing = appendEntries(store, sampleEntries(5, "next")).then(() => {
     written = true;
