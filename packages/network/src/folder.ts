@@ -50,7 +50,7 @@ export async function checkEmpty(path: string): Promise<void> {
   throw new AttestryError("CONFLICT_EXISTS", `${path} is not empty. Name a new folder, or delete what is in it.`);
 }
 
-/** Writes the plan of a new network. @throws CONFLICT_EXISTS where the folder has one */
+/** Writes the plan of a new network. @throws CONFLICT_EXISTS if the folder has one */
 export async function createFolder(path: string, plan: Plan): Promise<NetworkFolder> {
   await checkEmpty(path);
   await writeWhole(pathsOf(path).plan, formatPlan(plan));

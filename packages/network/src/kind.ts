@@ -14,7 +14,7 @@ export interface NetworkKind extends Membership {
   /** Creates every member's keys, and the first block or this kind's equivalent. The folder contains only the plan. */
   create(network: NetworkFolder): Promise<void>;
 
-  /** @throws USAGE_FILE where the plan disagrees with what cannot change any more, NOT_FOUND where a part is missing */
+  /** @throws USAGE_FILE if the plan disagrees with what cannot change any more, NOT_FOUND if a part is missing */
   check(network: NetworkFolder): Promise<void>;
 
   /** @throws USAGE for a version of the nodes' program that is known not to work */
@@ -136,7 +136,7 @@ export interface StartedNetwork {
 }
 
 export interface Observation {
-  /** Null where it does not run on this machine. */
+  /** Null if it does not run on this machine. */
   readonly url: string | null;
   readonly height?: number | undefined;
   /** The hash of its first block. */
@@ -225,7 +225,7 @@ export interface MadeFiles {
     readonly node: string;
     /** Its path below the network's folder. */
     readonly from: string;
-    /** Where it goes, on the machine that runs the node; undefined where it goes into a secret of the cluster. */
+    /** Where it goes, on the machine that runs the node; undefined if it goes into a secret of the cluster. */
     readonly path: string | undefined;
   }[];
 }

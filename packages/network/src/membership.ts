@@ -33,7 +33,7 @@ import {
   writeRequest,
 } from "./requests.ts";
 
-/** Writes the file that lets somebody join. @throws UNAVAILABLE_LEDGER where no node runs here */
+/** Writes the file that lets somebody join. @throws UNAVAILABLE_LEDGER if no node runs here */
 export async function writeInvitation(path: string, file: string): Promise<void> {
   const network = await openFolder(path);
   const { plan } = network;
@@ -60,7 +60,11 @@ export interface JoinOptions {
   readonly request: string;
 }
 
-/** Makes the newcomer's folder and keys, and the request for the members. @returns its fingerprint @throws USAGE_FILE, CONFLICT_EXISTS, USAGE */
+/**
+ * Makes the newcomer's folder and keys, and the request for the members.
+ * @returns its fingerprint
+ * @throws USAGE_FILE, CONFLICT_EXISTS, USAGE
+ */
 export async function joinNetwork(options: JoinOptions): Promise<string> {
   const { path, request } = options;
   const invitation = await readFields(options.invitation, "an invitation");
@@ -166,7 +170,7 @@ function planWith(plan: Plan, member: Member, isSigned: boolean): Plan {
 /**
  * Votes to remove a member.
  * @param file the ballot of the member who voted before, where the kind has ballots
- * @throws USAGE where there is none of that name, UNAVAILABLE_LEDGER
+ * @throws USAGE if there is none of that name, UNAVAILABLE_LEDGER
  */
 export async function removeMember(path: string, name: string, file?: string): Promise<Vote> {
   const network = await openFolder(path);

@@ -10,13 +10,13 @@ import { type Plan, runsElsewhere } from "./plan.ts";
 import { stopProcess } from "./process.ts";
 import { parsePlan } from "./read-plan.ts";
 
-/** @throws CONFLICT_EXISTS where the folder is not empty */
+/** @throws CONFLICT_EXISTS if the folder is not empty */
 export async function createNetwork(path: string, plan: Plan): Promise<void> {
   const kind = kindFor(plan);
   await kind.create(await createFolder(path, plan));
 }
 
-/** @throws NOT_FOUND where there is no plan, USAGE_FILE for one that cannot be used */
+/** @throws NOT_FOUND if there is no plan, USAGE_FILE for one that cannot be used */
 export async function openFolder(path: string): Promise<NetworkFolder> {
   const file = pathsOf(path).plan;
   if (!existsSync(file)) {

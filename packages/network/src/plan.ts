@@ -77,7 +77,7 @@ export function shareMember({ name, nodes }: Member): Member {
   return { name, nodes: nodes.map(({ rpc: _, ...node }) => node) };
 }
 
-/** @throws USAGE where the plan has a member of that name, or does not let it join */
+/** @throws USAGE if the plan has a member of that name, or does not let it join */
 export function withMember(plan: Plan, member: Member): Plan {
   if (plan.mayJoin?.includes(member.name) === false) {
     const message = `The plan lets ${plan.mayJoin.join(", ") || "nobody"} join. The members first add ${member.name} to mayJoin in network.yaml.`;

@@ -20,7 +20,7 @@ export interface ProcessRecord {
   readonly folder?: string;
   /** The node's JSON-RPC address. */
   readonly url: string;
-  /** Where it takes administrators' calls: a socket that its owner alone can open; empty where it has none. */
+  /** Where it takes administrators' calls: a socket that its owner alone can open; empty if it has none. */
   readonly ipc: string;
 }
 

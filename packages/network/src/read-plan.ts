@@ -61,7 +61,10 @@ export function makePlan(options: PlanOptions): Plan {
   });
 }
 
-/** @param file named in errors. @throws USAGE_FILE with the line, where there is one */
+/**
+ * @param file named in errors.
+ * @throws USAGE_FILE with the line, if there is one
+ */
 export function parsePlan(text: string, file: string): Plan {
   const document = parseDocument(text);
   const [error] = document.errors;

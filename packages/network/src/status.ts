@@ -11,7 +11,7 @@ export interface NodeStatus {
   readonly name: string;
   readonly member: string;
   readonly region: string;
-  /** The address that the node answers at; null where it does not run on this machine. */
+  /** The address that the node answers at; null if it does not run on this machine. */
   readonly url: string | null;
   readonly height: number | null;
   /** Blocks behind the highest node. */

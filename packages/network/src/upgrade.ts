@@ -24,7 +24,7 @@ async function checkWell(path: string): Promise<NodeStatus[]> {
  * Restarts the nodes of this machine one after the other, with the programs and certificates that are now installed.
  * @param tell Called for each node once it is healthy again.
  * @returns their names
- * @throws USAGE where none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
+ * @throws USAGE if none runs here, CONFLICT_INCOMPLETE, UNAVAILABLE_LEDGER
  */
 export async function restartNodes(path: string, tell?: (node: string) => void): Promise<string[]> {
   const { plan } = await openFolder(path);
@@ -60,7 +60,7 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
 }
 
 export interface Upgrade {
-  /** Null where all have the version. */
+  /** Null if all have the version. */
   readonly node: string | null;
   /** The member's nodes that are still to be upgraded after this one. */
   readonly left: readonly string[];

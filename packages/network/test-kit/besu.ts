@@ -29,7 +29,10 @@ function parseToml(text: string): Record<string, unknown> {
   return Object.fromEntries(lines.map((line) => [line.split("=")[0], JSON.parse(line.slice(line.indexOf("=") + 1))]));
 }
 
-/** @param read gives a file of the node's folder by its name @throws Besu's own message where it would not start */
+/**
+ * @param read gives a file of the node's folder by its name
+ * @throws Besu's own message where it would not start
+ */
 export function startBesu(read: (name: string) => string): StartedBesu {
   const settings = parseToml(read("besu.toml"));
   // P2PDiscoveryOptions.validateHost; Xdns-enabled does not change it.

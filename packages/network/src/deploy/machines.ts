@@ -10,7 +10,7 @@ export type Machine = PlacedNode & { readonly programs: readonly Program[] };
 
 /**
  * @param hostOf gives a node its address where the plan has none
- * @throws USAGE where a node has no address, or two share one
+ * @throws USAGE if a node has no address, or two share one
  */
 export function assignMachines(deployment: Deployment, hostOf?: (node: MemberNode, at: number) => string): Machine[] {
   const taken = new Map<string, string>();

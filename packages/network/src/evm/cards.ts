@@ -49,7 +49,7 @@ export function evmPathsOf(folder: string): EvmPaths {
   };
 }
 
-/** @throws NOT_FOUND where a member has no card */
+/** @throws NOT_FOUND if a member has no card */
 export async function openCards({ path, plan }: NetworkFolder): Promise<EvmNetwork> {
   const cards = await Promise.all(
     plan.members.map(async ({ name }) => {

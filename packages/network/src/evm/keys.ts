@@ -9,7 +9,7 @@ import { pathsOf, readJson, writeJson } from "../folder.ts";
 import type { Member } from "../plan.ts";
 import { evmPathsOf, type MemberCard, type NodeCard } from "./cards.ts";
 
-/** @throws CONFLICT_EXISTS where the member has keys here already */
+/** @throws CONFLICT_EXISTS if the member has keys here already */
 export async function createMemberKeys(folder: string, { name, nodes }: Member): Promise<MemberCard> {
   const paths = evmPathsOf(folder);
   await mkdir(dirname(paths.account(name)), { recursive: true, mode: 0o700 });

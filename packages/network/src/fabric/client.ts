@@ -1,6 +1,6 @@
 /**
- * A member's own node, as its administrator uses it. All calls throw UNAVAILABLE_LEDGER where it gives no answer, and
- * POLICY_LEDGER where it refuses.
+ * A member's own node, as its administrator uses it. All calls throw UNAVAILABLE_LEDGER if it gives no answer, and
+ * POLICY_LEDGER if it refuses.
  */
 import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";

@@ -91,7 +91,10 @@ export function encodeUpdate(channelId: string, before: Group, after: Group): Ui
   return encode(configtx.ConfigUpdate, { channelId, readSet, writeSet });
 }
 
-/** @param block `common.Block` with a configuration @throws UNAVAILABLE_LEDGER */
+/**
+ * @param block `common.Block` with a configuration
+ * @throws UNAVAILABLE_LEDGER
+ */
 export function readTree(block: Uint8Array): Group {
   const [envelope] = parseFabricBlock(block, "UNAVAILABLE_LEDGER").transactions;
   const payload = decode(common.Payload, decode(common.Envelope, envelope).getPayload_asU8());

@@ -35,7 +35,10 @@ export function refusal({ servername }: Endpoint, reason: string): AttestryError
   return new AttestryError("POLICY_LEDGER", `${servername} refuses: ${reason.slice(0, 500)}`);
 }
 
-/** @param method such as `protos.Endorser/ProcessProposal` @throws UNAVAILABLE_LEDGER, POLICY_LEDGER where it answers with an error */
+/**
+ * @param method such as `protos.Endorser/ProcessProposal`
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER if it answers with an error
+ */
 export async function callGrpc(
   endpoint: Endpoint,
   method: string,

@@ -40,8 +40,8 @@ export interface NotaryIssuer {
    */
   register(event: Uint8Array, about: EventKind): Promise<RegisteredEvent>;
   /**
-   * The first half of `register`, for callers that store the statement before registering it. @throws
-   * MALFORMED_STATEMENT
+   * The first half of `register`, for callers that store the statement before registering it.
+   * @throws MALFORMED_STATEMENT
    */
   sign(event: Uint8Array, about: EventKind): Promise<Uint8Array>;
   /** The second half; repeated with the same statement, it returns the same entry. @throws as `register` */

@@ -64,8 +64,8 @@ export interface Action {
  */
 export interface AccessStore {
   /**
-   * Durable when it resolves. @throws CONFLICT_EXISTS for a token that ever existed, and for a name or certificate in
-   * use
+   * Durable when it resolves.
+   * @throws CONFLICT_EXISTS for a token that ever existed, and for a name or certificate in use
    */
   addCredential(credential: Credential): Promise<void>;
   /** By its lookup key, including revoked and expired ones; the newest. */

@@ -16,7 +16,10 @@ export interface Storage {
   close(): Promise<void>;
 }
 
-/** @param url address on PostgreSQL or SQL Server; default: files in the data folder @throws as `openSharedDatabase` */
+/**
+ * @param url address on PostgreSQL or SQL Server; default: files in the data folder
+ * @throws as `openSharedDatabase`
+ */
 export async function openStorage(folder: DataFolder, url?: string | undefined): Promise<Storage> {
   return storageOf(folder, url === undefined ? undefined : await openSharedDatabase(url));
 }

@@ -31,8 +31,8 @@ const partNames: Readonly<Record<string, string>> = {
 };
 
 /**
- * The error for a request that a schema refused, in the form that Fastify requires. @param part Fastify's name for the
- * part of the request
+ * The error for a request that a schema refused, in the form that Fastify requires.
+ * @param part Fastify's name for the part of the request
  */
 export function invalidRequest(refusals: readonly Refusal[], part: string): Error {
   const partName = partNames[part] ?? part;

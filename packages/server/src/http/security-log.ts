@@ -33,7 +33,10 @@ export interface SecurityLog {
 /** Refusals in a minute that get a line each; the others are counted. So strangers cannot fill the disk quickly. */
 const most = { ofClient: 60, inAll: 300 };
 
-/** @param path "-": standard error. @throws USAGE_FILE when the file cannot be opened, unless the disk is full */
+/**
+ * @param path "-": standard error.
+ * @throws USAGE_FILE when the file cannot be opened, unless the disk is full
+ */
 export function openSecurityLog(path: string, logger: Logger): SecurityLog {
   checkWritable(path);
   let failures = 0;

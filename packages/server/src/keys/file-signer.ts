@@ -107,8 +107,8 @@ export async function openOrCreatePublicKey(path: string, options: Passphrase = 
 }
 
 /**
- * The public key in a key file; needs no passphrase. @throws NOT_FOUND when the file does not exist or has no public
- * key
+ * The public key in a key file; needs no passphrase.
+ * @throws NOT_FOUND when the file does not exist or has no public key
  */
 export async function readPublicKey(path: string): Promise<PublicKey> {
   const { publicKey } = await describe(path);

@@ -121,7 +121,7 @@ export function httpClock(name: string, url: string): OtherClock {
   };
 }
 
-/** Identifies one start of the machine or container; undefined where no file says it. */
+/** Identifies one start of the machine or container; undefined if no file says it. */
 function readBoot(): string | undefined {
   try {
     const id = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();

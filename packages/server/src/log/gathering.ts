@@ -16,8 +16,8 @@ export interface Gathering {
 }
 
 /**
- * Lets the statements of many small requests share a head. @param longest most milliseconds that a request waits for
- * others
+ * Lets the statements of many small requests share a head.
+ * @param longest most milliseconds that a request waits for others
  */
 export function createGathering(longest: number): Gathering {
   let expected = 0;

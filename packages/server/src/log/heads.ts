@@ -66,7 +66,8 @@ function publicHalves({ ed25519, mlDsa44, es256, changes }: LogKeys): LogPublicK
 }
 
 /**
- * The public halves of a log's keys, from the key files; needs no passphrase. @throws NOT_FOUND when one does not exist
+ * The public halves of a log's keys, from the key files; needs no passphrase.
+ * @throws NOT_FOUND when one does not exist
  */
 export async function readLogPublicKeys(folder: string): Promise<LogPublicKeys> {
   const read = (name: string): Promise<PublicKey> => readPublicKey(join(folder, `${name}.pem`));

@@ -33,7 +33,8 @@ export interface LogWriterOptions {
   checkClock?(): Promise<void>;
   /**
    * Creates the entry that lets time go back at the start, when the last head is from the future: `time` is the correct
-   * one, in whole seconds. Without this option such a log is refused. @throws FATAL_CLOCK
+   * one, in whole seconds. Without this option such a log is refused.
+   * @throws FATAL_CLOCK
    */
   correct?(last: Head, time: number): Promise<AdmittedEntry>;
   /** Called with each new durable head, including those of other processes. Must not throw. */

@@ -26,7 +26,7 @@ export interface OpenLogOptions {
   readonly database?: string;
   /** Opens an existing log for reading only, even if it has lost entries. */
   readonly serveOnly?: boolean | undefined;
-  /** Creates no log where there is none. */
+  /** Creates no log if there is none. */
   readonly mustExist?: boolean | undefined;
 }
 

@@ -41,8 +41,8 @@ export interface Prover {
   /** Receipts of entries in the tree of that head, without the checkpoint, which is sent separately. */
   receipts(indexes: readonly number[], head: CurrentHead): Promise<WriteReceipt>;
   /**
-   * An entry's receipt with the checkpoint that proves the earliest time, and the log's keys. @throws NOT_FOUND,
-   * FATAL_CORRUPT
+   * An entry's receipt with the checkpoint that proves the earliest time, and the log's keys.
+   * @throws NOT_FOUND, FATAL_CORRUPT
    */
   receipt(index: number): Promise<Uint8Array>;
   /** As `receipt`, for a given head that was just signed and need not be checked again. */

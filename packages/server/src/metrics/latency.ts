@@ -38,7 +38,10 @@ interface Ring {
 const bucketsPerOctave = 4;
 const lastBucket = 80; // a quarter of an hour
 
-/** @param path of its file; if damaged or missing, it starts empty @param now milliseconds of Unix time */
+/**
+ * @param path of its file; if damaged or missing, it starts empty
+ * @param now milliseconds of Unix time
+ */
 export function openLatency(path: string, now: () => number): Latency {
   const rings = [createRing(60, 24 * 60), createRing(3600, 31 * 24)];
   read(path, rings);

@@ -110,7 +110,8 @@ export interface Notary
   readonly metrics: Metrics;
   readonly status: NotaryStatus;
   /**
-   * Resolves when a statement would be registered now; takes two seconds at most. @throws the reason when it would not
+   * Resolves when a statement would be registered now; takes two seconds at most.
+   * @throws the reason when it would not
    */
   checkReady(): Promise<void>;
   /** The newest checkpoint, with the cosignatures so far. */
@@ -137,8 +138,8 @@ export interface Notary
   /** @throws NOT_FOUND */
   entry(index: number): Promise<FoundEntry>;
   /**
-   * An entry's certificate, a PDF. @throws NOT_FOUND, PUSHBACK when too many wait, FATAL_CORRUPT when the proof is not
-   * valid
+   * An entry's certificate, a PDF.
+   * @throws NOT_FOUND, PUSHBACK when too many wait, FATAL_CORRUPT when the proof is not valid
    */
   certificate(index: number, options: Pick<CertificateOptions, "language" | "base">): Promise<Uint8Array>;
   /** An extract from a register, a PDF. @throws PUSHBACK when too many wait */

@@ -22,7 +22,10 @@ export interface CheckedFile {
   readonly sealers: readonly string[];
 }
 
-/** @param before the seal of the renewal before it, which it must cover @throws FATAL_CORRUPT with the first flaw */
+/**
+ * @param before the seal of the renewal before it, which it must cover
+ * @throws FATAL_CORRUPT with the first flaw
+ */
 export async function checkRenewalFile(
   path: string,
   log: Pick<LogStore, "readEntries">,

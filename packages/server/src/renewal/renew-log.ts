@@ -28,7 +28,10 @@ export interface RenewLogOptions {
   onProgress?(count: number): void;
 }
 
-/** @returns the renewal's file @throws USAGE, CONFLICT_LOCKED, UNAVAILABLE_STORAGE, FATAL_CORRUPT, and as the options' functions */
+/**
+ * @returns the renewal's file
+ * @throws USAGE, CONFLICT_LOCKED, UNAVAILABLE_STORAGE, FATAL_CORRUPT, and as the options' functions
+ */
 export async function renewLog(options: RenewLogOptions): Promise<string> {
   const { data, sealer, hashContent } = options;
   await checkFolder(options);

@@ -17,7 +17,10 @@ export interface Sealer {
   readonly hash: RenewalHash;
   /** As trust files name them. */
   readonly keys: readonly string[];
-  /** @returns the encoded seal @throws as `requestTimeStamp` */
+  /**
+   * @returns the encoded seal
+   * @throws as `requestTimeStamp`
+   */
   seal(root: Uint8Array): Promise<Uint8Array>;
 }
 
@@ -52,7 +55,10 @@ export function createSealer({ hash: name, keys, authorities, clock = Date.now }
   };
 }
 
-/** @returns its name in trust files @throws as `writePrivateFile` */
+/**
+ * @returns its name in trust files
+ * @throws as `writePrivateFile`
+ */
 export async function createRenewalKey(path: string, passphrase: string | undefined): Promise<string> {
   const { privateKey } = generateKeyPairSync("ml-dsa-87");
   await writePrivateFile(path, await encodeKeyPem(privateKey, passphrase));

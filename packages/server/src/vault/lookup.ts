@@ -13,11 +13,13 @@ const maxPage = 1000;
 
 export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
   /**
-   * The object with its key: if several have that hash, the latest that is whole. @throws NOT_FOUND, MALFORMED_REQUEST
+   * The object with its key: if several have that hash, the latest that is whole.
+   * @throws NOT_FOUND, MALFORMED_REQUEST
    */
   latest(ref: string): Promise<ProvedObject>;
   /**
-   * The one object with that id or hash. @throws as `latest`; CONFLICT_EXISTS when several have that hash and are whole
+   * The one object with that id or hash.
+   * @throws as `latest`; CONFLICT_EXISTS when several have that hash and are whole
    */
   only(ref: string): Promise<ProvedObject>;
 }

@@ -116,8 +116,8 @@ export interface VaultStorage {
 }
 
 /**
- * The catalogue and the object store, which `vault.json` configures. @throws NOT_FOUND when read-only and it does not
- * exist; as the drivers
+ * The catalogue and the object store, which `vault.json` configures.
+ * @throws NOT_FOUND when read-only and it does not exist; as the drivers
  */
 export async function openVaultStorage(
   storage: Storage,

@@ -95,7 +95,8 @@ export interface Vault extends Labels {
   readonly recordClasses: RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; stored
-   * objects keep theirs. Durable when it resolves. @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE
+   * objects keep theirs. Durable when it resolves.
+   * @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE
    */
   setRecordClass(name: string, retention: Retention): Promise<void>;
   /** The key whose statements register custody events: the notary's own. */
@@ -128,8 +129,8 @@ export interface Vault extends Labels {
   ): Promise<Upload>;
 
   /**
-   * Completes the content at its current length. Safe to repeat. @throws CONFLICT_UPLOAD when it is shorter than its
-   * declared size
+   * Completes the content at its current length. Safe to repeat.
+   * @throws CONFLICT_UPLOAD when it is shorter than its declared size
    */
   complete(uploadId: string): Promise<CompleteUpload>;
 

@@ -67,7 +67,8 @@ export async function askWitness(
 
 /**
  * The newest checkpoint of a log that a witness has cosigned, from witnesses that publish it as Attestry's do;
- * undefined when there is none. @throws UNAVAILABLE_SERVER when it does not answer
+ * undefined when there is none.
+ * @throws UNAVAILABLE_SERVER when it does not answer
  */
 export async function readLatest(
   { url }: Pick<WitnessTarget, "url">,

@@ -52,7 +52,7 @@ export const fingerprintOf = (history: KeyHistory | undefined): string => (histo
 /** No cosignature's message starts like this. */
 const toBeSigned = (text: string): Uint8Array => encodeUtf8(`attestry witness mark\n${text}`);
 
-/** By origin. Undefined where there is none: earlier versions wrote none. @throws FATAL_CORRUPT */
+/** By origin. Undefined if there is none: earlier versions wrote none. @throws FATAL_CORRUPT */
 export async function readWitnessMark(folder: string, key: PublicKey): Promise<Map<string, LogMark> | undefined> {
   const path = join(folder, markName);
   if (!existsSync(path)) return undefined;

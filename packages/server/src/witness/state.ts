@@ -31,8 +31,8 @@ export interface WitnessState {
 }
 
 /**
- * Opens the file, or creates it. @throws CONFLICT_LOCKED when another process has it open, FATAL_CORRUPT,
- * UNAVAILABLE_STORAGE
+ * Opens the file, or creates it.
+ * @throws CONFLICT_LOCKED when another process has it open, FATAL_CORRUPT, UNAVAILABLE_STORAGE
  */
 export async function openWitnessState(path: string): Promise<WitnessState> {
   await using opening = new AsyncDisposableStack();

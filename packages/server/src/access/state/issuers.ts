@@ -36,7 +36,10 @@ export interface IssuerProof {
 export const actionDelay = 60;
 const unknownReason = "unknown";
 
-/** @param now whole seconds of Unix time @throws as `LogState.read` */
+/**
+ * @param now whole seconds of Unix time
+ * @throws as `LogState.read`
+ */
 export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: number): Promise<IssuerProof> {
   const { issuer, history, mark, ownIds, ownName, isShared } = parts;
   const { id } = row;

@@ -36,7 +36,10 @@ export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subje
 /** Negative for the past. @param time seconds of Unix time */
 export const daysUntil = (time: number): number => (time - Date.now() / 1000) / 86_400;
 
-/** @param what starts a sentence @param time seconds of Unix time */
+/**
+ * @param what starts a sentence
+ * @param time seconds of Unix time
+ */
 export function checkExpiry(what: string, time: number, cure: string): Result {
   const [days, date] = [daysUntil(time), new Date(time * 1000).toISOString().slice(0, 10)];
   if (days <= 0) return fail(`${what} expired on ${date}.`, cure);

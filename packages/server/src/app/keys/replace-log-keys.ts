@@ -77,7 +77,7 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   };
 }
 
-/** Undefined where no log's keys were replaced. Needs no passphrase. @throws as `readLogPublicKeys` */
+/** Undefined if no log's keys were replaced. Needs no passphrase. @throws as `readLogPublicKeys` */
 export async function readLogHistory(data: string): Promise<KeyHistory | undefined> {
   return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).changes ?? []);
 }

@@ -28,7 +28,8 @@ export function lockKeys({ folder, keys }: DataFolder): Disposable {
 
 /**
  * Deletes the notary's own key. Its next start creates another, and registers the replacement.
- * @returns the old key's public half, which is kept @throws as `lockKeys`; NOT_FOUND
+ * @returns the old key's public half, which is kept
+ * @throws as `lockKeys`; NOT_FOUND
  */
 export async function retireCustodyKey(data: string): Promise<PublicKey> {
   const folder = dataFolder(data);
@@ -41,7 +42,8 @@ export async function retireCustodyKey(data: string): Promise<PublicKey> {
 
 /**
  * Deletes the keys of the built-in time stamp authority. Its next stamp creates others, under a new root.
- * @returns the file with the old certificates, which earlier stamps need @throws as `lockKeys`; NOT_FOUND
+ * @returns the file with the old certificates, which earlier stamps need
+ * @throws as `lockKeys`; NOT_FOUND
  */
 export async function retireTimeStampKeys(data: string): Promise<string> {
   const folder = dataFolder(data);
@@ -55,7 +57,11 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
   return kept;
 }
 
-/** Also ends all sessions at the portal, since the old token could open them. @returns its file @throws as `lockKeys` */
+/**
+ * Also ends all sessions at the portal, since the old token could open them.
+ * @returns its file
+ * @throws as `lockKeys`
+ */
 export async function replaceAdminToken(data: string): Promise<string> {
   const folder = dataFolder(data);
   using _ = lockKeys(folder);

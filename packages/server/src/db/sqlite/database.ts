@@ -11,8 +11,8 @@ const held = new Set<DatabaseSync>();
 
 /**
  * Takes the folder's lock: an exclusive SQLite lock on a separate file, which the system releases when the process
- * ends, however it ends. Returns the function that releases it. Readers of the log do not need it. @throws
- * CONFLICT_LOCKED
+ * ends, however it ends. Returns the function that releases it. Readers of the log do not need it.
+ * @throws CONFLICT_LOCKED
  */
 export function lockFolder(folder: string): () => void {
   return translate(() => {

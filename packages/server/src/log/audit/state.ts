@@ -7,7 +7,10 @@ import { createOwnState, type OwnState } from "../map/own-state.ts";
 import { createLogReader } from "../reader.ts";
 import type { LogStore } from "../store/log-store.ts";
 
-/** @param keys the notary's own @throws VERIFY_SIGNATURE for a head that the log's keys did not sign */
+/**
+ * @param keys the notary's own
+ * @throws VERIFY_SIGNATURE for a head that the log's keys did not sign
+ */
 export async function openAuditedState(
   store: LogStore,
   verifier: Pick<HeadVerifier, "check">,

@@ -61,7 +61,9 @@ export interface OwnState {
   isOwnKey(thumbprint: Uint8Array): boolean;
   /** Whether the log has these fact versions: all with these values, none at all, or with other values. */
   hasStated(facts: readonly StatedFact[]): Promise<"all" | "none" | "others">;
-  /** @param secret hides the facts from readers of the log; empty where names and values cannot be guessed or are public */
+  /**
+   * @param secret hides the facts from readers of the log; empty if names and values cannot be guessed or are public
+   */
   facts(secret: Uint8Array): Facts;
 }
 

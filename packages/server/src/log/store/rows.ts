@@ -99,8 +99,9 @@ export const scannedTables: { readonly [T in keyof LogRows]: ScannedTable<LogRow
 };
 
 /**
- * Converts the result of a scan to rows. @throws FATAL_CORRUPT when they are not in ascending order after the last key:
- * a damaged index may return them in any order, and a scan that goes backwards would never end
+ * Converts the result of a scan to rows.
+ * @throws FATAL_CORRUPT when they are not in ascending order after the last key: a damaged index may return them in any
+ * order, and a scan that goes backwards would never end
  */
 export function toScannedRows<R>(table: ScannedTable<R>, after: R | undefined, found: readonly Row[]): R[] {
   let last = after === undefined ? table.start : table.key(after);

@@ -16,7 +16,7 @@ export interface Answered {
   readonly checked: CheckedRange;
 }
 
-/** What a thread opens for itself: the data folder, and the database where there is one. */
+/** What a thread opens for itself: the data folder, and the database if there is one. */
 export interface StorageLocation {
   readonly data: string;
   readonly database?: string | undefined;

@@ -60,7 +60,8 @@ export function createSecretsKey(location: RegistersLocation, store: RegisterSto
 /**
  * Encrypts everything again under a new key. Until the one transaction has ended, the keyring has the old and the new
  * wrapping key; so after an interruption the stored key opens, whichever it is.
- * @returns the number of secrets @throws as `SecretsKey.secrets` and the store
+ * @returns the number of secrets
+ * @throws as `SecretsKey.secrets` and the store
  */
 export async function replaceSecretsKey(location: RegistersLocation, store: RegisterStore): Promise<number> {
   const replace = async (): Promise<{ keyring: Keyring; count: number }> => {

@@ -79,7 +79,7 @@ export interface RuleWriter {
 
 /**
  * @param keeper the notary itself, by its own key
- * @param page origin of the page where passkeys approve; undefined where the notary has no address of its own
+ * @param page origin of the page where passkeys approve; undefined if the notary has no address of its own
  */
 export async function openRuleBook(
   { readFiles, refusal, isShared }: RuleBookParts,

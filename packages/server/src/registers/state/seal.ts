@@ -13,7 +13,10 @@ export function sealApplication(application: Application, signer: Signer): Promi
   return signer.sign(toBeSigned(application));
 }
 
-/** @param seal in base64 @param keys the notary's own */
+/**
+ * @param seal in base64
+ * @param keys the notary's own
+ */
 export async function isSealed(application: Application, seal: string, keys: readonly PublicKey[]): Promise<boolean> {
   const signed = toBeSigned(application);
   return (

@@ -16,7 +16,7 @@ import { type Application, type ItemChange, type ItemKind, type ItemValues, parc
 interface ItemRows<Value> {
   /** By id; an item without rows may be left out. */
   read(on: RegisterSql, register: string, ids: readonly string[]): Promise<Iterable<readonly [string, Value]>>;
-  /** Omitted where the rows are written with those of another item. */
+  /** Omitted if the rows are written with those of another item. */
   write?(on: RegisterSql, register: string, id: string, value: Value): Promise<void>;
 }
 

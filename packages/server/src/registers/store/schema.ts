@@ -80,7 +80,7 @@ export interface RegisterTables {
     time: number;
   };
   follows: { id: string; url: string; time: number };
-  /** `record` is empty where somebody follows a whole register. */
+  /** `record` is empty if somebody follows a whole register. */
   followed: { register: string; record: string; follow: string };
   deliveries: { id: number; follow: string; news: number; due: number; attempts: number };
   places: { register: string; digest: Uint8Array; record: string };

@@ -54,7 +54,8 @@ export function putKey({ writeAnytime }: StoreContext, wrapped: Uint8Array): Pro
 
 /**
  * Replaces the key and every secret, those of applications too, in one transaction.
- * @returns how many secrets it encrypted again @throws what `reseal` throws
+ * @returns how many secrets it encrypted again
+ * @throws what `reseal` throws
  */
 export function replaceKey({ write }: StoreContext, key: NewKey): Promise<number> {
   return write(async (on) => {

@@ -130,7 +130,8 @@ export interface Catalogue {
   addUpload(upload: UploadRow): Promise<void>;
   readUpload(id: string): Promise<UploadRow | undefined>;
   /**
-   * Takes the lock, or renews it. @throws NOT_FOUND; CONFLICT_LOCKED when another holder has it and it has not expired
+   * Takes the lock, or renews it.
+   * @throws NOT_FOUND; CONFLICT_LOCKED when another holder has it and it has not expired
    */
   lockUpload(id: string, lock: Lock): Promise<LockedUpload>;
   /**
@@ -162,7 +163,8 @@ export interface Catalogue {
   missingIndexes(): Promise<string[]>;
 
   /**
-   * Stores an event that will be registered next. @throws CONFLICT_EXISTS when the object has one with that sequence
+   * Stores an event that will be registered next.
+   * @throws CONFLICT_EXISTS when the object has one with that sequence
    */
   addEvent(event: Omit<CustodyRow, "entryIndex">): Promise<void>;
   /** Deletes an event that the log refused. A settled one is kept. */

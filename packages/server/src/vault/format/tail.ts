@@ -22,7 +22,8 @@ export function sealTail(dataKey: Uint8Array, objectId: string, start: number, p
 }
 
 /**
- * Decrypts a tail that was encrypted with this key, for this object and offset. @throws FATAL_CORRUPT for anything else
+ * Decrypts a tail that was encrypted with this key, for this object and offset.
+ * @throws FATAL_CORRUPT for anything else
  */
 export function openTail(dataKey: Uint8Array, objectId: string, start: number, tail: Uint8Array): Uint8Array {
   const end = tail.length - tagLength;

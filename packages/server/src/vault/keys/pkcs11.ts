@@ -36,7 +36,8 @@ export interface Pkcs11Keys extends KeyWrapper {
   addKey(): Promise<string>;
   /**
    * Destroys each key with the label that `inUse` does not name, except the current one; returns their ids. Data keys
-   * wrapped with them are lost. @throws UNAVAILABLE_KEYS
+   * wrapped with them are lost.
+   * @throws UNAVAILABLE_KEYS
    */
   retire(inUse: ReadonlySet<string>): Promise<readonly string[]>;
   /** Closes the session; the next use opens another. */

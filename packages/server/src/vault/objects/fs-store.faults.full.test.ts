@@ -174,7 +174,7 @@ async function fillUp(store: ObjectStore, makeRoom: () => Promise<void>): Promis
   assert.deepEqual(await store.check(), []);
 }
 
-/** A disk of few megabytes, or undefined where this user may not mount one. */
+/** A disk of few megabytes, or undefined if this user may not mount one. */
 function mountSmallDisk(t: TestContext): string | undefined {
   const folder = mkdtempSync(join(tmpdir(), "attestry-disk-"));
   const isMounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=6m", "tmpfs", folder]).status === 0;

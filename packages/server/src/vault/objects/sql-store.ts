@@ -27,7 +27,7 @@ export interface ObjectSql {
   readonly addObject: string;
   /** Id → sealed. Locks the whole object against writes until the transaction's end. */
   readonly lockObject: string;
-  /** Id, segments → how many exist in all, and how many of the first so many. */
+  /** Id, segments → how many exist in all, and how many of the first this many. */
   readonly countSegments: string;
   /** Id, segments. */
   readonly seal: string;

@@ -49,7 +49,11 @@ export async function exportTables(session: Session, folder: string): Promise<vo
   }
 }
 
-/** Undefined if the database lacks the schema. @param tables those of the database @throws FATAL_VERSION */
+/**
+ * Undefined if the database lacks the schema.
+ * @param tables those of the database
+ * @throws FATAL_VERSION
+ */
 async function versionIn(session: Session, schema: Schema, tables: readonly string[]): Promise<number | undefined> {
   const { name, versionTable } = schema;
   const from = versionTable === undefined ? `${versionsTable} WHERE name = '${name}'` : versionTable;

@@ -23,8 +23,8 @@ export interface SharedLogOptions extends LogOptions {
 }
 
 /**
- * Opens or creates the log of a database, which it closes; read-only access needs SELECT only. @throws as
- * `openLogStore`
+ * Opens or creates the log of a database, which it closes; read-only access needs SELECT only.
+ * @throws as `openLogStore`
  */
 export async function openSharedLog(database: Database, sql: LogSql, options: SharedLogOptions): Promise<LogStore> {
   const origin = await openLog(database, sql, options);

@@ -12,7 +12,7 @@ export type WriterAnswer =
   | "done"
   /** The log's size is not the one that the batch extends. */
   | { readonly conflict: { readonly expected: number; readonly found: number } }
-  /** Nothing was written: a reader prevents the write-ahead file, which has so many bytes, from being cleared. */
+  /** Nothing was written: a reader prevents the write-ahead file, which has this many bytes, from being cleared. */
   | { readonly writeAhead: number }
   /** The error that SQLite threw. */
   | { readonly message: string; readonly code: unknown; readonly errcode: unknown };

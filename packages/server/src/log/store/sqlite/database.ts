@@ -13,8 +13,9 @@ import { connect, transaction } from "./connection.ts";
 const schemaVersion = logSchema.migrations.length;
 
 /**
- * Opens `log.db` in a folder, creating it if missing. @throws NOT_FOUND when read-only and missing; FATAL_CORRUPT when
- * it is not a log; FATAL_VERSION when a newer version wrote it
+ * Opens `log.db` in a folder, creating it if missing.
+ * @throws NOT_FOUND when read-only and missing; FATAL_CORRUPT when it is not a log; FATAL_VERSION when a newer version
+ * wrote it
  */
 export function openDatabase(folder: string, options: { origin: string | undefined; readOnly: boolean }): DatabaseSync {
   const path = databasePath(folder);
