@@ -28,7 +28,7 @@ const versions = [
   ],
 ];
 
-/** For a notary's list of tables. */
+/** For a notary's list of tables, and its runner of migrations. */
 export const anchorFile: { readonly applicationId: number; readonly migrations: readonly (readonly string[])[] } = {
   applicationId,
   migrations: versions,
@@ -98,6 +98,7 @@ function prepareSchema(db: DatabaseSync, readOnly: boolean): number {
   return schemaVersion;
 }
 
+/** Only for programs that use this package without a notary. A notary has migrated the file before it opens it. */
 function upgrade(db: DatabaseSync, from: number): void {
   db.exec("BEGIN IMMEDIATE");
   try {

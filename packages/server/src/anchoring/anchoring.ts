@@ -19,6 +19,7 @@ import {
   type LedgerStatus,
   type LedgerWorker,
 } from "./ledger-worker.ts";
+import { migrateAnchors } from "./schema.ts";
 import { type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
 export interface AnchoringOptions {
@@ -66,6 +67,7 @@ const longestAsking = 3000;
 export async function createAnchoring(options: AnchoringOptions): Promise<Anchoring> {
   const { folder, origin, logger } = options;
   try {
+    await migrateAnchors(folder);
     const store = openSqliteAnchorStore(folder);
     const names = await store.ledgers(origin);
     await checkSent(store, names, options);

@@ -10,12 +10,13 @@ export function recordingDatabase(
   name: string,
   made: Map<string, NamedStatement>,
   answer: (text: string) => Rows,
+  countAffected: (text: string) => number = () => 1,
 ): Promise<Database> {
   const run = async (text: string, values: readonly unknown[] = []) => {
     if (!made.has(text)) made.set(text, { name: `${name} ${made.size}`, text, values });
     if (text === readServer) return { rows: [[16, 3, 0]], columns: [], affected: 0 };
     const rows = text.includes("sp_getapplock") ? [{ result: 0 }] : answer(text);
-    return { rows: rows.map(Object.values), columns: Object.keys(rows[0] ?? {}), affected: 1 };
+    return { rows: rows.map(Object.values), columns: Object.keys(rows[0] ?? {}), affected: countAffected(text) };
   };
   const connect = async () => ({ run, batch: (text: string) => run(text), isOpen: true, close() {} });
   return openDatabase("sqlserver://user:password@localhost/recorded", connect);

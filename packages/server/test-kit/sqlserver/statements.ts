@@ -1,4 +1,5 @@
 /** Every statement that the drivers for SQL Server run, by name, for tests that look at their T-SQL. */
+import assert from "node:assert/strict";
 import { sharedSchemas } from "../../src/app/schemas.ts";
 import { prepareTables, sharedTables } from "../../src/db/shared/tables.ts";
 import { rollback } from "../../src/db/sqlserver/database.ts";
@@ -10,7 +11,9 @@ import { addListingIndexes } from "../../src/vault/catalogue/listing-indexes.ts"
 import { fromFacts } from "../../src/vault/catalogue/rows.ts";
 import { catalogueSchema } from "../../src/vault/catalogue/schema.ts";
 import { sqlCatalogue } from "../../src/vault/catalogue/sql-catalogue.ts";
-import { objectSql } from "../../src/vault/objects/sqlserver-sql.ts";
+import { newObjectId } from "../../src/vault/objects/object-id.ts";
+import { objectsSchema } from "../../src/vault/objects/schema.ts";
+import { sharedObjects } from "../../src/vault/objects/sql-store.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
 import { sampleFacts, sampleUpload } from "../vault/catalogue.contract.ts";
@@ -20,14 +23,15 @@ import { recordingDatabase } from "./recorder.ts";
 import { registerStatements } from "./register-statements.ts";
 
 export async function allStatements(): Promise<NamedStatement[]> {
-  const fixed = { log: logSql, object: objectSql, transaction: { rollback } };
+  const fixed = { log: logSql, transaction: { rollback } };
   const named = Object.entries(fixed).flatMap(([part, statements]) =>
     Object.entries(statements).flatMap(([name, text]) =>
       typeof text === "string" ? [{ name: `${part} ${name}`, text }] : [],
     ),
   );
   const made = new Map<string, NamedStatement>();
-  for (const add of [migrationStatements, issuerStatements, catalogueStatements, registerStatements]) await add(made);
+  for (const add of [migrationStatements, issuerStatements, catalogueStatements, objectStatements, registerStatements])
+    await add(made);
   return [...named, ...backupStatements, ...(await logStatements()), ...made.values()];
 }
 
@@ -55,6 +59,27 @@ async function issuerStatements(made: Map<string, NamedStatement>): Promise<void
   await store.list();
   await store.putChain(bytes, [bytes]);
   await store.readChain(bytes);
+  await store.close();
+}
+
+async function objectStatements(made: Map<string, NamedStatement>): Promise<void> {
+  let removals = 0;
+  const database = await recordingDatabase(
+    "objects",
+    made,
+    (text) => (text.includes('as "wanted"') ? [{ all: 1, wanted: 1, sealed: 1 }] : []),
+    (text) => (text.startsWith("delete") && removals++ > 0 ? 0 : 1),
+  );
+  const store = sharedObjects(sharedTables(database, objectsSchema));
+  const id = newObjectId();
+  // No row says that the segment was written, so the store also tries to add the object.
+  await assert.rejects(store.writeSegment(id, 0, new Uint8Array(1)), { code: "CONFLICT_EXISTS" });
+  await store.seal(id, 1);
+  await store.readSegment(id, 0);
+  await store.stat(id);
+  await store.list(undefined, 10);
+  await store.check();
+  await store.remove(id);
   await store.close();
 }
 

@@ -4,7 +4,8 @@
  * from a lost connection cannot change a complete object.
  */
 
-import type { Database, Querier } from "../../db/shared/database.ts";
+import { take } from "../../db/sql/dialect.ts";
+import type { Sql, Tables } from "../../db/sql/schema.ts";
 import { toBytes, toInteger } from "../../log/store/rows.ts";
 import {
   checkIndex,
@@ -15,95 +16,79 @@ import {
   type ObjectStore,
   wholeObject,
 } from "./object-store.ts";
+import { rowLocksOf } from "./row-locks.ts";
+import type { ObjectTables } from "./schema.ts";
 
-/** The SQL that differs by kind of database. */
-export interface ObjectSql {
-  /**
-   * Id, index, bytes → a row if it was written: the object exists and is not complete. It cannot be completed
-   * meanwhile.
-   */
-  readonly putSegment: string;
-  /** Id; does nothing if it exists. */
-  readonly addObject: string;
-  /** Id → sealed. Locks the whole object against writes until the transaction's end. */
-  readonly lockObject: string;
-  /** Id, segments → how many exist in all, and how many of the first this many. */
-  readonly countSegments: string;
-  /** Id, segments. */
-  readonly seal: string;
-  /** Id, index → bytes. */
-  readonly readSegment: string;
-  /** Id → sealed, number of segments. */
-  readonly stat: string;
-  /** After, limit → ids, in order. */
-  readonly list: string;
-  /** Id: marks it as incomplete. */
-  readonly unseal: string;
-  /** Id, number → a row if there was one to remove. */
-  readonly removeSome: string;
-  /** Id. */
-  readonly removeSegments: string;
-  /** Id. */
-  readonly removeObject: string;
-  /** After, limit → id, sealed, how many segments exist in all, and how many of those that complete it. */
-  readonly countAll: string;
-}
-
-/** A store on a database, which it closes. Its tables must exist. */
-export function sharedObjects(database: Database, sql: ObjectSql): ObjectStore {
+/** The store on open tables, which it closes. */
+export function sharedObjects(tables: Tables<ObjectTables>): ObjectStore {
+  const { db, dialect } = tables;
+  const { putSegment, addObject } = rowLocksOf(dialect);
   return {
     writesAtOnce: 6, // leaves some of the connections to others
-    async writeSegment(id: string, index: number, segment: Uint8Array): Promise<void> {
-      checkSegment(id, index, segment);
-      const values = [id, index, segment];
-      if ((await database.query(sql.putSegment, values)).length > 0) return;
-      await database.query(sql.addObject, [id]); // the object's row first
-      if ((await database.query(sql.putSegment, values)).length > 0) return;
+    async writeSegment(id: string, idx: number, bytes: Uint8Array): Promise<void> {
+      checkSegment(id, idx, bytes);
+      if (await putSegment(db, { id, idx, bytes })) return;
+      await addObject(db, id); // this may be the object's first segment
+      if (await putSegment(db, { id, idx, bytes })) return;
       throw wholeObject(id);
     },
 
     async seal(id: string, segments: number): Promise<void> {
       checkObjectId(id);
-      await database.transaction((querier) => seal(querier, sql, id, segments));
+      await tables.transaction((on) => seal(on, id, segments));
     },
 
     async readSegment(id: string, index: number): Promise<Uint8Array | undefined> {
       checkObjectId(id);
       checkIndex(index);
-      const [row] = await database.read(sql.readSegment, [id, index]);
-      return row && toBytes(row[0]);
+      const segment = db.selectFrom("segment").where("id", "=", id).where("idx", "=", index);
+      const row = await segment.select("bytes").executeTakeFirst();
+      return row && toBytes(row.bytes);
     },
 
     async stat(id: string): Promise<ObjectState | undefined> {
       checkObjectId(id);
-      const [row] = await database.read(sql.stat, [id]);
-      return row && { sealed: row[0] === null ? undefined : toInteger(row[0]), written: toInteger(row[1]) };
+      const segments = db.selectFrom("segment").where("id", "=", id);
+      const row = await db
+        .selectFrom("object")
+        .select(["sealed", segments.select(({ fn }) => fn.countAll().as("count")).as("written")])
+        .where("id", "=", id)
+        .executeTakeFirst();
+      return (
+        row && { sealed: row.sealed === null ? undefined : toInteger(row.sealed), written: toInteger(row.written) }
+      );
     },
 
     async remove(id: string): Promise<void> {
       checkObjectId(id);
-      await remove(database, sql, id);
+      await remove(tables, id);
     },
 
     async list(after: string | undefined, limit: number): Promise<string[]> {
-      const rows = await database.read(sql.list, [after ?? "", limit]);
-      return rows.map(([id]) => String(id));
+      const later = db.selectFrom("object").where("id", ">", after ?? "");
+      return (await take(dialect, later.select("id").orderBy("id"), limit).execute()).map(({ id }) => id);
     },
 
-    check: () => check(database, sql),
-    close: () => database.close(),
+    check: () => check(tables),
+    close: () => tables.close(),
   };
 }
 
-async function seal(querier: Querier, sql: ObjectSql, id: string, segments: number): Promise<void> {
-  const [object] = await querier.query(sql.lockObject, [id]);
-  const sealed = object?.[0] ?? undefined;
+async function seal({ db, dialect }: Sql<ObjectTables>, id: string, segments: number): Promise<void> {
+  const sealed = (await rowLocksOf(dialect).lockObject(db, id))?.sealed ?? undefined;
   if (sealed === segments) return;
   if (sealed !== undefined) throw wholeObject(id);
-  const [counts] = await querier.query(sql.countSegments, [id, segments]);
-  const [all, wanted] = [toInteger(counts?.[0]), toInteger(counts?.[1])];
+  const counts = await db
+    .selectFrom("segment")
+    .select((eb) => [
+      eb.fn.countAll().as("all"),
+      eb.fn.count(eb.case().when("idx", "<", segments).then(1).end()).as("wanted"),
+    ])
+    .where("id", "=", id)
+    .executeTakeFirst();
+  const [all, wanted] = [toInteger(counts?.all), toInteger(counts?.wanted)];
   if (all !== segments || wanted !== segments || segments === 0) throw incompleteObject(id, segments, wanted);
-  await querier.query(sql.seal, [id, segments]);
+  await db.updateTable("object").set({ sealed: segments }).where("id", "=", id).execute();
 }
 
 /** The most segments that one statement removes: a statement for all of them would time out. */
@@ -112,31 +97,48 @@ const removedAtOnce = 512;
 /**
  * The object is marked as incomplete first, so that an interrupted removal leaves a remnant and not a damaged object.
  */
-async function remove(database: Database, sql: ObjectSql, id: string): Promise<void> {
-  await database.query(sql.unseal, [id]);
-  while ((await database.query(sql.removeSome, [id, removedAtOnce])).length > 0);
-  await database.transaction(async (querier) => {
-    await querier.query(sql.lockObject, [id]);
-    await querier.query(sql.removeSegments, [id]);
-    await querier.query(sql.removeObject, [id]);
+async function remove({ db, dialect, transaction }: Tables<ObjectTables>, id: string): Promise<void> {
+  await db.updateTable("object").set({ sealed: null }).where("id", "=", id).where("sealed", "is not", null).execute();
+  const end = db
+    .selectFrom("segment")
+    .select((eb) => eb(eb.fn.min("idx"), "+", removedAtOnce).as("end"))
+    .where("id", "=", id);
+  const removeSome = db.deleteFrom("segment").where("id", "=", id).where("idx", "<", end);
+  while ((await removeSome.executeTakeFirstOrThrow()).numDeletedRows > 0n);
+  await transaction(async (on) => {
+    await rowLocksOf(dialect).lockObject(on.db, id);
+    await on.db.deleteFrom("segment").where("id", "=", id).execute();
+    await on.db.deleteFrom("object").where("id", "=", id).execute();
   });
 }
 
 /** The most objects that one query of the check reads. */
 const checkedAtOnce = 500;
 
-/** Objects that are marked as complete, and have too few or too many segments. */
-async function check(database: Database, sql: ObjectSql): Promise<string[]> {
+/** Finds objects that are marked as complete, and have too few or too many segments. */
+async function check({ db, dialect }: Sql<ObjectTables>): Promise<string[]> {
   const wrong: string[] = [];
   for (let after = ""; ; ) {
-    const rows = await database.read(sql.countAll, [after, checkedAtOnce]);
-    for (const [id, sealed, all, wanted] of rows) {
+    const later = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", after).orderBy("id");
+    const rows = await db
+      .selectFrom(take(dialect, later, checkedAtOnce).as("page"))
+      .leftJoin("segment as stored", "stored.id", "page.id")
+      .select((eb) => [
+        "page.id",
+        "page.sealed",
+        eb.fn.count<number>("stored.idx").as("all"),
+        eb.fn.count<number>(eb.case().when("stored.idx", "<", eb.ref("page.sealed")).then(1).end()).as("wanted"),
+      ])
+      .groupBy(["page.id", "page.sealed"])
+      .orderBy("page.id")
+      .execute();
+    for (const { id, sealed, all, wanted } of rows) {
       if (sealed === null || (all === sealed && wanted === sealed)) continue;
       wrong.push(
-        `Object ${id} should have the segments 0 to ${Number(sealed) - 1}; it has ${wanted} of them, and ${all} in all.`,
+        `Object ${id} should have the segments 0 to ${sealed - 1}; it has ${wanted} of them, and ${all} in all.`,
       );
     }
     if (rows.length < checkedAtOnce) return wrong;
-    after = String(rows.at(-1)?.[0]);
+    after = String(rows.at(-1)?.id);
   }
 }
