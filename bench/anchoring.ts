@@ -26,7 +26,8 @@ export const benchAnchoring: Bench = async ({ folder, quick }) => {
       { notary: plain, signer: localSigner(plainData) },
       { notary: anchored, signer: localSigner(anchoredData) },
     ] as const;
-    for (const { notary, signer } of sides) await registerBatches(notary, await makeStatements(signer, count)); // warm
+    // warm-up.
+    for (const { notary, signer } of sides) await registerBatches(notary, await makeStatements(signer, count));
     for (let round = 0; round < (quick ? 3 : 5); round++) {
       const [off, on] = [await rateOf(sides[0], count), await rateOf(sides[1], count)];
       ratios.push(on / off);

@@ -37,7 +37,7 @@ export async function spent(
   return { wall, processor: (user + system) / 1e6 };
 }
 
-/** A figure for a table: whole from 1,000 on, otherwise three digits. */
+/** Formats a figure for a table: as an integer from 1,000 up, otherwise with three significant digits. */
 export function format(value: number): string {
   return value >= 1000 ? Math.round(value).toLocaleString("en") : String(Number(value.toPrecision(3)));
 }

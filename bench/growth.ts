@@ -34,7 +34,7 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
       [notaries[1], signerLarge],
     ] as const) {
       // biome-ignore format: one line
-      await registerBatches(notary, await makeStatements(signer, count)); // warm
+      await registerBatches(notary, await makeStatements(signer, count)); // warm-up
     }
     for (let round = 0; round < rounds; round++) {
       // Alternately, so that the machine's own drift affects both.

@@ -146,7 +146,7 @@ function sizeOfOne(folder: string): number {
   return statSync(join(folder, name)).size;
 }
 
-/** The work for each file besides its hash: a signature, its check, and a file of so many bytes in that folder. */
+/** The work for each file besides its hash: a signature, its check, and a file of this many bytes in that folder. */
 interface Beside {
   readonly folder: string;
   readonly bytes: number;

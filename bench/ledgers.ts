@@ -123,7 +123,7 @@ async function compareRates(kind: string, data: string, anchoring: readonly stri
     for (let round = 0; round <= (quick ? 3 : 9); round++) {
       const off = await registerBatches(plain, await makeStatements(localSigner(`${data}-off`), count));
       const on = await registerBatches(anchored, await makeStatements(localSigner(data), count));
-      if (round > 0) rounds.push({ on, off }); // the first warms up
+      if (round > 0) rounds.push({ on, off }); // the first round is a warm-up
     }
     const value = median(rounds.map(({ on }) => on));
     const limit = { name: "with anchoring off", value: value / median(rounds.map(({ on, off }) => on / off)) };

@@ -44,7 +44,7 @@ async function measure(
   const count = 512 * (quick ? 20 : 60);
   const embedded = localSigner(data.embedded);
   const shared = localSigner(data.shared);
-  for (const notary of [one, two]) await registerBatches(notary, await makeStatements(shared, 512 * 4)); // warm
+  for (const notary of [one, two]) await registerBatches(notary, await makeStatements(shared, 512 * 4)); // warm-up
   await registerBatches(sqlite, await makeStatements(embedded, 512 * 4));
   const rates = { sqlite: [] as number[], one: [] as number[], both: [] as number[] };
   for (let round = 0; round < (quick ? 2 : 5); round++) {

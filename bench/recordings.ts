@@ -53,7 +53,7 @@ export const benchRecordings: Bench = async ({ folder, quick }) => {
 };
 
 interface Measured {
-  /** Seconds of processor for each second: the recorder, and the ffmpeg that it reads the camera with. */
+  /** Processor seconds per second of the recorder, and of the ffmpeg that reads the camera for it. */
   readonly recorder: number;
   readonly ffmpeg: number;
   /** MiB, every second. */

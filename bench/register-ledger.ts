@@ -1,4 +1,4 @@
-/** Registers on the local chain: sales with four approvals each that its contract takes. */
+/** Registers on the local chain: sales with four approvals each, accepted by the register's contract. */
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import type { Signer } from "@attestry/core";
@@ -38,7 +38,7 @@ export const benchRegisterLedger: Bench = async ({ quick }) => {
       Array.from({ length: quick ? 300 : 1500 }, (_, at) => sell(rules, String(at), [ana, ben, officer, log])),
     );
     await ledger.adopt(rules, sales.flatMap(({ before }) => before), log); // biome-ignore format: one line
-    await ledger.send(rules, sales.slice(0, 100), log); // compiled, and warm
+    await ledger.send(rules, sales.slice(0, 100), log); // warm-up
     const rest = sales.slice(100);
     const before = processorTime(chain.pid);
     const { wall, processor } = await spent(() => ledger.send(rules, rest, log));

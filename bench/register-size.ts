@@ -11,7 +11,7 @@ import { type Bench, type Figure, median, percentile } from "./figure.ts";
 import { type RunningNotary, residentMiB, startNotary } from "./notary.ts";
 
 const batchLength = 2000;
-/** Times that each question is asked, about another record each time. */
+/** How often each query is run, for a different record each time. */
 const asked = 200;
 
 export const benchRegisterSize: Bench = async ({ folder, quick }) => {

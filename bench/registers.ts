@@ -61,7 +61,7 @@ async function withRegisters(
   }
 }
 
-/** The audit's replay of a register again and again; the first times are for starting threads and compiling, and do not count. */
+/** Repeats the audit's replay of a register. The first rounds start threads and compile code, and are not counted. */
 async function benchReplay(path: string): Promise<Figure> {
   const store = await openRegisterStore(await openStorage(dataFolder(dirname(path))), { readOnly: true });
   try {
@@ -74,7 +74,7 @@ async function benchReplay(path: string): Promise<Figure> {
     let begun = 0;
     const registers = function* (): Generator<string> {
       yield* Array<string>(first).fill("land");
-      begun = performance.now(); // asked for when a thread has nothing else to do
+      begun = performance.now(); // called when a thread has nothing else to do
       yield* Array<string>(times).fill("land");
     };
     const findings = await Array.fromAsync(checkRecords({ location: { data: dirname(path) }, store }, registers()));
@@ -101,7 +101,7 @@ async function benchImport(registers: Registers, batches: number, checks: number
     const { imported } = await registers.importRecords("land", { records });
     if (imported !== batchLength) throw new Error(`only ${imported} records were imported`);
   };
-  await load(0); // keys are opened, code is compiled
+  await load(0); // warm-up: opens the keys and compiles the code
   const { wall, processor } = await spent(async () => {
     for (let batch = 1; batch <= batches; batch++) await load(batch * batchLength);
   });
@@ -213,7 +213,7 @@ async function benchEngine(
       if (decided.decision !== "register") throw new Error(`the engine says ${decided.decision}: ${decided.message}`);
     }
   };
-  for (let time = 0; time < 4; time++) await decideAll(); // code is compiled
+  for (let time = 0; time < 4; time++) await decideAll(); // warm-up
   const check = signatureRate("ES256");
   const { wall } = await spent(async () => {
     for (let time = 0; time < times; time++) await decideAll();

@@ -18,7 +18,7 @@ export const benchRegistration: Bench = async ({ folder, quick }) => {
     const batch: number[] = [];
     const single: number[] = [];
     const limits: number[] = [];
-    await registerBatches(notary, await makeStatements(signer, batchSize * 8)); // warm
+    await registerBatches(notary, await makeStatements(signer, batchSize * 8)); // warm-up
     for (let round = 0; round < rounds; round++) {
       limits.push(await p256VerifyRate(quick ? 1000 : 3000));
       batch.push(await registerBatches(notary, await makeStatements(signer, batchSize * (quick ? 40 : 80))));

@@ -145,7 +145,7 @@ async function readRanges(
 ): Promise<{ readonly segments: number[]; readonly milliseconds: number[] }> {
   const length = 1_000_000;
   const [segments, milliseconds]: [number[], number[]] = [[], []];
-  await vault.read(id, access); // recorded once
+  await vault.read(id, access); // the first read records a custody event; later ones do not
   for (let i = 0; i < 200; i++) {
     const start = Math.floor(Math.random() * (size - length));
     readSegments();

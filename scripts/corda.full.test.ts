@@ -77,7 +77,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
     assert.match(notAfter.basis, /^the notary and [23] members of /);
     return ledgers[0].members.map(({ name }: Json) => /O=([^,]+)/.exec(name)?.[1]).sort();
   };
-  /** Registers all the while. */
+  /** Keeps registering statements while the action runs. */
   const during = async (work: Promise<unknown>): Promise<void> => {
     const done = work.then(() => true);
     while (!(await Promise.race([done, sleep(20_000, false)]))) await register();

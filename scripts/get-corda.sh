@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Makes what networks of kind corda run on this machine, and what tests run where it is there: Corda's open source node 4.10 with Java 11,
-# and the CorDapp and bridge of packages/ledger/cordapp. Needs Maven with a JDK, and Python's pip; downloads 210 MB the first time.
+# Builds the programs that Corda networks and their tests run on this machine: Corda's open source node 4.10 with Java
+# 11, and the CorDapp and bridge of packages/ledger/cordapp. Needs Maven with a JDK, and Python's pip; downloads 210 MB
+# the first time.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 to=$PWD/.nodes/corda

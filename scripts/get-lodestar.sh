@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Gets the beacon node that trial networks with proof of stake run beside geth: Lodestar 1.5.1 with a Node 20 of its own (400 MB, some
-# minutes). Needs npm, Python and a C++ compiler. These packages are of 2023 and have known holes: they are for trials on loopback.
+# Gets the beacon node that trial networks with proof of stake run beside geth: Lodestar 1.5.1 with a Node 20 of its own
+# (400 MB, some minutes). Needs npm, Python and a C++ compiler. These packages are of 2023 and have known
+# vulnerabilities: they are for trials on loopback.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 to=$PWD/.nodes/lodestar

@@ -1,5 +1,5 @@
 // Kills the recorder hundreds of times at random moments, with its connection cut or slow, its disk full and its clock
-// wrong by a year in between, and sees that nothing acknowledged is lost and no gap is hidden: `node scripts/run.mjs
+// wrong by a year in between, and checks that nothing acknowledged is lost and no gap is hidden: `node scripts/run.mjs
 // scripts/kill-recorder.ts [KILLS] [SEED]`.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";

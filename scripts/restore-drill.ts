@@ -54,7 +54,7 @@ function newScans(count: number): string {
   return folder;
 }
 
-// An origin of its own: with real keys, the real origin would be a fork.
+// The drill uses its own origin: with real keys, the real origin would create a fork.
 const origin = `drill.invalid/${crypto.randomUUID()}`;
 if (given.from !== undefined) {
   const location = (name: string): string => (name.includes("://") ? name : resolve(name));

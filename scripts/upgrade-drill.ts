@@ -54,7 +54,10 @@ function newScan(name: string): string {
   return join("scans", name);
 }
 
-/** The version serves the folder: proofs verify, the stored record can be read, it registers, and audits clean. */
+/**
+ * Checks that this version works on the folder: proofs verify, the stored record can be read, it registers, and the
+ * audit passes.
+ */
 async function checkWorks(version: Version, data: string, files: readonly string[]): Promise<void> {
   await serve(version, data, async (at) => {
     check("The earlier proofs verify.", await succeeds("new", "verify", ...files, ...at));

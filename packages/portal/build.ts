@@ -70,7 +70,8 @@ async function build(stamp: string): Promise<void> {
 /** Two builds may end at once: either result is correct, and the first one's may already be in use. */
 function replaceDist(folder: string, stamp: string): void {
   if (isCurrent(stamp)) return;
-  // Deleting the old folder in place takes long enough to delete files of another build's new one.
+  // The old folder is moved away first: deleting it in place is slow, and could delete files of another build's new
+  // folder.
   const old = `${folder}-old`;
   try {
     moveIfThere(distFolder, old);

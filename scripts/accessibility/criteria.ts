@@ -1,6 +1,6 @@
 /** The success criteria of WCAG 2.0, levels A and AA, which the Revised Section 508 Standards require (E205.4, E207.2). */
 
-/** What is known beyond the tests. It takes precedence over them. */
+/** Criteria that were assessed by hand. These results take precedence over the tests'. */
 type Known = readonly [
   level: "Partially Supports" | "Does Not Support" | "Not Applicable" | "Not Evaluated",
   remark: string,

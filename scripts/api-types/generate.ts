@@ -24,7 +24,7 @@ interface Schema {
   readonly required?: readonly string[];
 }
 
-/** Optional members of released types that may also be given as `undefined`. JSON knows no difference. */
+/** Optional members of released types that may also be given as `undefined`. In JSON that makes no difference. */
 const takeUndefined: Readonly<Record<string, readonly string[]>> = {
   ApplicationNeed: ["party", "entry"],
   CredentialRequest: ["before", "holderKey"],

@@ -8,7 +8,7 @@ import { viteConfig } from "../../packages/portal/build.ts";
 import { styleSheets } from "../../packages/portal/style-sheets.ts";
 import type { DevNotary } from "./notary.ts";
 
-/** Addresses that a browser may open, and that are not pages of the portal. */
+/** The notary's own addresses that a browser may open; they are not pages of the portal. */
 const ofNotary = /^\/(v1|entries|log|auth|docs|metrics|openapi\.json|\.well-known)(\/|\?|$)/;
 
 /** Listens on the loopback address, on Vite's usual port or the next free one. */

@@ -88,7 +88,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     t.after(() => server.close());
-    const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : []; // Debian's has none for root
+    const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : []; // Debian's Chromium has no sandbox for root
     const browser = await chromium.launch({ executablePath: executablePath as string, args: sandbox });
     t.after(() => browser.close());
     const page = await browser.newPage();

@@ -172,5 +172,5 @@ function asksForAddOns(folder: string): void {
   assert.equal(existsSync(join(folder, "node_modules/pg")), false);
   const { status, stderr } = attestry(folder, ["install", name]);
   assert.equal(status, 0, stderr);
-  assert.match(up(), /cannot be reached|refused/i); // the database itself, which is not there
+  assert.match(up(), /cannot be reached|refused/i); // the error is now about the database itself, which does not exist
 }

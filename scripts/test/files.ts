@@ -1,4 +1,4 @@
-/** The tiers: which test files they have, and how they run them. A file's name tells its tier. */
+/** The tiers: which test files they have, and how they run them. A file's name determines its tier. */
 import { globSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// `npm test` and `npm run test:full`: runs each test file in a process of its own, and tells its result and processor
+// `npm test` and `npm run test:full`: runs each test file in a process of its own, and prints its result and processor
 // time as soon as it ends. CONTRIBUTING.md explains the tiers.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";

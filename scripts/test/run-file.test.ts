@@ -20,7 +20,7 @@ const files: Record<string, readonly [string, number, number, number, boolean]> 
 };
 
 for (const [name, [source, ...expected]] of Object.entries(files)) {
-  test(`the runner counts rightly when ${name}`, async () => {
+  test(`the runner counts correctly when ${name}`, async () => {
     using folder = mkdtempDisposableSync(join(tmpdir(), "attestry-runner-"));
     const file = join(folder.path, "sample.mjs");
     writeFileSync(file, `import { suite, test } from "node:test"; ${source}`);

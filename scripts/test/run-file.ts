@@ -37,7 +37,7 @@ export async function runFile(
 ): Promise<{ result: FileResult; output: string }> {
   const began = performance.now();
   const node = [process.execPath, ...testOptions, "--test-reporter=spec", ...nodeOptions, file];
-  // Node cannot tell the processor time of its children, but a shell can.
+  // Node cannot report the processor time of its children, but a shell can.
   const script = '"$@" 2>&1 3>&-; code=$?; times >&3; exit $code';
   const child = spawn("sh", ["-c", script, "sh", ...node], {
     env,

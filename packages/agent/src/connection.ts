@@ -12,7 +12,7 @@ export interface RecorderConnection extends NotaryConnection {
   identity(): Identity;
   /** Undefined when offline or too slow: the recording does not wait for it. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
-  /** @throws why it cannot be reached */
+  /** @throws The reason why the notary cannot be reached. */
   connect(): Promise<NotaryClient>;
   /** Seconds by which this machine's clock is ahead of the log's; negative if behind; 0 if about right or unknown. */
   clockError(): number;
@@ -30,7 +30,7 @@ export interface ConnectionOptions {
   /** Opens the signing key. @param name from the last contact, if the notary cannot be reached now */
   openIdentity(notary: NotaryClient, name: string | undefined): Promise<Identity>;
   enrolledName(signer: Signer, notary: NotaryClient): Promise<string>;
-  /** Adds to a refusal what the user can do about it. */
+  /** Adds advice for the user to a refusal. */
   explainRefusal(identity: Identity, error: AttestryError): AttestryError;
 }
 
@@ -116,7 +116,7 @@ async function withQuoted(notary: NotaryClient, { proof, index }: Registered): P
     const whole = await notary.proofFile(index);
     return hasQuoted(whole) ? whole : proof;
   } catch {
-    return proof; // it lacks only the evidence for the earliest time of signing
+    return proof; // the proof then lacks only the evidence for the earliest time of signing
   }
 }
 

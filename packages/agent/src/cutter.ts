@@ -67,7 +67,7 @@ export function createCutter(
   let length = 0;
   let count = 0;
   let isWithin = false;
-  /** How much shorter a segment may be: playable units seldom add up to its exact duration. */
+  /** How much shorter than its nominal duration a segment may be, since playable units seldom add up to it exactly. */
   let slack = 0;
   let channel: number | undefined;
   /** The channels that have a segment starting at that time. */

@@ -84,7 +84,7 @@ for (const [what, years] of [
   });
 }
 
-test("a full disk frees what may be deleted; if nothing may, a gap is signed and the thumbprints are still stored", async (t) => {
+test("a full disk frees what may be deleted; if nothing may, a gap is signed and the segments' hashes are still stored", async (t) => {
   let [folder, isMounted] = ["", false];
   t.after(() => void (isMounted && execFileSync("umount", [folder]))); // before the folder is removed
   folder = temporaryFolder(t);

@@ -99,7 +99,7 @@ export function openDevice(options: DeviceOptions): Device {
   function conclude(head: Head, proof: Uint8Array | undefined): void {
     const proofPath = `${join(folder, head.path.split(/[\\/]/).at(-1) ?? head.path)}.proof`;
     const marks = spool.marks(head.id);
-    if (marks.length === 0) return; // the file was recorded once more meanwhile
+    if (marks.length === 0) return; // the file was recorded again meanwhile
     const whole = recordingProof(head.statement, marks, proof, notes.get(head.id), evidence.find(marks[0]));
     try {
       options.writeProof(proofPath, whole);
@@ -196,7 +196,8 @@ export function openDevice(options: DeviceOptions): Device {
               await end("continued");
               recorder = await begin(source);
               began = clock.elapsed();
-              if (header !== undefined) await recorder.write(header); // or nobody could play what follows
+              // Without the header, what follows could not be played.
+              if (header !== undefined) await recorder.write(header);
             }
             await recorder.write(part);
             isWithin = part.isPartial === true;

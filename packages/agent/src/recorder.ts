@@ -33,7 +33,7 @@ export const systemClock: Clock = { now: () => Date.now(), elapsed: () => perfor
 export interface RecorderOptions {
   readonly spool: Spool;
   readonly recording: Omit<Spooled, "statement" | "hasEnded">;
-  /** Whether the content is written to the recording's path; else it is there already. */
+  /** Whether the content is written to the recording's path; otherwise the file exists already. */
   readonly keeps: boolean;
   readonly segment: SegmentSize;
   identity(): Identity;
@@ -68,9 +68,9 @@ export interface ResumeState {
 
 /** Milliseconds without any content that are signed as a gap. */
 const silence = 3000;
-/** Marks to reserve space for: those of one piece, gaps, and the end. */
+/** A recording is full when fewer marks than this are left: enough for one more piece, gaps, and the end mark. */
 const fullAt = 32;
-/** Milliseconds. */
+/** The longest pause between two signatures, in milliseconds. */
 const longestRest = 100;
 /** Milliseconds until a write to a full disk is retried. */
 const retryFull = 1000;

@@ -52,7 +52,7 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
 async function unsigned(path: string, { clock, folder }: Options): Promise<StartMark | undefined> {
   const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (size === 0) {
-    if (dirname(path) === folder) rmSync(path, { force: true }); // made for the recording
+    if (dirname(path) === folder) rmSync(path, { force: true }); // the recorder created this file
     return undefined;
   }
   return { kind: "start", time: Math.max(0, Math.round(clock.now())), unit: "bytes", evidence: "none" };

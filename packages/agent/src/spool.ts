@@ -27,8 +27,8 @@ export interface Upload {
 
 export interface Spool {
   /**
-   * Whether the space reserved for thumbprints is allocated. While it is not, new content would fill the space freed
-   * for them.
+   * Whether the space reserved for marks is allocated. While it is not, new content would fill the space freed for
+   * them.
    */
   hasRoom(): boolean;
   /** Releases the reserved space, for writes on a full disk. */
@@ -63,7 +63,7 @@ const version = 1;
 /** Added later; earlier versions ignore this table. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
-/** Bytes reserved for the thumbprints of a few thousand segments, for when content has filled the disk. */
+/** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */
 const reserved = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
 

@@ -1,4 +1,4 @@
-/** For tests: a device with an in-memory notary, whose ports can all be observed and made to fail. */
+/** For tests: a device with an in-memory notary, whose interfaces can all be observed and made to fail. */
 import { renameSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AttestryError, parseStatement } from "@attestry/core";

@@ -37,7 +37,7 @@ await resuming;
 if (!link.isCut) await device.settle(10_000);
 await device.close();
 
-/** Leaves so many bytes on the disk, beside what the recorder keeps free for thumbprints. */
+/** Fills the disk until only this many bytes are free, besides the recorder's reserve for marks. */
 function fill(bytes: number): void {
   for (const path of [filler, join(folder, ".cam.spool.reserve")]) rmSync(path, { force: true });
   const { bavail, bsize } = statfsSync(folder);

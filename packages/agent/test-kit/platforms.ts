@@ -90,7 +90,7 @@ export interface Service {
 
 export type Answer = { readonly body: string | Uint8Array; readonly headers?: Readonly<Record<string, string>> };
 
-/** Answers on the loopback address; anything that `find` does not know is not found. */
+/** Serves on the loopback address, and answers 404 for anything that `find` does not know. */
 export async function serve(
   t: Scope,
   find: (path: string, body: string) => Answer | undefined | Promise<Answer | undefined>,

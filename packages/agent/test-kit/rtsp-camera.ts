@@ -6,7 +6,7 @@ export interface RtspCamera {
   /** rtsp://127.0.0.1:PORT/main */
   readonly url: string;
   readonly port: number;
-  /** As if somebody pulled its plug. */
+  /** Stops the camera abruptly, like a power cut. */
   stop(): Promise<void>;
 }
 
@@ -24,15 +24,18 @@ server.attach(None)
 print(server.get_bound_port(), flush=True)
 GLib.MainLoop().run()
 `;
-const python = "/usr/bin/python3"; // Debian's, which has the libraries
+const python = "/usr/bin/python3"; // Debian's Python, which has the GStreamer libraries
 
-/** False, or what is missing. */
+/** The missing program, as a reason to skip; false if nothing is missing. */
 export function lacksRtsp(): string | false {
   if (spawnSync(python, ["-c", versions]).status === 0) return false;
   return "GStreamer's RTSP server is not installed: gir1.2-gst-rtsp-server-1.0, python3-gi, gstreamer1.0-plugins-good";
 }
 
-/** @param video H.264 in MP4 @param port any when left out */
+/**
+ * @param video H.264 in MP4.
+ * @param port Default: any free port.
+ */
 export async function startRtspCamera(video: string, port = 0): Promise<RtspCamera> {
   const child: ChildProcess = spawn(python, ["-c", server, video, String(port)], {
     stdio: ["ignore", "pipe", "inherit"],

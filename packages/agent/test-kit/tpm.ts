@@ -14,7 +14,7 @@ export const lacksTpm: string | false = ["swtpm", "tpm2_quote"].every(
   : "swtpm and tpm2-tools are not installed";
 
 export interface TestTpm {
-  /** Runs one of tpm2-tools in a folder of its own. @throws what it says when it fails */
+  /** Runs one of tpm2-tools in a folder of its own. @throws Its error output if it fails. */
   run(tool: string, ...args: string[]): void;
   readonly folder: string;
 }
@@ -46,12 +46,12 @@ export async function startTpm(t: { after(done: () => void | Promise<void>): voi
     run(tool, ...args) {
       const { status, stderr } = spawnSync(tool, args, { cwd: folder });
       if (status !== 0) throw new Error(`${tool}: ${stderr}`);
-      spawnSync("tpm2_flushcontext", ["-t"]); // there is no resource manager to do it
+      spawnSync("tpm2_flushcontext", ["-t"]); // there is no resource manager to flush the TPM's transient objects
     },
   };
 }
 
-/** Its control port is the next one. */
+/** Finds two consecutive free ports; swtpm uses the second as its control port. */
 async function freePair(): Promise<number> {
   for (;;) {
     const [first, second] = [createServer(), createServer()];

@@ -52,7 +52,7 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
     t.mock.method(AbortSignal, "timeout", () => timeouts[timeouts.push(new AbortController()) - 1]?.signal);
     intercept = ({ url = "" }) => {
       const page = Number(/marker=(\d+)/.exec(url)?.[1] ?? 0);
-      timeouts[page - 1]?.abort(); // the time of the previous page is up
+      timeouts[page - 1]?.abort(); // the previous page's time-out has expired
       const blobs = page === 1 ? "" : `<Blob><Name>page-${page}</Name><Properties/></Blob>`;
       const next = `<NextMarker>${page < 3 ? page + 1 : ""}</NextMarker>`;
       return { status: 200, xml: `<EnumerationResults><Blobs>${blobs}</Blobs>${next}</EnumerationResults>` };

@@ -34,7 +34,7 @@ function open(endpoint: string, name: string, connectionString: string | undefin
     const container = connect({ connectionString, container: name });
     if (container.url.startsWith(`${endpoint}/`)) return container;
   } catch (error) {
-    if (error instanceof AttestryError) throw error; // the library's own may quote the secret
+    if (error instanceof AttestryError) throw error; // the library's own message may quote the secret
   }
   throw new AttestryError("USAGE", `AZURE_STORAGE_CONNECTION_STRING is not a connection string of ${endpoint}.`);
 }
@@ -42,7 +42,7 @@ function open(endpoint: string, name: string, connectionString: string | undefin
 function parsePosition(text: string): Record<"endpoint" | "name" | "prefix", string> {
   const { origin, protocol, pathname, search, username } = checkAddress(text);
   const parts = pathname.split("/").filter(Boolean);
-  const account = parts.splice(0, protocol === "http:" ? 1 : 0); // an emulator has it in the path
+  const account = parts.splice(0, protocol === "http:" ? 1 : 0); // an emulator has the account's name in the path
   const [name, ...folders] = parts;
   if (name === undefined || search !== "" || username !== "") {
     const message =

@@ -15,9 +15,9 @@ type Request<T> = (options: { readonly abortSignal: AbortSignal }) => Promise<T>
 export interface Requests {
   /** Sends a request that is safe to repeat, and repeats it while the service is busy and there is time. */
   ask<T>(request: Request<T>): Promise<T>;
-  /** The blobs whose names begin so, in order, with their metadata. */
+  /** The blobs whose names have this prefix, in order, with their metadata. */
   blobs(prefix: string): AsyncIterable<Blobs.BlobItem>;
-  /** The top-level folders whose names begin so, in order. */
+  /** The top-level folders whose names have this prefix, in order. */
   folders(prefix: string): AsyncIterable<string>;
   /** Deletes a blob if it exists. @throws POLICY_RETAINED */
   remove(name: string): Promise<void>;

@@ -100,7 +100,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
     },
     async remove(id) {
       checkObjectId(id);
-      // The mark first: an interrupted removal then leaves an unfinished object.
+      // The marker blob goes first, so that an interrupted removal leaves an unfinished object.
       await requests.remove(`${id}/${wholeName}`);
       await forEach(requests.blobs(`${id}/`), ({ name }) => requests.remove(name));
       await requests.remove(id); // its folder, in a hierarchical namespace
@@ -158,7 +158,7 @@ async function readBlobs(requests: Requests, id: string): Promise<BlobsOfObject>
   return { sealed, indices };
 }
 
-/** A mark without a number of segments counts as 0, which no stored object matches. */
+/** A marker blob without a number of segments counts as 0, which no stored object matches. */
 function segmentsOf(metadata: Record<string, string> | undefined): number {
   const text = metadata?.["segments"] ?? "";
   return /^[1-9]\d{0,9}$/.test(text) ? Number(text) : 0;
@@ -168,8 +168,8 @@ function segmentsOf(metadata: Record<string, string> | undefined): number {
 const alphabet = "234567abcdefghijklmnopqrstuvwxyz";
 
 /**
- * The service lists from the start of a prefix only. So that a page does not cost as much as all earlier ones: first
- * the names that share two characters with `after`, then the following ones.
+ * The service lists from the start of a prefix only. So that a page does not have to skip all earlier names, this lists
+ * the prefix of the first two characters of `after`, and then the prefixes that follow it.
  */
 function prefixesAfter(after: string | undefined): string[] {
   if (after === undefined) return [""];
@@ -193,7 +193,7 @@ async function listIds(requests: Requests, after: string | undefined, limit: num
 async function checkBlobs(requests: Requests): Promise<string[]> {
   const findings: string[] = [];
   let [current, written] = ["", 0];
-  // The mark's name sorts after those of all segments of its object.
+  // The marker blob's name sorts after those of all segments of its object.
   for await (const { name, metadata } of requests.blobs("")) {
     const [id = "", last = "", ...more] = name.split("/");
     if (id !== current) [current, written] = [id, 0];

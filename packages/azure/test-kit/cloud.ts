@@ -66,7 +66,7 @@ export async function serveKeyVaults(t: Scope, vaults: ReadonlyMap<string, FakeV
     AZURE_TOKEN_CREDENTIALS: "ManagedIdentityCredential",
     IDENTITY_ENDPOINT: `${identityUrl}/token`,
     IDENTITY_HEADER: "secret",
-    AZURE_POD_IDENTITY_AUTHORITY_HOST: identityUrl, // so that no machine's own is asked, whatever the library tries
+    AZURE_POD_IDENTITY_AUTHORITY_HOST: identityUrl, // so that the library never contacts a real identity service
   });
 }
 

@@ -45,7 +45,9 @@ async function startEmulator(program: string, args: (port: number) => readonly s
   };
 }
 
-/** Azure Blob Storage as azurite has it. `kept`: "--inMemoryPersistence", or "--location" and a folder. */
+/**
+ * Starts azurite, the emulator of Azure Blob Storage. `kept`: "--inMemoryPersistence", or "--location" and a folder.
+ */
 export function startBlobEmulator(...kept: readonly string[]): Promise<Emulator> {
   return startEmulator("azurite/dist/src/blob/main.js", (port) => {
     const options = ["--silent", "--disableTelemetry", "--skipApiVersionCheck", ...kept];
@@ -53,7 +55,7 @@ export function startBlobEmulator(...kept: readonly string[]): Promise<Emulator>
   });
 }
 
-/** Cosmos DB as @vercel/cosmosdb-server has it, in memory. */
+/** Starts @vercel/cosmosdb-server, an in-memory emulator of Cosmos DB. */
 export function startCosmosEmulator(): Promise<Emulator> {
   const options = ["--host", "127.0.0.1", "--no-ssl"];
   return startEmulator("@vercel/cosmosdb-server/lib/cli.js", (port) => ["--port", String(port), ...options]);

@@ -1,6 +1,6 @@
 /**
- * As much of a server that speaks TDS 7.4 and 8.0 as tests of the driver need ([MS-TDS] §2.2): it logs in, hands each statement to
- * the test and answers what the test says. It runs no SQL.
+ * A minimal TDS 7.4 and 8.0 server for the driver's tests ([MS-TDS] §2.2). It accepts logins, passes each statement to
+ * the test, and sends the test's answer. It runs no SQL.
  */
 import { Buffer } from "node:buffer";
 import { once } from "node:events";
@@ -28,14 +28,17 @@ export interface Reply {
 }
 
 export interface TdsOptions {
-  /** Undefined: the server is silent until the client gives up. */
+  /** The answer to a statement. With undefined, the server stays silent until the client times out. */
   answer(asked: Asked): Reply | undefined;
   /** The error with which it answers a login. */
   readonly refusal?: Reply["error"];
   /** Where it sends a client that logs in, as Azure SQL does by default inside Azure. */
   readonly redirect?: { readonly host: string; readonly port: number };
   readonly certificate?: { readonly key: string; readonly cert: string };
-  /** TDS 8.0: TLS first. Else, with a certificate, TLS is agreed on; without one, the server cannot encrypt. */
+  /**
+   * TDS 8.0: TLS from the first byte. Otherwise TLS is negotiated if there is a certificate; without one, the server
+   * cannot encrypt.
+   */
   readonly strict?: boolean;
 }
 
@@ -111,7 +114,7 @@ function serve(socket: Socket, stream: Duplex, options: TdsOptions, logins: stri
       logins.push(loginName(body));
       send(Buffer.concat([...environment, loginAck, done(0xfd, 0)]));
     } else if (type === packet.attention) {
-      send(done(0xfd, 0)); // the end of what was asked before
+      send(done(0xfd, 0)); // ends the previous request
       send(done(0xfd, 0x20));
     } else {
       const asked =

@@ -60,7 +60,7 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
 
   test("that has already signed a checkpoint: the log is refused with a remedy, can continue with a record of the error, and passes the audit", async (t) => {
     const home = temporaryHome(t);
-    const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, and nobody to ask
+    const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, with no other clock to compare with
     assert.equal((await notarize(home, wrong, "a.txt")).code, 0);
     assert.equal((await notarize(home, wrong, "quoting.txt")).code, 0); // it quotes a checkpoint of the wrong time
     assert.ok((await checkpointAhead(wrong.url)) > 3000);

@@ -1,4 +1,4 @@
-/** Ctrl-C and SIGTERM: the first lets a waiting command end in order; any other ends the process. */
+/** Ctrl-C and SIGTERM: the first lets a waiting command end gracefully; any other ends the process. */
 let onInterrupt: (() => void) | undefined;
 let interruptedAt = 0;
 

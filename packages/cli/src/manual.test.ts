@@ -1,4 +1,4 @@
-/** The manual: its links lead somewhere, and the commands, options and files that it names are there. */
+/** Tests the manual: its links resolve, and the commands, options and files that it names exist. */
 import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

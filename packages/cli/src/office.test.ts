@@ -102,7 +102,7 @@ test("--list gives each file its record number, from a table as a spreadsheet sa
   assert.equal(subjectOf("p/stored.proof"), "Č26-1");
 });
 
-test("a list with a doubtful row is refused as a whole", () => {
+test("a list with an ambiguous row is refused as a whole", () => {
   const list = join(folder("rows", ["a", "b"]).home, "index.csv");
   for (const [text, expected] of [
     ["file,record\na,1\nc,2\nb,", /Row 3: There is no file .*c\. Row 4: It has no record number/],
@@ -142,13 +142,13 @@ test("a trust file and vault.json are read in Windows-1252", async () => {
   assert.deepEqual(readVaultConfig(join(here.home, "vault.json")).keys, keys);
 });
 
-test("the program's own output is good input: a saved token, and a time as it is shown", async () => {
+test("the program accepts its own output as input: a saved token, and a time as it is shown", async () => {
   const tokenFile = join(home, "token");
   for (const json of [[], ["--json"]]) {
     const { stdout } = await run(["token", "add", `saved${json.length}`, "--role", "reader", ...json, ...notaryArgs], {
       home,
     });
-    writeFileSync(tokenFile, `\ufeff${stdout.replaceAll("\n", "\r\n")}`, "utf16le"); // PowerShell's >
+    writeFileSync(tokenFile, `\ufeff${stdout.replaceAll("\n", "\r\n")}`, "utf16le"); // as PowerShell's > saves it
     const headers = { authorization: `Bearer ${bearerToken({ tokenFile }, "")}` };
     assert.equal((await fetch(`${notary.url}/v1/objects`, { headers })).status, 200);
   }
@@ -171,7 +171,7 @@ test("a passphrase file in a Windows code page opens the key of the same word", 
   assert.match(closed.stderr, /--open-with-file/);
 });
 
-test("many files are asked about at once, with the reports that asking one by one gives", async (t) => {
+test("many files are checked in one request, with the same reports as one by one", async (t) => {
   const here = folder(
     "many",
     Array.from({ length: 150 }, (_, at) => `s/${at}`),
@@ -217,7 +217,7 @@ test("many files are asked about at once, with the reports that asking one by on
   for (const wrong of ["", "-1", `${"1,".repeat(128)}1`]) assert.equal((await ask(wrong)).status, 400);
 });
 
-test("a notary whose keys are known as stolen is not believed that nothing was revoked, even in a batch", async () => {
+test("a notary with stolen keys is not trusted to say that nothing was revoked, even in a batch", async () => {
   const here = folder("stolen", ["deed"]);
   await run(["notarize", "deed", ...notaryArgs], here);
   await run(["trust", "new", "--out", "trust.json", ...notaryArgs], here);

@@ -152,7 +152,7 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     cpSync(notary.data, join(home, "backup"), { recursive: true });
     notary = await startNotary(t, home, ["--no-ledger"]);
     await register("deed 1");
-    assert.equal((await client.newestCheckpoint())?.size, 2); // with the administrator's act
+    assert.equal((await client.newestCheckpoint())?.size, 2); // including the entry of the administrator's action
     await notary.stop();
     rmSync(notary.data, { recursive: true });
     cpSync(join(home, "backup"), notary.data, { recursive: true });
@@ -178,7 +178,7 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     rmSync(anchored.data, { recursive: true });
     cpSync(join(home, "backup"), anchored.data, { recursive: true });
     const behind = await startNotary(t, home, options);
-    const refused = await notarize(home, behind, "c.txt"); // nothing was asked before it
+    const refused = await notarize(home, behind, "c.txt"); // no earlier request has triggered the check
     assert.equal(refused.code, 3, refused.stdout + refused.stderr);
     await assertStopped(home, behind, 1, /The ledger .* has seen this log with 2 entries, but this copy has 1/);
   });

@@ -127,7 +127,7 @@ describe("saved files", { concurrency: 2 }, () => {
     assert.deepEqual([noted.code, noted.values[0].verdict], [0, "verified"], noted.stdout);
   });
 
-  test("a trust file whose revoker is not in UTF-8 is refused with the line and a remedy", async () => {
+  test("a trust file with a revoker's name that is not UTF-8 is refused with the line and a remedy", async () => {
     const here = folder("code-page", { "deed.txt": "deed" });
     writeFileSync(join(here.home, "trust.json"), Buffer.from('{"logs": [],\n"revokers": ["M\u00fcller"]}', "latin1"));
     const { code, stderr } = await run(["verify", "deed.txt", "--offline", "--trust", "trust.json"], here);

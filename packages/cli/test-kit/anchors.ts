@@ -12,7 +12,9 @@ export async function readStatus(url: string): Promise<Json> {
   return (await fetch(`${url}/v1/status`)).json();
 }
 
-/** The notary's n-th ledger or authority, once a final anchor there covers so many entries. */
+/**
+ * Waits until a final anchor on the notary's n-th ledger or authority covers this many entries, and returns its status.
+ */
 export async function covered(url: string, entries: number, at = 0): Promise<Json> {
   const targets = await eventually(
     async () => (await readStatus(url)).anchoring.places,

@@ -31,7 +31,7 @@ process.on("message", async ({ args, cwd, env }: CommandRequest) => {
 
 /** Undoes what commands do to their process. Returns whether nothing else is left. */
 async function cleanUp(): Promise<boolean> {
-  // A command that failed may still be at work, which only the end of its process stops.
+  // A command that failed may still have work running, which only ending the process stops.
   if (process.getActiveResourcesInfo().some((resource) => /^FSReq|^Timeout/.test(resource))) return false;
   process.exitCode = undefined;
   process.umask(umask);

@@ -17,7 +17,7 @@ export interface RunOptions {
   /** Another version of the program. */
   readonly program?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Starts the real binary, where a process that has run other commands before would not do. */
+  /** Starts the real binary, for cases in which a reused process would not do. */
   readonly ownProcess?: boolean;
 }
 
@@ -61,7 +61,8 @@ function launch(args: readonly string[], options: RunOptions): RunningCommand {
 
 function needsOwnProcess(args: readonly string[], { ownProcess, program, input, env = {} }: RunOptions): boolean {
   const readsInput = input !== undefined || args.includes("-");
-  const configuresNode = Object.keys(env).some((name) => !/^(ATTESTRY_|AZURE_)/.test(name)); // read at its start only
+  // Node reads these variables only at its start.
+  const configuresNode = Object.keys(env).some((name) => !/^(ATTESTRY_|AZURE_)/.test(name));
   const isWanted = ownProcess === true || Boolean(process.env["ATTESTRY_TEST_OWN_PROCESS"]);
   return isWanted || program !== undefined || readsInput || configuresNode;
 }
@@ -167,7 +168,7 @@ function nextLine(child: ChildProcess): Promise<string> {
   );
 }
 
-/** The first line that a process prints. @throws with what it said instead when it ends before */
+/** The first line that a process prints. @throws With its error output, if it ends before printing a line. */
 export async function firstLine(child: ChildProcess): Promise<string> {
   let [out, said] = ["", ""];
   child.stderr?.on("data", (piece) => {

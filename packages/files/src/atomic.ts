@@ -60,7 +60,7 @@ export async function writeAtomically(
   if (options.sync === "content-and-name") await syncFolder(dirname(path));
 }
 
-/** As `writeAtomically`. @param content may be a function that hands over its pieces one by one */
+/** As `writeAtomically`. @param content may be a function that supplies its pieces one by one */
 export function writeAtomicallySync(
   path: string,
   content: Content | ((write: (piece: Content) => void) => void),

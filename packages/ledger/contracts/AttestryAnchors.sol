@@ -6,11 +6,12 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {P256} from "@openzeppelin/contracts/utils/cryptography/P256.sol";
 
 /// @title Checkpoints of transparency logs, anchored by the agencies of a consortium.
-/// @notice For each log the contract keeps every anchored tree size with its root hash. Two keys are needed to anchor: an
-/// account that the members made a writer, and the log's own P-256 key. Whatever changes who may do what needs the approval
-/// of more than half of the members; nobody holds the administrator role of AccessControl, so there is no other way.
-/// @dev There is no proxy: code that has been read stays as it is. A new version is a new contract that names its predecessor
-/// and carries on from where each log stood there.
+/// @notice For each log the contract stores every anchored tree size with its root hash. Two keys are needed to anchor:
+/// an account that the members made a writer, and the log's own P-256 key. Every change of permissions needs the
+/// approval of more than half of the members; nobody holds the administrator role of AccessControl, so there is no
+/// other way.
+/// @dev There is no upgrade proxy, so reviewed code cannot change. A new version is a new contract that names its
+/// predecessor, and continues each log from its last anchor there.
 contract AttestryAnchors is AccessControl {
     /// @notice An agency. Proposes and approves.
     bytes32 public constant MEMBER_ROLE = keccak256("MEMBER_ROLE");
@@ -19,7 +20,8 @@ contract AttestryAnchors is AccessControl {
     /// @notice A proposal that is older than this can no longer be approved.
     uint256 public constant PROPOSAL_LIFETIME = 30 days;
 
-    /// @dev What the log's key signs begins with one of these; nothing else that it signs does.
+    /// @dev Domain separators: each message that the log's key signs for this contract begins with one, and nothing
+    /// else that it signs does.
     bytes32 private constant ANCHOR_TAG = "attestry/anchor/v1";
     bytes32 private constant ROTATION_TAG = "attestry/log-key-rotation/v1";
 
@@ -31,7 +33,8 @@ contract AttestryAnchors is AccessControl {
         uint64 keyNumber;
     }
 
-    /// @notice A call of this contract to itself that members are asked to approve. `deadline` 0: there is none, or it is done.
+    /// @notice A call of this contract to itself that members are asked to approve. `deadline` is 0 if the proposal
+    /// does not exist or was executed.
     struct Proposal {
         bytes action;
         uint64 deadline;
@@ -48,7 +51,7 @@ contract AttestryAnchors is AccessControl {
         bytes32 keyY;
     }
 
-    /// @dev At a fixed place (ERC-7201), because proofs of storage are made against it: `roots` stays the first of its members.
+    /// @dev In a fixed storage slot (ERC-7201), because storage proofs refer to it. `roots` must stay the first member.
     /// @custom:storage-location erc7201:attestry.anchors.v1
     struct Anchors {
         mapping(bytes32 originHash => mapping(uint64 size => bytes32 root)) roots;
@@ -111,7 +114,7 @@ contract AttestryAnchors is AccessControl {
 
     /// @notice Anchors a checkpoint.
     /// @param originHash SHA-256 of the log's origin in UTF-8.
-    /// @param size Larger than every size anchored for this log before: so there is one root to a size, for ever.
+    /// @param size Larger than every size anchored for this log before: so each size has only one root, permanently.
     /// @param r,s The log's ES256 signature over `anchorMessage`, with s in the lower half of its range.
     function anchor(bytes32 originHash, uint64 size, bytes32 root, bytes32 r, bytes32 s) external onlyRole(WRITER_ROLE) {
         Log storage log = _anchors().logs[originHash];
@@ -124,8 +127,8 @@ contract AttestryAnchors is AccessControl {
         emit Anchored(originHash, size, root, msg.sender);
     }
 
-    /// @notice Gives a log its next key, with the consent of the one it has.
-    /// @param r,s The present key's ES256 signature over `rotationMessage`, with s in the lower half of its range.
+    /// @notice Replaces a log's key, with the consent of its current key.
+    /// @param r,s The current key's ES256 signature over `rotationMessage`, with s in the lower half of its range.
     function rotateLogKey(bytes32 originHash, bytes32 keyX, bytes32 keyY, bytes32 r, bytes32 s) external onlyRole(WRITER_ROLE) {
         Log storage log = _anchors().logs[originHash];
         if (log.keyNumber == 0) revert UnknownLog(originHash);
@@ -138,7 +141,8 @@ contract AttestryAnchors is AccessControl {
         return abi.encode(ANCHOR_TAG, block.chainid, address(this), originHash, size, root);
     }
 
-    /// @notice What a log's present key signs to hand over to the next; good once, since it names the key's number.
+    /// @notice The message that a log's current key signs to be replaced. It is valid only once, since it names the
+    /// key's number.
     function rotationMessage(bytes32 originHash, bytes32 keyX, bytes32 keyY) public view returns (bytes memory) {
         uint64 keyNumber = _anchors().logs[originHash].keyNumber;
         return abi.encode(ROTATION_TAG, block.chainid, address(this), originHash, keyNumber, keyX, keyY);
@@ -147,7 +151,7 @@ contract AttestryAnchors is AccessControl {
     // What members decide together
 
     /// @notice Proposes a call of this contract to itself, one of the functions below, and approves it for the caller.
-    /// @return id Names the proposal and its content, so that nobody approves another one than was read.
+    /// @return id Commits to the proposal's content, so that members approve exactly what they have read.
     function propose(bytes calldata action) external onlyRole(MEMBER_ROLE) returns (bytes32 id) {
         id = keccak256(abi.encode(++_proposalCount, action));
         proposals[id] = Proposal(action, uint64(block.timestamp + PROPOSAL_LIFETIME));
@@ -168,7 +172,7 @@ contract AttestryAnchors is AccessControl {
         _addMember(member);
     }
 
-    /// @notice Its writers go with it.
+    /// @notice Removes a member, and its writers with it.
     function removeMember(address member) external onlyByApproval {
         if (!_revokeRole(MEMBER_ROLE, member)) revert InvalidAccount(member);
     }
@@ -181,8 +185,8 @@ contract AttestryAnchors is AccessControl {
         if (!_revokeRole(WRITER_ROLE, account)) revert InvalidAccount(account);
     }
 
-    /// @notice Registers a log, or replaces its key without the consent of the present one (which may be lost). A log that the
-    /// predecessor knows carries on from its latest checkpoint there.
+    /// @notice Registers a log, or replaces its key without the consent of the present one (which may be lost). A log
+    /// that the predecessor knows continues from its latest checkpoint there.
     function setLogKey(string calldata origin, bytes32 keyX, bytes32 keyY) external onlyByApproval {
         _setLogKey(origin, keyX, keyY);
     }
@@ -219,7 +223,7 @@ contract AttestryAnchors is AccessControl {
         }
     }
 
-    // Inside
+    // Internal functions
 
     function _checkLogSignature(Log storage log, bytes memory message, bytes32 r, bytes32 s) private view {
         if (!P256.verify(sha256(message), r, s, log.keyX, log.keyY)) revert BadLogSignature();
@@ -268,7 +272,7 @@ contract AttestryAnchors is AccessControl {
         memberOf[account] = member;
     }
 
-    /// @dev Every way out of a role leads through here, an account's own `renounceRole` included.
+    /// @dev Every loss of a role passes through here, including an account's own `renounceRole`.
     function _revokeRole(bytes32 role, address account) internal override returns (bool) {
         if (!super._revokeRole(role, account)) return false;
         if (role == WRITER_ROLE) {

@@ -7,13 +7,16 @@ import {Needs} from "./register/Needs.sol";
 import {Approval, Change, StepContext, Entry, Holder, Record, Sent, Terms} from "./register/Records.sol";
 import {Consortium, RegisterRules} from "./register/RegisterRules.sol";
 
-/// @title A register (of land, of births, of court orders) whose records change only with the approvals that its rules ask for.
-/// @notice The contract keeps a head for each version of a record: a hash of who holds what, and whose rights stand beside that. Who sends a
-/// step brings the record along as it is and as it is to become; the parties have signed both. Who sends it does not matter. The log's own
-/// key is one of those that must sign, so there is no step here that the log does not have.
-/// @dev `takeStep` in packages/core/src/register/ledger decides the same; one suite holds both against the rules engine.
+/// @title A register (of land, of births, of court orders) whose records change only with the approvals that its rules
+/// require.
+/// @notice The contract stores a head for each version of a record: a hash of its holders and entries. The sender of a
+/// step supplies the record before and after the step; the parties have signed both. Anybody may send it. The log's own
+/// key must sign too, so every step here is also in the log.
+/// @dev `takeStep` in packages/core/src/register/ledger is a model of this contract. One test suite compares both with
+/// the rules engine.
 contract AttestryRegister is Needs {
-    /// @dev At the place where `AttestryAnchors` has its roots, so that the same proof of storage shows a record's head.
+    /// @dev In the storage slot where `AttestryAnchors` has its roots, so that the same kind of storage proof shows a
+    /// record's head.
     /// @custom:storage-location erc7201:attestry.anchors.v1
     struct Heads {
         mapping(bytes32 name => mapping(uint256 version => bytes32 head)) roots;
@@ -25,9 +28,10 @@ contract AttestryRegister is Needs {
     bytes32 private constant ADMISSION_TAG = "attestry/register-admission/v1";
     bytes32 private constant LIFT_TAG = "attestry/register-lift/v1";
 
-    /// @notice Since when a step with a notice is known here, by `keccak256(abi.encode(name, step))`.
+    /// @notice When a step with a notice period was announced, by `keccak256(abi.encode(name, step))`.
     mapping(bytes32 => uint256) public announced;
-    /// @dev Steps that change nothing but stops leave `made` as it is; each is taken once.
+    /// @dev A step that changes only blocking entries (`stops`) leaves `made` unchanged, so its hash is recorded to
+    /// prevent a replay.
     mapping(bytes32 step => bool) private _taken;
 
     event Taken(bytes32 indexed name, uint256 version, bytes32 step, bytes32 head);
@@ -36,10 +40,11 @@ contract AttestryRegister is Needs {
     /// @param consortium_ The anchors' contract, whose members decide about the rules.
     constructor(Consortium consortium_) RegisterRules(consortium_) {}
 
-    /// @notice Takes a step.
+    /// @notice Checks and applies a step.
     /// @param signedChange The ABI encoding of the `Change` that everybody has signed.
-    /// @param records Those of the `Record`s as they are here: the step's own, when there is one, and others that it closes.
-    /// @param approvals In the order of the parties, each once.
+    /// @param records The ABI encodings of the current `Record`s: the step's own, if it exists, and others that the
+    /// step closes.
+    /// @param approvals Sorted by party, without duplicates.
     function take(
         bytes calldata signedChange,
         bytes[] calldata records,
@@ -69,21 +74,21 @@ contract AttestryRegister is Needs {
         for (uint256 i = 0; i < later.length; i++) _put(later[i].name, later[i].version, _headOf(later[i]), context.hash);
     }
 
-    /// @notice Carries out many calls of this contract. Those that it refuses leave nothing behind, and keep none of the others back.
+    /// @notice Runs many calls of this contract. A refused call has no effect, and does not stop the others.
     function takeAll(bytes[] calldata calls) external {
         for (uint256 i = 0; i < calls.length; i++) {
             bytes calldata data = calls[i];
             assembly ("memory-safe") {
-                let start := mload(0x40) // the next call writes over it
+                let start := mload(0x40) // scratch memory, which the next call overwrites
                 calldatacopy(start, data.offset, data.length)
                 let isTaken := call(gas(), address(), 0, start, data.length, 0, 0)
-                // Refusals say why. What ends without a word had too little gas, and would have been taken with more.
+                // A refusal returns a reason. A call that fails without one ran out of gas, so the whole batch reverts.
                 if iszero(or(isTaken, returndatasize())) { revert(0, 0) }
             }
         }
     }
 
-    /// @notice Takes records over as the log has them: each once, before its first step here.
+    /// @notice Imports records as the log has them. Each is imported once, before its first step here.
     /// @param log The log's signature over `adoptionMessage` of their heads.
     function adopt(Record[] memory records, Terms calldata given, Approval calldata log) external {
         if (uint256(_hashOf(given) ^ terms) >> 64 != 0) revert Refused("RULES");
@@ -101,7 +106,7 @@ contract AttestryRegister is Needs {
         return abi.encode(ADOPTION_TAG, block.chainid, address(this), heads);
     }
 
-    /// @notice Says that a step is coming to which anybody may object first. The time of its notice runs from now on.
+    /// @notice Announces a step that has a notice period for objections. The period starts now.
     function announce(bytes32 name, bytes32 step) external {
         bytes32 id = keccak256(abi.encode(name, step));
         if (announced[id] != 0) return;
@@ -119,13 +124,13 @@ contract AttestryRegister is Needs {
         for (uint256 i = 0; i < names.length; i++) found[i] = _heads().roots[names[i]][versions[i]];
     }
 
-    /// @dev The step's bytes in CBOR: a map of ten, "TX", 60 bytes, and the rest.
+    /// @dev The hash of the step's CBOR encoding: the head of a map of ten, the key "TX", its 60 bytes, and the rest.
     function _hashOf(bytes32 change, bytes calldata rest) private view returns (bytes32) {
         return sha256(abi.encodePacked(hex"aa625458583c", uint64(block.chainid), address(this), change, rest));
     }
 
-    /// @dev The log signs anew each time that it lets the step in: for these rules, these versions of the records, and not for long. So what it
-    /// says of the step afterwards holds, whoever sends the step once more.
+    /// @dev The log signs each admission of a step separately: for these rules, these versions of the records, and a
+    /// limited time. So the log's later decision on the step stays true, even if somebody sends the step again.
     function _readApprovals(StepContext memory context, Sent calldata sent, Approval[] calldata approvals, bytes32[] memory heads) private view {
         uint256 count = approvals.length;
         if (sent.log >= count || block.timestamp > sent.until) revert Refused("LOG");
@@ -158,13 +163,13 @@ contract AttestryRegister is Needs {
         if (!isAdmitted) revert Refused("LOG");
     }
 
-    /// @dev The bit of its office.
+    /// @dev The bit of the court's office; 0 if the rules have no court.
     function _courtOf(StepContext memory context) private pure returns (uint256) {
         uint256 office = (context.rule >> 104) & 0xff;
         return office == 0 ? 0 : 1 << office;
     }
 
-    /// @dev A court that lets the step pass an entry which stops it says so in what it signs.
+    /// @dev A court that overrides blocking entries (`lifts`) includes them in what it signs.
     function _hasApproved(StepContext memory context, Sent calldata sent, Approval calldata approval, uint256 i, bytes32 message) private view returns (bool) {
         bytes32 hash = context.hash;
         if (context.lifts.length > 0 && context.offices[i] & _courtOf(context) != 0) {
@@ -199,7 +204,7 @@ contract AttestryRegister is Needs {
         if (context.change.keeps != 0 && (to | opens | uint256(replaced)) != 0) revert Refused("CHANGE");
     }
 
-    /// @dev Fills in what is the ledger's to say of the records afterwards.
+    /// @dev Fills in the fields of the new records that the ledger computes: version, step hashes and blocking entries.
     function _settle(StepContext memory context) private {
         Change memory change = context.change;
         if (change.keeps != 0) {
@@ -257,12 +262,12 @@ contract AttestryRegister is Needs {
             last = holders[i].party;
             sum += holders[i].parts;
         }
-        // Of a whole that is nothing, all shares would be alike.
+        // With a denominator of 0, all shares would be equal.
         if (record.whole == 0 || record.whole >> 128 != 0) revert Refused("SHARES");
         if (sum != record.whole && (sum != 0 || _isHeld(context, record.state))) revert Refused("SHARES");
     }
 
-    /// @dev By the ledger's own clock: a notary that was taken over cannot shorten the time to object.
+    /// @dev Uses the ledger's own clock, so that a compromised notary cannot shorten the time to object.
     function _checkNotice(StepContext memory context) private view {
         if (block.timestamp < context.change.notice) revert Refused("NOTICE");
         uint256 notice = ((context.rule >> 72) & 0xffff) * 1 days;

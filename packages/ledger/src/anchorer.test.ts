@@ -52,7 +52,7 @@ test("a checkpoint is anchored when enough time has passed, but only if the log 
   notary.size = 2;
   const second = await notary.reaches(2, "final");
   assert.ok(second.submittedAt - first.submittedAt >= 300);
-  await notary.looks(20); // 400 ms and more
+  await notary.looks(20); // at least 400 ms
   assert.equal(notary.status().newest?.size, 2);
 });
 

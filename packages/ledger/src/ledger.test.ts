@@ -13,7 +13,7 @@ testLedger("EVM", async () => {
     signForLedger: signer,
     unreachable: setting.ledger({ url: "http://127.0.0.1:1" }),
     include: () => chain.mine(),
-    finalise: () => chain.mine(3), // two on top of what the first of them includes
+    finalise: () => chain.mine(3), // the block with the anchor, and two confirmations
     countAnchors: ({ size }) => setting.countAnchors(size),
     check: async (proof, target) => {
       const anchor = parseEvmAnchor(proof);

@@ -1,4 +1,4 @@
-/** Waiting for an anchor, for whoever drives a ledger without an anchorer. */
+/** Waits for an anchor, for tests that drive a ledger without an anchorer. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AnchorTarget, BlockPosition, Ledger } from "../src/ledger.ts";
 
@@ -6,7 +6,7 @@ export interface Waiting {
   readonly journal?: string | undefined;
   /** Ends the waiting; the promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** Milliseconds between looks. Default 1,000. */
+  /** Milliseconds between polls. Default 1,000. */
   readonly pollMs?: number;
 }
 

@@ -59,7 +59,7 @@ export function createLogSigner(name = "the log"): Signer {
   };
 }
 
-/** Root hash of an imagined tree of that size. */
+/** Root hash of a made-up tree of that size. */
 export function rootOf(size: number): Uint8Array {
   return sha256(new TextEncoder().encode(`tree of ${size}`));
 }

@@ -1,6 +1,6 @@
 /**
- * A notary that is killed, as by `kill -9`, while it anchors: `node doomed-notary.ts FOLDER URL CONTRACT MOMENT`, where MOMENT is
- * `stored` (before anything is sent) or `sent` (before anything is heard of it).
+ * A notary that is killed, as by `kill -9`, while it anchors: `node doomed-notary.ts FOLDER URL CONTRACT MOMENT`, where
+ * MOMENT is `stored` (before anything is sent) or `sent` (before any answer arrives).
  */
 import type { AnchorStore } from "../src/anchor-store.ts";
 import { createEvmLedger } from "../src/evm/evm-ledger.ts";

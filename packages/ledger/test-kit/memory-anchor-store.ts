@@ -1,4 +1,4 @@
-/** An `AnchorStore` that forgets with its process: for tests. */
+/** An in-memory `AnchorStore`, for tests. */
 import type { AnchorRecord, AnchorState, AnchorStore, ListOptions } from "../src/anchor-store.ts";
 
 export function createMemoryAnchorStore(): AnchorStore {

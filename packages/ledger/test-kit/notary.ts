@@ -1,4 +1,6 @@
-/** As much of a notary as an anchorer sees: a log that grows, a data folder, and everything that happened to its anchors. */
+/**
+ * The part of a notary that an anchorer sees: a growing log and a data folder. It records every change of its anchors.
+ */
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

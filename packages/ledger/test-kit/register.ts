@@ -39,7 +39,7 @@ export async function startRegisterChain(genesis: number): Promise<RegisterChain
   await chain.control("anvil_impersonateAccount", account.address);
   const { url, chainId } = chain;
   const { contract: consortium } = await deployContract({ url, chainId, account });
-  let last = genesis + 1000; // what was deployed took some blocks
+  let last = genesis + 1000; // the deployments have added some blocks
   let gasUsed = 0;
 
   async function transact(to: Hex | undefined, data: Hex, time: number): Promise<Readonly<Record<string, string>>> {

@@ -101,9 +101,9 @@ function watchFaults(page: Page, origin: string): string[] {
   return faults;
 }
 
-/** axe-core finds nothing against WCAG 2.2 A and AA, nor against its best practices. */
+/** Checks that axe-core finds no violation of WCAG 2.2 A and AA, or of its best practices. */
 export async function checkAccessibility(page: Page): Promise<void> {
-  // Run by the debugger, not by the page: the page's policy lets no foreign script in.
+  // Injected through the debugger, since the page's Content-Security-Policy allows no foreign script.
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axeSource);
   const { violations, ...criteria } = await page.evaluate(async () => {
     type Results = Record<"violations" | "passes" | "incomplete", AxeResult[]>;
@@ -126,7 +126,9 @@ interface AxeResult {
   readonly nodes: readonly { readonly html: string }[];
 }
 
-/** Nothing sticks out at the side: the page is readable without scrolling in two directions (WCAG 2.2, 1.4.10). */
+/**
+ * Checks that the page does not overflow sideways, so that it needs no scrolling in two directions (WCAG 2.2, 1.4.10).
+ */
 export async function checkNoSideways(page: Page): Promise<void> {
   const { content, width } = await page.evaluate(() => ({
     content: document.documentElement.scrollWidth,
@@ -135,7 +137,7 @@ export async function checkNoSideways(page: Page): Promise<void> {
   assert.ok(content <= width, `the page is ${content} pixels wide on a screen of ${width}`);
 }
 
-/** The page is accessible and fits its screen; keeps a picture of it. */
+/** Checks that the page is accessible and fits its screen, and saves a screenshot. */
 export async function look(page: Page, name: string): Promise<void> {
   await checkAccessibility(page);
   await checkNoSideways(page);

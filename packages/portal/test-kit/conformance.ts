@@ -5,7 +5,7 @@ import { appendFileSync } from "node:fs";
 export interface Observation {
   readonly by: "axe-core" | "keyboard";
   readonly passed: readonly string[];
-  /** A person would have to decide. */
+  /** Criteria that axe-core could not decide, and a person would have to. */
   readonly undecided?: readonly string[];
 }
 

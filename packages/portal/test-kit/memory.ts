@@ -21,7 +21,7 @@ function residentBytes(process: number): number {
   }
 }
 
-/** The most that is used until `done`, in bytes above what is used now; undefined where the system does not say. */
+/** The peak memory until `done`, in bytes above the current use; undefined if the system does not report it. */
 export async function peakMemory(page: Page, done: Promise<unknown>): Promise<number | undefined> {
   const before = await rendererMemory(page);
   let isDone = false;

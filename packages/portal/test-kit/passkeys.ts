@@ -13,7 +13,7 @@ export interface PhoneOptions extends OpenOptions {
   readonly passkey?: KeyObject;
 }
 
-/** Opens an address on a device of its own whose owner unlocks it whenever it asks. */
+/** Opens an address on a separate simulated phone, whose user always confirms. */
 export async function openPhone(
   t: TestContext,
   url: string,
@@ -47,7 +47,7 @@ export async function openPhone(
   return page;
 }
 
-/** Somebody with a passkey that signs in the browser, and for the test without one. */
+/** A person whose passkey can sign both in the browser and directly in the test. */
 export interface PasskeyHolder extends Person {
   readonly passkey: KeyObject;
 }

@@ -17,7 +17,7 @@ import {
 import type { TestServer } from "../../server/test-kit/notary.ts";
 import { register, type TestFile, testFile } from "./records.ts";
 
-/** What a device noted, in order. */
+/** The segments and gaps that a device recorded, in order. */
 export type Taken =
   /** `channel`: of a video whose tracks are signed apart. */
   | { readonly bytes: Uint8Array; readonly seconds: number; readonly channel?: number }
@@ -48,7 +48,7 @@ export async function registerRecording(
   ];
   let [from, offset] = [0, 0];
   for (const one of taken) {
-    const isSecondTrack = "bytes" in one && (one.channel ?? 1) > 1; // it is of the same time as the first
+    const isSecondTrack = "bytes" in one && (one.channel ?? 1) > 1; // it covers the same time span as the first channel
     const facts = { from: isSecondTrack ? from - one.seconds * 1000 : from, duration: one.seconds * 1000, offset };
     if (!isSecondTrack) from += facts.duration;
     if ("gap" in one) marks.push({ kind: "gap", ...facts, reason: one.gap });

@@ -11,7 +11,7 @@ import { sessionContent } from "../../server/src/access/state/sealed.ts";
 import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";
 
-/** What the browser of somebody with just these roles keeps: the session's cookie. */
+/** The session cookie of a user with exactly these roles. */
 export async function sessionOf(
   server: TestServer,
   name: string,

@@ -7,7 +7,10 @@ import { syncFolderSync } from "@attestry/files";
 import type { Attester } from "../attester.ts";
 
 export interface EvidenceStore {
-  /** Gets evidence for a new recording. Returns the name for its start mark; `none` without evidence. */
+  /**
+   * Gets evidence for a new recording. Returns the evidence's name for the start mark, or `none` if there is no
+   * evidence.
+   */
   make(key: PublicKey, after: QuotedCheckpoint | undefined): Promise<string>;
   /** The evidence that a recording's start mark names. */
   find(start: Uint8Array | undefined): Uint8Array | undefined;

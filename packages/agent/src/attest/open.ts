@@ -109,7 +109,7 @@ async function findHardware(): Promise<Read> {
 }
 
 function sourcesOf(cache: string | undefined): Sources {
-  const metadata = "http://169.254.169.254"; // of Azure, reached from its machines only
+  const metadata = "http://169.254.169.254"; // Azure's service, reachable only from its machines
   if (cache !== undefined) {
     const base = cache.replace(/\/$/, "");
     return { metadata, intel: base, intelRootCrl: `${base}/sgx/certification/v4/rootcacrl`, amd: base };

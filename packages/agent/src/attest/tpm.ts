@@ -37,7 +37,7 @@ export function readAzureMachine(key: string): Read {
   };
 }
 
-/** Only Azure's host can have the report quoted. */
+/** Only Azure's host can turn the report into a quote. */
 async function tdxParts(report: Uint8Array, context: AttestContext): Promise<Parts> {
   const address = `${context.sources.metadata}/acc/tdquote`;
   const body = JSON.stringify({ report: encodeBase64Url(report.subarray(0, tdReportLength)) });

@@ -59,7 +59,7 @@ export function readHealth({ folder, running, uploads, clockError }: HealthParts
   const why = running.map(({ device }) => device.status().trouble).find((one) => one !== undefined);
   const problems = [
     ...sources.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [`${name} is not recording: ${trouble}.`])),
-    ...(waitedFor > longWait || why?.facts.retry === false // what was refused is not over by itself
+    ...(waitedFor > longWait || why?.facts.retry === false // a refusal does not go away by itself
       ? [`Nothing was registered for ${duration(waitedFor)}. ${why?.message ?? ""}`.trim()]
       : []),
     ...(disk.free < minFreeFraction * disk.size ? ["The disk is almost full."] : []),

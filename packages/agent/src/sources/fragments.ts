@@ -71,7 +71,7 @@ export async function* splitFragments(
           if (isApart) channel = channelOf(fragment, [...tracks.keys()]);
           if (channel === undefined && tracks.size > 1) tellTogether();
           const time = startOf(fragment, tracks);
-          first ??= time; // a camera's next file goes on counting
+          first ??= time; // a camera's next file continues the same timestamps
           const at = Math.max(last, (time ?? 0) - (first ?? 0));
           [duration, last] = [at - last || duration, at];
           end = at + (isTimed && channel === undefined ? 0 : lengthOf(fragment, tracks));

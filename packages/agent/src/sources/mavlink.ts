@@ -15,7 +15,7 @@ export const mavlink: PacketFormat = {
     if (bytes.length < timeLength + headLength) return undefined;
     const [magic, payload, flags] = [bytes[timeLength], bytes[timeLength + 1] ?? 0, bytes[timeLength + 2] ?? 0];
     if (magic === 0xfe) return timeLength + 8 + payload;
-    return magic === 0xfd ? timeLength + 12 + payload + (flags & 1 ? 13 : 0) : 0; // a signature has 13
+    return magic === 0xfd ? timeLength + 12 + payload + (flags & 1 ? 13 : 0) : 0; // a packet's signature has 13 bytes
   },
   timeOf: (packet) => Number(new DataView(packet.buffer, packet.byteOffset, packet.length).getBigUint64(0) / 1000n),
 };

@@ -7,7 +7,7 @@ import { klv } from "./klv.ts";
 import { mavlink } from "./mavlink.ts";
 import type { PacketFormat } from "./packet-format.ts";
 
-/** Milliseconds. Limits time jumps, so that setting the clock does not make a recording of fifty years. */
+/** Milliseconds. Limits time jumps, so that setting the clock does not result in a recording of fifty years. */
 const longestStep = 24 * 3600 * 1000;
 /** Milliseconds of packets that are yielded together. */
 const together = 100;

@@ -34,7 +34,7 @@ export async function peek(stream: Readable, stop: AbortSignal): Promise<Peeked>
       const { done, value } = await iterator.next();
       return done ? undefined : value;
     } catch (error) {
-      if (stop.aborted) return undefined; // it was we who closed it
+      if (stop.aborted) return undefined; // we closed the stream ourselves
       throw error;
     }
   };

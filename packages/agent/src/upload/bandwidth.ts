@@ -2,7 +2,7 @@
 import type { UploadState, VaultClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 
-/** Each second's bytes are sent in this many parts, so that thumbprints can be sent in between. */
+/** Each second's bytes are sent in this many parts, so that signed statements can be sent in between. */
 const partsPerSecond = 2;
 
 /** The same vault, with uploads limited to this many bytes per second. */

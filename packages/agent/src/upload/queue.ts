@@ -1,6 +1,6 @@
 /**
- * Uploads recordings to the vault, oldest first, once their thumbprints are registered. Deletes uploaded ones when the
- * disk is full. The queue is in the devices' spools, so it resumes after a power cut.
+ * Uploads recordings to the vault, oldest first, once they are registered. Deletes uploaded ones when the disk is full.
+ * The queue is in the devices' spools, so it resumes after a power cut.
  */
 
 import { readdirSync, rmSync, statSync } from "node:fs";
@@ -12,9 +12,9 @@ import type { Upload } from "../spool.ts";
 /** The part of a device that uploads need. */
 export interface UploadSource {
   readonly name: string;
-  /** Bytes of its recordings that stay on the disk. */
+  /** How many bytes of the source's recordings stay on the disk. */
   readonly keep?: number | undefined;
-  /** Whether thumbprints are waiting to be sent: they have priority. */
+  /** Whether signed statements are waiting to be registered: they have priority. */
   isBehind(): boolean;
   uploads(): readonly Upload[];
   uploaded(path: string): void;
@@ -24,9 +24,9 @@ export interface UploadSource {
 export interface UploadTarget {
   /** Resolves when the vault has the recording and its proof, or with the reason why not. Never rejects. */
   store(upload: Upload): Promise<AttestryError | undefined>;
-  /** Whether the file was stored; asks nobody. */
+  /** Whether the file was stored, according to the local record. */
   has(path: string): boolean;
-  /** The file is no longer on the disk. */
+  /** Call it when the file is no longer on the disk. */
   forget(path: string): void;
 }
 

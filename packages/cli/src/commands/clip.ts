@@ -139,7 +139,7 @@ interface Redaction {
   readonly choice: Choice;
 }
 
-/** The person who redacted signs for the whole file; the recording's own proof travels in theirs. */
+/** The person who redacted signs for the whole file; the recording's own proof is embedded in their proof. */
 async function clipRedacted(
   { output }: Context,
   options: Options & { readonly redacted: string },
@@ -203,7 +203,7 @@ async function clipRedacted(
     });
     return 0;
   } catch (error) {
-    rmSync(out, { force: true }); // without its proof it says nothing
+    rmSync(out, { force: true }); // without its proof the file proves nothing
     throw error;
   }
 }

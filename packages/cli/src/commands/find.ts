@@ -133,7 +133,10 @@ async function queriesOf(options: Options, what: string | undefined): Promise<En
   return subject === undefined ? [query] : spellingsOf(subject).map((spelt) => ({ ...query, subject: spelt }));
 }
 
-/** What the portal's search finds for it, which forgives leading zeros and case. None from a notary without that search. */
+/**
+ * Similar record numbers, from the portal's search, which ignores leading zeros and case. Empty if the notary lacks
+ * that search.
+ */
 async function similarNumbers(url: string, subject: string): Promise<string[]> {
   try {
     const address = `${url.replace(/\/$/, "")}/v1/search?${new URLSearchParams({ subject })}`;

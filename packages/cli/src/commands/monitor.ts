@@ -96,7 +96,7 @@ async function monitor(
   const ledgers =
     options.ledger && (await import("@attestry/ledger/evm-node")).openLedgerNodes(options.ledger.map(nodeUrl));
   const from = options.from === undefined ? undefined : readStart(options.from);
-  readState(stateFile); // nothing is created beside a file that is something else
+  readState(stateFile); // checked first, so that nothing is created beside a file that is not a monitor's state
   checkWritable(stateFile);
   const lock = lockState(stateFile);
   try {

@@ -97,7 +97,8 @@ async function openSealer({ key, tsa = [], passphraseFile, ...options }: Options
       return openRenewalKey(path, isAsked ? await askPassphrase(`Passphrase of ${path}: `) : given);
     });
   const keys = key === undefined ? [] : [await open(key)];
-  await createSealer({ hash, keys: [], authorities }).seal(new Uint8Array(64)); // a refusal comes now, not after hours
+  // Fail now rather than after hours of work.
+  await createSealer({ hash, keys: [], authorities }).seal(new Uint8Array(64));
   return createSealer({ hash, keys, authorities });
 }
 

@@ -80,7 +80,7 @@ async function repair({ output }: Context, options: Options): Promise<ExitCode> 
   return result.ok ? 0 : 1;
 }
 
-/** Before anything is mended, or a mistyped key would be reported as a damaged log. */
+/** Checked before the repair starts; otherwise a mistyped key would be reported as a damaged log. */
 function checkWitnessKey(vkey: string): void {
   try {
     parseVerifierKey(vkey);

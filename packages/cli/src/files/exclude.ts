@@ -1,4 +1,4 @@
-/** What a search of folders leaves out: what `--exclude` names. */
+/** The patterns of `--exclude`, which a search of folders skips. */
 import { basename, dirname, matchesGlob, normalize } from "node:path";
 
 export const excludeOption: readonly [string, string, (pattern: string, before?: readonly string[]) => string[]] = [
@@ -17,7 +17,7 @@ export function isInExcluded(path: string, patterns: readonly string[]): boolean
   return dirname(path) !== path && (isExcluded(path, patterns) || isInExcluded(dirname(path), patterns));
 }
 
-/** Without dots, which `*` would not match at the start of a name. */
+/** Normalizes a name, and removes its dots, which `*` would not match at the start of a name. */
 function folded(path: string): string {
   return normalize(path)
     .replace(/[\\/]$/, "")

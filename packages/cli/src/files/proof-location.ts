@@ -19,7 +19,8 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
   if (out === undefined) return besideFile;
   const taken = new Set<string>();
   return ({ path, relative }) => {
-    const above = relative.split(/[\\/]/).length; // the same number of levels up is the path that was named
+    // Going up as many levels as the relative path has gives the folder that was named.
+    const above = relative.split(/[\\/]/).length;
     const folder = basename(Array.from({ length: above }).reduce<string>((at) => dirname(at), resolve(path)));
     const [own, usual] = [`${relative}@${folder}`, relative].map((name) => asSpelt(out, `${name}.proof`)) as [
       string,

@@ -47,7 +47,7 @@ export function proofPath(given: string): string {
   return !given.endsWith(".proof") && isFile(beside) ? beside : given;
 }
 
-/** The path of a proof; where that is missing and was exported as `.tlog-proof`, the path of that. */
+/** The path of a proof; if that is missing, the path of its export as `.tlog-proof`. */
 export function orExported(proof: string): string {
   const exported = proof.replace(/proof$/, "tlog-proof");
   return !existsSync(proof) && existsSync(exported) && beginsLikeProof(exported) ? exported : proof;

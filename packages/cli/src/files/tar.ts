@@ -1,4 +1,4 @@
-/** A tar archive (POSIX.1-1988, ustar) of small files, which keeps who may read them. */
+/** A tar archive (POSIX.1-1988, ustar) of small files, which preserves their permissions. */
 import { gzipSync } from "node:zlib";
 
 export interface TarFile {
@@ -29,7 +29,7 @@ function headerOf(path: string, size: number, mode: number, time: Date): Buffer 
   header.write(octal(0, 7), 116);
   header.write(octal(size, 11), 124);
   header.write(octal(Math.floor(time.getTime() / 1000), 11), 136);
-  header.write("        0", 148); // the checksum counts as blanks; then a regular file
+  header.write("        0", 148); // the checksum field counts as spaces; then the type "regular file"
   header.write("ustar\0" + "00", 257);
   if (cut > 0) header.write(path.slice(0, cut), 345, 155);
   const sum = header.reduce((total, byte) => total + byte, 0);

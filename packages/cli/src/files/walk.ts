@@ -80,7 +80,8 @@ const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.dama
  */
 function isProof(path: string, isThere: (name: string) => boolean): boolean {
   const name = basename(path);
-  if (name.endsWith(".tlog-proof")) return beginsLikeProof(path); // another application's is an ordinary file
+  // Another application's ".proof" file is an ordinary file.
+  if (name.endsWith(".tlog-proof")) return beginsLikeProof(path);
   return isProofFileName(name) && (isThere(fileOf(name)) || beginsLikeProof(path));
 }
 

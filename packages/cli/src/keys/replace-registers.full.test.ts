@@ -54,7 +54,7 @@ async function checkNames(office: Office): Promise<void> {
   assert.equal((await office.application("births", 1)).values?.[0]?.value, "Ana");
 }
 
-/** What the doctor says of the keyring; it is shown a server of the test's own. */
+/** The doctor's result for the keyring. The doctor is pointed at a stub server. */
 async function doctorOn(url: string, data: string, database?: string): Promise<string | undefined> {
   return (await diagnose({ data, database, url })).find(({ check }) => check === "registers")?.result;
 }

@@ -12,7 +12,10 @@ async function ask(node: string, method: string, ...params: unknown[]): Promise<
   return ((await response.json()) as Json).result;
 }
 
-/** The notary's ledgers once each has the problem that its expression describes; `undefined`: none. */
+/**
+ * Waits until each of the notary's ledgers has the problem that its pattern matches (`undefined`: none), and returns
+ * them.
+ */
 async function ledgersWith(url: string, ...problems: readonly (RegExp | undefined)[]): Promise<Json[]> {
   return eventually(
     async () => ((await (await fetch(`${url}/v1/status`)).json()) as Json).anchoring.places,
@@ -183,7 +186,7 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
     assert.equal((await resign("owner", "a.key")).code, 2);
   });
 
-  test("the members register a log, give it another key when its own is lost, and it changes its key itself", async (t) => {
+  test("the members register a log and replace its lost key, and the log changes its key by itself", async (t) => {
     const home = temporaryHome(t);
     const node = await startAnvil();
     t.after(() => node.close());

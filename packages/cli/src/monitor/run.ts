@@ -31,7 +31,7 @@ export interface RunOptions {
 
 export const exitOf: Readonly<Record<MonitorPass["verdict"], ExitCode>> = { consistent: 0, alarm: 1, incomplete: 3 };
 
-/** Milliseconds. A service reports this often although nothing changed, which shows that it runs. */
+/** A service writes a report at this interval (milliseconds) even if nothing changed, to show that it runs. */
 const longestSilence = 86_400_000;
 const progressEvery = 10_000;
 

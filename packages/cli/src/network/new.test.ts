@@ -47,7 +47,7 @@ test("new says which regions got a node, and files says what to do with the file
   assert.match(written.stderr, /docker compose up --detach, and as root sh schedule\.sh/);
 });
 
-test("new says of every kind when one folder holds several members' keys, and how to do it for real", async (t) => {
+test("for every kind, new warns when one folder holds several members' keys, and says how to set up a real network", async (t) => {
   const home = temporaryHome(t);
   for (const kind of ["ethereum", "quorum", "fabric", "corda"]) {
     const { stderr } = await run(["network", "new", kind, "--kind", kind, "--members", "a,b"], { home });

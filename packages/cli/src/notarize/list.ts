@@ -105,7 +105,7 @@ function namesIn(bytes: Uint8Array): string[] {
 }
 
 function findFile(folder: string, cell: string): FoundFile {
-  const name = cell.trim().replace(/^"(.*)"$/, "$1"); // Explorer's "Copy as path" adds quotes
+  const name = cell.trim().replace(/^"(.*)"$/, "$1"); // Windows Explorer's "Copy as path" adds quotes
   if (name === "") refuse("It names no file.");
   const slashed = name.replaceAll("\\", "/");
   const spellings = [name, cell, slashed, slashed.normalize("NFD"), ...spellingsOf(slashed)];
@@ -117,7 +117,8 @@ function findFile(folder: string, cell: string): FoundFile {
 }
 
 function readSubject(cell: string): string {
-  const subject = tidyText(cell).replace(/^="(.*)"$/, "$1"); // how exports keep a spreadsheet from dropping zeros
+  // Exports use this form to keep a spreadsheet from dropping leading zeros.
+  const subject = tidyText(cell).replace(/^="(.*)"$/, "$1");
   if (subject === "") refuse("It has no record number.");
   if (/^\d([.,]\d+)?E\+\d+$|^#(N\/A|[A-Z/0]+[!?]|#+)$/i.test(subject))
     refuse(`A spreadsheet replaced the record number by ${subject}. Format the column as text, and enter it again.`);

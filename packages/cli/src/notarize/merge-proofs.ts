@@ -55,7 +55,7 @@ function mergeRenewals(old: ProofFile, fresh: ProofFile): Uint8Array[] {
   );
 }
 
-/** Those that are not among the known ones, nor inside one of them. */
+/** The renewals that are neither among the known ones nor nested in one of them. */
 function renewalsBeyond(renewals: readonly Uint8Array[] = [], known: readonly Uint8Array[] = []): Uint8Array[] {
   const all = known.flatMap(withInner);
   return renewals.filter((one) => !all.some((other) => equalBytes(one, other)));

@@ -452,7 +452,8 @@ describe("notarize", { concurrency: 2 }, () => {
     let requests = 0;
     const server = await proxy(async (_body, forward) => {
       requests += 1;
-      if (requests === 1) await forward(); // the rest is never answered: it cannot end before it is told to
+      // The remaining requests are never answered, so the command runs until it is interrupted.
+      if (requests === 1) await forward();
     });
     const child = start(["notarize", ".", "--json", "--server", server.url, "--data", notary.data], at);
     await once(child.stdout ?? child, "data");

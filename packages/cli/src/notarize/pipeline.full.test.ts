@@ -75,7 +75,7 @@ test("every file has one outcome, in requests of limited size, at most two at a 
     most = Math.max(most, ++under);
     largest = Math.max(largest, statements.length);
     if (under === 2) second.resolve();
-    await second.promise; // the first is answered only once another is under way
+    await second.promise; // the first request is answered only once another has started
     under--;
     return enterAll(statements);
   });

@@ -10,7 +10,7 @@ const refused = (code: ErrorCode): Registration => ({ error: new AttestryError(c
 
 type Answer = Registration[] | AttestryError;
 
-/** A notary that gives these answers in turn and remembers what it was sent. */
+/** A fake notary that gives these answers in turn and records its requests. */
 function scripted(...answers: Answer[]): {
   sent: string[][];
   register(statements: readonly Uint8Array[]): Promise<Registration[]>;

@@ -53,7 +53,7 @@ test("hundreds of simultaneous uploads do not either", async (t) => {
   const vault = createVaultClient({ url: notary.url, token, timeout: 300_000 });
   for (const [count, size, bound] of [
     [300, 260, 150],
-    [60, 3_000_000, 400], // a MiB or two for each that is under way, and the segments on their way to the disk
+    [60, 3_000_000, 400], // one or two MiB for each running upload, plus the segments being written
   ] as const) {
     const content = new Uint8Array(randomBytes(size));
     const { grown } = await growth(notary, () =>

@@ -100,7 +100,7 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     assert.equal(readFileSync(join(home, "copy.txt"), "utf8"), secret);
     const again = await run(["vault", "get", object, "--out", "copy.txt", "--purpose", "x", ...notaryArgs], { home });
     assert.match(again.stderr, /copy\.txt already exists/);
-    await notary.stop(); // what SQLite has in its write-ahead log is in the file then
+    await notary.stop(); // closing the notary moves SQLite's write-ahead log into the file
     for (const file of readdirSync(notary.data, { recursive: true, withFileTypes: true })) {
       if (!file.isFile()) continue;
       const content = readFileSync(join(file.parentPath, file.name));

@@ -27,7 +27,7 @@ async function entriesOf(file: string): Promise<number> {
   return values[0].entries.length;
 }
 
-/** A running `attestry watch` of a new folder; `next` gives what it says of the next file. */
+/** A running `attestry watch` of a new folder; `next` returns its report on the next file. */
 function watch(
   t: TestContext,
   name: string,
@@ -234,7 +234,7 @@ describe("watch", { concurrency: 4 }, () => {
     const folder = join(home, "once");
     mkdirSync(folder);
     for (let at = 0; at < 40; at++) writeFileSync(join(folder, `${at}.txt`), `once ${at}`);
-    writeFileSync(join(folder, ".41.txt.part"), "a copy under way"); // names with a dot in front are left alone
+    writeFileSync(join(folder, ".41.txt.part"), "a copy under way"); // names that begin with a dot are ignored
     const args = ["watch", folder, "--once", "--settle", "1", "--out", join(home, "once-proofs"), ...notaryArgs];
     const first = await runJson(args, { home });
     assert.equal(first.code, 0, first.stderr);

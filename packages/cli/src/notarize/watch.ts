@@ -182,10 +182,10 @@ function createBell(folder: string, stop: AbortSignal): Bell {
   };
   try {
     const watcher = watchFolder(folder, ring);
-    watcher.on("error", () => watcher.close()); // then the regular search every few seconds has to be enough
+    watcher.on("error", () => watcher.close()); // without file events, the periodic search has to be enough
     stop.addEventListener("abort", () => watcher.close());
   } catch {
-    // the same
+    // as above: the periodic search remains
   }
   let end = (): void => {};
   stop.addEventListener("abort", () => end());

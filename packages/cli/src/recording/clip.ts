@@ -96,7 +96,7 @@ function nothingThere(
 
 /**
  * Writes the chosen segments' content, checking each against its signed hash first.
- * @param all what the file at `path` holds
+ * @param all The segments that the file at `path` contains.
  * @throws VERIFY_DIGEST when the recording was changed there, USAGE_FILE, UNAVAILABLE_STORAGE; then nothing is left
  */
 export async function copySegments(path: string, all: Recording, chosen: Recording, out: string): Promise<void> {

@@ -76,7 +76,7 @@ const missing = hasBroker()
     : "attestry install mqtt"
   : "mosquitto is not installed";
 
-test("messages of MQTT topics are kept in order, also those that came while the recorder was away", {
+test("messages of MQTT topics are kept in order, also those that came while the recorder was offline", {
   skip: missing,
 }, async () => {
   const broker = await startBroker();

@@ -158,7 +158,7 @@ describe("video", { skip }, () => {
 
 test("without ffmpeg an address is refused with what to do", async () => {
   const args = ["record", "rtsp://camera.invalid/main", "--name", "cam", "--out", home, ...notaryArgs];
-  const tools = join(home, "tools"); // what starts the program, and nothing else
+  const tools = join(home, "tools"); // only the tools that start the program
   mkdirSync(tools);
   symlinkSync(execFileSync("sh", ["-c", "command -v readlink"], { encoding: "utf8" }).trim(), join(tools, "readlink"));
   const { code, stderr } = await run(args, { home, env: { PATH: tools } });

@@ -54,7 +54,7 @@ export async function findChanged(
 }
 
 export interface Composition {
-  /** The recording, and what the file at `path` holds of it. */
+  /** The recording's file, which may hold only some of its segments. */
   readonly path: string;
   readonly all: Recording;
   readonly header: SegmentMark;

@@ -58,6 +58,6 @@ function isOfSameContent(path: string, proof: Uint8Array): boolean {
   try {
     return equalBytes(readProof(path).statement.digest, parseProofFile(proof).statement.digest);
   } catch {
-    return false; // whatever it is, it is kept
+    return false; // an unreadable file is kept too
   }
 }

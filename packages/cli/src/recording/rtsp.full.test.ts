@@ -59,7 +59,7 @@ test("a camera that restarts is recorded again, in the next recording, which nam
   }
 });
 
-/** Waits until the log has so many entries. */
+/** Waits until the log has this many entries. */
 async function segmentsRegistered(url: string, count: number): Promise<void> {
   for (;;) {
     const { treeSize } = (await (await fetch(`${url}/v1/status`)).json()) as { readonly treeSize: number };

@@ -52,7 +52,7 @@ const retryDelay = 10_000;
 const warningInterval = 60_000;
 /** Milliseconds between the starts of sources, so that their segments do not all end and wait for the disk at once. */
 const apart = 40;
-/** Seconds that thumbprints may wait before uploads pause for them. */
+/** Seconds that signed statements may wait before uploads pause for them. */
 const behind = 5;
 
 export async function runRecorder(
@@ -138,7 +138,7 @@ function openOrRecover(openIt: () => Device, output: Output): Device {
   }
 }
 
-/** A service retries a failed source; a single source ends with its error. */
+/** A service retries a failed source; a run with a single source ends with that source's error. */
 async function recordOne(
   running: Running,
   { out, isService }: RecorderSettings,

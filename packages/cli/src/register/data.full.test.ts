@@ -1,4 +1,4 @@
-// A register as data: out as a table and in again, parts of it in a citizen's wallet, and a person erased from it.
+// Tests a register as data: export and import as a table, credentials in a citizen's wallet, and erasure of a person.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -62,7 +62,7 @@ test("a register that was exported imports again to the same records, and no spr
   assert.equal(await other.stop(), 0);
 });
 
-test("a citizen shows that they were born before 2008, and neither the day nor the name", async (t) => {
+test("a citizen shows that they were born before 2008, without revealing the date or the name", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "births.csv"), "number;Name;Geburtsdatum\nB17;Ana Díaz;01.05.2007\n");
   assert.equal((await register(home, ["import", "births", "births.csv"])).imported, 1);

@@ -77,7 +77,7 @@ async function run(context: Context, options: Options, register: string, record?
   let last = printNews(await client.news(register, which), output);
   if (options.once === true) return 0;
   const feed = `${serverUrl(options.server)}/v1/registers/${encodeURIComponent(register)}${record === undefined ? "" : `/records/${encodeURIComponent(record)}`}/feed.atom`;
-  // A feed reader shows no pass, so the feed would not have what a key may see.
+  // A feed reader cannot present a pass, so the feed would lack what only this key may see.
   output.note(`Waiting for more; Ctrl-C stops.${options.key === undefined ? ` As a feed: ${feed}` : ""}`);
   const stop = new AbortController();
   const interrupted = context.untilInterrupted().then(() => stop.abort());

@@ -166,7 +166,7 @@ function dayReader({ columns, rows }: Table, { date, order }: DaySource): (cells
   };
 }
 
-/** What such columns are called in the registers of some countries, in plain letters. */
+/** The usual names of these columns in some countries' registers, without accents. */
 const names: Readonly<Partial<Record<Part, readonly string[]>>> = {
   number: [
     "number", "registrationnumber", "registrationno", "regnr", "regno", "registernummer", "casenumber", "caseno", "aktenzeichen",
@@ -224,7 +224,7 @@ function firstCode({ columns, rows }: Table): string | undefined {
   return isCode && codes.length > 0 ? columns[0] : undefined;
 }
 
-/** Without its unit, an area of another name may be in acres or square feet. */
+/** An area column is used only if its unit is known, since it may be in acres or square feet. */
 function isByUnit(part: Part, column: string, columns: readonly string[]): boolean {
   if (part === "share") return isPercentHead(column) && /own|interest|eigent/i.test(column);
   return part === "area" && (withUnit(column, columns).length > 1 || isLandAreaHead(column));

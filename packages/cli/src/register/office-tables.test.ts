@@ -1,4 +1,4 @@
-// Numbers, days and areas as offices write them: read right, or asked about, and never guessed.
+// Tests numbers, dates and areas as offices write them: each is read correctly or asked about, never guessed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";

@@ -101,7 +101,10 @@ async function run([register, number]: readonly [string, string], options: Optio
   return printOrder({ ...taken, applications }, output);
 }
 
-/** A ledger does not read orders, so there the court also signs each step, if it is the requested one. */
+/**
+ * A ledger does not read orders, so on a ledger the court also signs each step, provided it is the step that the court
+ * requested.
+ */
 async function isToBeSigned(
   client: RegisterClient,
   { step, missing = [] }: ApplicationState,

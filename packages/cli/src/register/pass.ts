@@ -33,7 +33,7 @@ async function openKey(options: SigningOptions, output: Output): Promise<{ signe
   return { signer: (await openIdentity(options, { data, server, notary }, output)).signer, origin: status.origin };
 }
 
-/** A client that shows a pass if `--key` was given. */
+/** A client that presents a pass if `--key` was given. */
 export async function readerWithKey(options: ReadingOptions, output: Output): Promise<RegisterClient> {
   return options.key === undefined ? reader(options) : readerWithPass(options, output);
 }

@@ -93,7 +93,11 @@ export async function configureLedgers(options: AnchoringOptions, data: string):
   ];
 }
 
-/** @param text an address, "=", and the file with the token, which certificates in PEM may follow. @throws USAGE, NOT_FOUND */
+/**
+ * @param text The bridge's address, "=", and the path of a file with the token, optionally followed by certificates in
+ * PEM.
+ * @throws USAGE, NOT_FOUND
+ */
 export async function readBridge(text: string): Promise<BridgeOptions> {
   const at = text.lastIndexOf("=");
   if (at < 1 || at === text.length - 1)

@@ -94,7 +94,8 @@ describe("anchors on the command line", { concurrency: 2 }, () => {
     const { about } = await covered(first.url, 1);
     const { blockId, block } = (await runJson(["anchors", "--server", first.url], { home })).values[0].anchors[0];
     await first.kill();
-    const second = await startNotary(t, home, ["--anchor-every", "1"]); // at once: the node before is still writing
+    // Restarted at once, while the previous node is still writing.
+    const second = await startNotary(t, home, ["--anchor-every", "1"]);
     writeFileSync(join(home, "b.txt"), "b");
     await notarize(home, second, "b.txt");
     const now = await covered(second.url, 2);

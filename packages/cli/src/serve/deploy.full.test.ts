@@ -105,7 +105,7 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
       const options = { home, env: { NODE_EXTRA_CA_CERTS: join(home, "cert.pem") } };
       const { checks } = (await runJson(["doctor", "--server", server], options)).values[0];
       const results = ["uploads", "tls"].map((name) => checks.find(({ check }: Json) => check === name)?.result);
-      assert.deepEqual(results, ["pass", "warn"], JSON.stringify(checks)); // the certificate has five days
+      assert.deepEqual(results, ["pass", "warn"], JSON.stringify(checks)); // the certificate expires in five days
       const film = write(`${program}.mp4`, randomBytes(3_000_000));
       const stored = await run(
         ["notarize", "--store", film, "--server", server, "--data", data, "--passphrase-file", "passphrase"],
@@ -116,7 +116,7 @@ for (const [program, argumentsFor] of Object.entries(proxies)) {
   );
 }
 
-test("the backup's unit makes a backup that the doctor and the metrics know of", async () => {
+test("the backup unit makes a backup that the doctor and the metrics report", async () => {
   const backup = await run(argumentsOf("attestry-backup"), { home });
   assert.equal(backup.code, 0, backup.stderr);
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_backup_seconds\S* \d{10}$/m);

@@ -15,7 +15,7 @@ test("a notary anchors on a Fabric channel, and a court sees offline which organ
   const home = temporaryHome(t);
   const { network, options, close } = await createFabricSetting();
   t.after(close);
-  const ordering = setInterval(() => void network.order(), 200); // orderers make a block of what there is
+  const ordering = setInterval(() => void network.order(), 200); // orderers put the pending transactions into a block
   t.after(() => clearInterval(ordering));
   const { channel, chaincode } = options;
   writeChannelFile(home, options);

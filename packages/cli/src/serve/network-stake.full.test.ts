@@ -38,7 +38,7 @@ test("an anchor is final when the beacon chain has finalized it, and stays when 
 }, async (t) => {
   const cleanups: (() => void | Promise<void>)[] = [];
   t.after(async () => {
-    for (const done of cleanups.reverse()) await done(); // the nodes stop before their folder goes
+    for (const done of cleanups.reverse()) await done(); // the nodes stop before their folder is removed
   });
   const scope: Scope = { after: (done) => void cleanups.push(done) };
   const home = temporaryHome(scope);

@@ -46,7 +46,7 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
 }, async (t) => {
   const cleanups: (() => void | Promise<void>)[] = [];
   t.after(async () => {
-    for (const done of cleanups.reverse()) await done(); // the nodes stop before their folder goes
+    for (const done of cleanups.reverse()) await done(); // the nodes stop before their folder is removed
   });
   const scope: Scope = { after: (done) => void cleanups.push(done) };
   const home = temporaryHome(scope);
@@ -93,7 +93,7 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
     (height) => Number(height) > split[0].height + 1,
   );
 
-  kill("court-1"); // the notary's own
+  kill("court-1"); // the notary's own node
   await anchorOne();
   const { code, values } = await runJson(["network", "status", "n"], { home });
   const ill = values[0].nodes.filter(({ healthy }: Json) => !healthy);

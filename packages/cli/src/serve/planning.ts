@@ -7,7 +7,8 @@ import { join, relative, resolve } from "node:path";
 import type { NetworkRequest, Networks } from "@attestry/server";
 import { createTarGz } from "../files/tar.ts";
 
-const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network"); // it loads slowly
+// Imported on demand, since it loads slowly.
+const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network");
 
 /** @param folder of the network that the notary anchors on */
 export function planNetworks(folder: string | undefined): Networks {

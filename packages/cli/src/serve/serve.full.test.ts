@@ -29,7 +29,7 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
     const said = execFileSync("sh", ["-ec", script], { cwd: home, env, encoding: "utf8" });
     assert.match(said, /record\.txt: verified/);
     child.kill("SIGINT");
-    child.kill("SIGINT"); // from the terminal, and passed on by a parent that got it too
+    child.kill("SIGINT"); // one signal from the terminal, and one forwarded by a parent that got it too
     await once(child, "exit");
     assert.equal(child.exitCode, 0);
   });

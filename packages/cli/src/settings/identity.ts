@@ -132,7 +132,7 @@ async function certified(signer: Signer, path: string, issuer: string | undefine
     const message = `--chain ${path}: the certificate of ${expired.subject} expired on ${since}. Get a new one from its issuer.`;
     throw new AttestryError("USAGE", message);
   }
-  // any other refusal by the notary is a matter of enrollment
+  // any other refusal by the notary concerns the enrollment
   const ders = chain.map(({ der }) => der);
   await checkChain({ chain: ders, roots: ders.slice(-1), at: Date.now() / 1000 });
   const name = issuer ?? preferredIssuerName(certificate);

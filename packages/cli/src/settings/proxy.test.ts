@@ -32,7 +32,7 @@ test("every command that is given a notary takes --server and --data", async () 
   );
 });
 
-/** A proxy that leads every request to one port of this machine. `asked` lists the hosts that were asked for. */
+/** A proxy that forwards every request to one port of this machine. `asked` lists the hosts that were asked for. */
 async function startProxy(t: TestContext, port: number): Promise<{ address: string; asked: string[] }> {
   const asked: string[] = [];
   const proxy = createServer((incoming, answer) => {
@@ -55,7 +55,7 @@ async function startProxy(t: TestContext, port: number): Promise<{ address: stri
   return { address: `127.0.0.1:${(proxy.address() as AddressInfo).port}`, asked };
 }
 
-/** Loaded into the command, so that every name is this machine's and no resolver is asked. */
+/** Loaded into the command, so that every host name resolves to this machine without a DNS query. */
 const resolver = `const dns = require("node:dns"), { lookup } = dns;
 dns.lookup = (_name, ...rest) => lookup("127.0.0.1", ...rest);`;
 

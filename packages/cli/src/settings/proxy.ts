@@ -6,7 +6,8 @@ const direct = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.254.16
 /**
  * Applies to every later `fetch` and `http.request` of the process; does nothing when no proxy is set. Not for a
  * notary, which checks the address of each webhook that it connects to.
- * @param addresses texts that name what will be asked. NO_PROXY has no ranges, so each loopback address in them is added.
+ * @param addresses The addresses that will be contacted. NO_PROXY has no ranges, so each loopback address among them is
+ * added to it.
  * @returns a warning if Node cannot use the proxy; requests then go directly
  */
 export function useProxyFromEnvironment(addresses: readonly string[] = []): string | undefined {

@@ -6,7 +6,7 @@ export const sinceOption = [
   "when the key may have been lost, as 2026-12-18T16:00Z: what was registered before stays good (default: now)",
 ] as const;
 
-/** @throws USAGE for what is no time, or in the future */
+/** @throws USAGE if the text is not a time, or is in the future */
 export function pastTime(text: string | undefined, option = "--since"): Date | undefined {
   if (text === undefined) return undefined;
   const time = new Date(/^\d{4}-\d{2}-\d{2}/.test(text) ? text : Number.NaN);

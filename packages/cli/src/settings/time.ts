@@ -10,7 +10,7 @@ export function parseTime(text: string, option: string, intoDay = 0): Date {
   const parsed = new Date(
     time === undefined ? day.getTime() + intoDay * 1000 : `${date}T${time}${zone.replace("UTC", "Z")}`,
   );
-  // Date takes 30 February for a day in March.
+  // `Date` would read 30 February as a day in March.
   if (!Number.isNaN(parsed.getTime()) && day.toISOString().slice(0, 10) === date) return parsed;
   throw new AttestryError("USAGE", `${option} takes a time like 2026-11-22 or 2026-11-22T10:30:00Z, not "${text}".`);
 }

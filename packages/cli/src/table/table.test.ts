@@ -1,4 +1,4 @@
-// Tables as offices save them: the encoding, the separator and the head are found, or asked for.
+// Tables as offices save them: the encoding, the separator and the header are detected, or asked for.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -37,7 +37,7 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
     throw new AttestryError("USAGE_FILE", "This is a workbook. Save the sheet as CSV (UTF-8), and import that.");
   const { encoding, text } = decode(bytes, options.encoding);
   if (isGeoJson(text)) return { ...readFeatures(text), encoding };
-  const named = /^sep=(.)\r?\n/.exec(text); // Excel's own line about it
+  const named = /^sep=(.)\r?\n/.exec(text); // Excel's line that names the separator
   const body = named === null ? text : `\n${text.slice(named[0].length)}`; // rows keep their numbers
   const separator = options.separator ?? named?.[1];
   const found =

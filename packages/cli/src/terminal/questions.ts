@@ -4,11 +4,12 @@ import { plain } from "./output.ts";
 
 export const canAsk = (): boolean => process.stdin.isTTY === true && process.stderr.isTTY === true;
 
-/** Asks until `check` throws no more. An empty line gives `usual`. @throws USAGE at the end of the input */
+/** Asks until `check` stops throwing. An empty line gives `usual`. @throws USAGE at the end of the input */
 export type Ask = (question: string, usual: string, check: (answer: string) => unknown) => Promise<string>;
 
 export async function withQuestions<T>(talk: (ask: Ask) => Promise<T>): Promise<T> {
-  const { createInterface } = process.getBuiltinModule("node:readline"); // most commands ask nothing
+  // Imported on demand, since most commands ask nothing.
+  const { createInterface } = process.getBuiltinModule("node:readline");
   const terminal = createInterface({ input: process.stdin, terminal: false });
   const lines = terminal[Symbol.asyncIterator]();
   const ask: Ask = async (question, usual, check) => {

@@ -37,7 +37,7 @@ test("a ledger that has an entry is neither added nor reported", () => {
   assert.deepEqual(draft([evm, fabric, corda]), { added: [], leftOut: [] });
 });
 
-test("an entry for another contract, chaincode or Corda notary does not stand for the notary's ledger", () => {
+test("an entry for another contract, chaincode or Corda notary does not count as the notary's ledger", () => {
   const others = [
     { ...evm, contract: `0x${"ef".repeat(20)}` },
     { ...fabric, chaincode: "other" },

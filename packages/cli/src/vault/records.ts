@@ -107,7 +107,7 @@ export const eraseRecord: Change = async (vault, ref, { order, purpose, yes }) =
   throw new AttestryError("USAGE", message);
 };
 
-/** Retention forever has a time beyond the year 9999, the last that the notary can write. */
+/** "Forever" is stored as the end of the year 9999, the last time that the notary can write. */
 function kept(until: string | undefined): string {
   if (until === undefined) return "";
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;

@@ -7,7 +7,7 @@ export interface WithStatus {
   readonly proof: Uint8Array;
   /** Whole seconds since 1970; undefined also when the log's keys are not pinned. */
   readonly asOf?: number | undefined;
-  /** Why the notary gave none that is valid. */
+  /** Why the notary gave no valid status proof. */
   readonly why?: string | undefined;
 }
 

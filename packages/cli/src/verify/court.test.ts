@@ -112,7 +112,7 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
 
 const validatorKeys = [0, 1, 2, 3].map(validatorKey);
 
-/** The proof as it would be if its anchor were on a QBFT chain with those validators and the same state. */
+/** Rewrites the proof as if its anchor were on a QBFT chain with those validators and the same state. */
 function sealAnew(bytes: Uint8Array): Buffer {
   const proof = parseProofFile(bytes);
   const validators = validatorKeys.map(addressOf);
@@ -203,7 +203,8 @@ test("a record is proven offline, and each changed byte is refused for the right
   const wrongSealed: typeof wrong = {
     sealed: [sealed, "anchors", ""],
     "sealed header": [change(header, 40, sealed), "anchors", "VERIFY_ANCHOR_HEADER"],
-    seal: [change(header, -70, sealed), "anchors", "VERIFY_ANCHOR_SEALS"], // in the last one: 43 bytes come after it
+    // In the last signature: 43 bytes come after it.
+    seal: [change(header, -70, sealed), "anchors", "VERIFY_ANCHOR_SEALS"],
     "sealed chain id": [change(chainId, -1, sealed), "anchors", "VERIFY_ANCHOR_LEDGER"],
   };
   for (const [cases, trust] of [

@@ -10,10 +10,11 @@ export interface CredentialFile {
   readonly digest: Uint8Array;
 }
 
-/** Undefined for every other file, and for a credential of which something was changed: as a whole it matches no entry. */
+/** Undefined for every other file, and for an altered credential, whose file hash then matches no entry. */
 export async function readCredentialFile(path: string | undefined): Promise<CredentialFile | undefined> {
   if (path === undefined || !/\.sd-jwt$/i.test(path)) return undefined;
-  const { readCredential, signedPart } = await import("@attestry/core/credential"); // few files need it
+  // Imported on demand, since few files need it.
+  const { readCredential, signedPart } = await import("@attestry/core/credential");
   const text = decodeSavedText(readFileSync(path), "replace");
   try {
     return { shown: await readCredential(text), digest: sha256(signedPart(text)) };

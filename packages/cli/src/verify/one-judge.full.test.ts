@@ -12,7 +12,7 @@ import { register, relationTo, type TestFile, testFile } from "../../../portal/t
 import { startTestServer, type TestServer } from "../../../server/test-kit/notary.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 
-/** What a person is told. */
+/** The verdict as a user sees it. */
 interface Told {
   /** The page's outcome, or the command's verdict. */
   readonly verdict: string;
@@ -218,7 +218,7 @@ testBoth("a notary with other than the pinned keys causes a warning, and no verd
   const forged = await register(impostor, { name: "forged.pdf" });
   const reader = await open(front.url);
   assert.equal((await reader.verify(file)).verdict, "verified");
-  const stranger = await reader.verify(forged.file, forged.proof); // a proof alone may pose as the log as well
+  const stranger = await reader.verify(forged.file, forged.proof); // a proof by itself can pose as the log too
   assert.equal(stranger.verdict, "untrusted");
   assert.match(stranger.words, /Somebody may be impersonating/);
   front.target = impostor.url;

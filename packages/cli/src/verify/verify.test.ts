@@ -181,7 +181,7 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual(readdirSync(home).sort(), ["deed.pdf", "deed.pdf.proof", "trust.json"], "nothing is pinned");
     writeFileSync(trust, '{"log":[]}');
     const broken = await runJson(["verify", file, "--offline", "--trust", trust], { home });
-    assert.deepEqual([broken.code, broken.values[0].error.code], [2, "USAGE"]); // a wrong call, and no verdict
+    assert.deepEqual([broken.code, broken.values[0].error.code], [2, "USAGE"]); // a usage error, not a verdict
     assert.ok(broken.values[0].error.message.startsWith(`--trust ${trust}: The trust file cannot be used`));
   });
 

@@ -13,7 +13,7 @@ library Approvals {
     function partyOf(Approval calldata approval) internal view returns (bytes32 party) {
         (bytes32 x, bytes32 y) = (approval.x, approval.y);
         assembly ("memory-safe") {
-            let key := mload(0x40) // used once, so it stays free
+            let key := mload(0x40) // scratch memory, so the free pointer is not moved
             mstore(key, shl(192, 0xa401022001215820))
             mstore(add(key, 8), x)
             mstore(add(key, 40), shl(232, 0x225820))
@@ -33,7 +33,7 @@ library Approvals {
         return P256.verify(message, approval.r, approval.s, approval.x, approval.y);
     }
 
-    /// @notice What a passkey signs of a step, or zero when it was no person on the register's page.
+    /// @notice What a passkey signs of a step, or zero unless a verified user signed on the register's origin.
     /// @dev Web Authentication §7.2, with the client data put together as browsers do (§5.8.1.1).
     function passkeyMessage(bytes32 step, bytes calldata device, Sent calldata sent) internal pure returns (bytes32) {
         if (!_isByPerson(device) || keccak256(abi.encode(sent.host, sent.page)) != sent.pageHash) return 0;
@@ -43,19 +43,22 @@ library Approvals {
         return sha256(abi.encodePacked(sent.host, device[:5], client));
     }
 
-    /// @dev Web Authentication §6.1: a person was present and verified; §5.8.1: the page was in no frame of another.
+    /// @dev Web Authentication §6.1: a person was present and verified; §5.8.1: the page was not in a cross-origin
+    /// frame.
     function _isByPerson(bytes calldata device) private pure returns (bool) {
         if (device.length < 6 || uint8(device[0]) & 5 != 5) return false;
         return device.length == 6 || bytes20(device[5:]) == ',"crossOrigin":false';
     }
 
-    /// @dev The digits of 16 bytes: each half goes to its place, until every four bits have a byte of their own.
+    /// @dev The hexadecimal digits of 16 bytes. The value is spread in halves until every four bits have a byte of
+    /// their own.
     function _hex(uint256 value) private pure returns (bytes32) {
         value = (value | (value << 64)) & 0x0000000000000000ffffffffffffffff0000000000000000ffffffffffffffff;
         value = (value | (value << 32)) & 0x00000000ffffffff00000000ffffffff00000000ffffffff00000000ffffffff;
         value = (value | (value << 16)) & 0x0000ffff0000ffff0000ffff0000ffff0000ffff0000ffff0000ffff0000ffff;
         value = (value | (value << 8)) & (0xff * (ONES & 0x00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff));
         value = (value | (value << 4)) & (0x0f * ONES);
-        return bytes32(value + 0x30 * ONES + (((value + 6 * ONES) >> 4) & ONES) * 39); // "a" comes 39 behind ":"
+        // In ASCII, "a" is 39 after ":", the character after "9"
+        return bytes32(value + 0x30 * ONES + (((value + 6 * ONES) >> 4) & ONES) * 39);
     }
 }

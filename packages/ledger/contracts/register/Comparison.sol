@@ -4,9 +4,10 @@ pragma solidity 0.8.37;
 import {StepContext, Entry, Holder, Record} from "./Records.sol";
 import {RegisterRules} from "./RegisterRules.sol";
 
-/// @title Who loses by a step and who gains, and whether its rule is for that.
+/// @title Compares records before and after a step: who loses, who gains, and whether the step's rule allows that
+/// change.
 abstract contract Comparison is RegisterRules {
-    /// @notice The step changes nothing. The reasons are those of docs/format/register.md, and LOG and SIGNATURE.
+    /// @notice The step is refused. The reasons are those of docs/format/register.md, plus LOG and SIGNATURE.
     error Refused(bytes32 reason);
 
     uint256 private constant UNKNOWN_AMOUNT = type(uint64).max;
@@ -54,14 +55,14 @@ abstract contract Comparison is RegisterRules {
         return areRights ? record.rights : record.stops;
     }
 
-    /// @dev Whether it still holds; nobody loses what is over.
+    /// @dev Whether the entry is still in force. Removing an expired entry is no loss to anybody.
     function _counts(StepContext memory context, Entry memory entry, bool isRight) internal view returns (bool) {
         if (entry.until != 0 && entry.until <= block.timestamp) return false;
         if (!isRight) for (uint256 i = 0; i < context.dropped.length; i++) if (context.dropped[i] == entry.id) return false;
         return true;
     }
 
-    /// @dev Its place in the list, or the list's length.
+    /// @dev The entry's index in the list, or the list's length if it is not there.
     function _find(Entry[] memory list, uint256 id) internal pure returns (uint256 place) {
         while (place < list.length && list[place].id != id) place++;
     }
@@ -85,7 +86,7 @@ abstract contract Comparison is RegisterRules {
         for (uint256 k = 0; k < holders.length; k++) _lose(context, holders[k].party);
     }
 
-    /// @dev Goes through both lists at once: each is in the order of its parties.
+    /// @dev Walks through both lists together; each is sorted by party.
     function _compareHolders(StepContext memory context, uint256 i, uint256 j) private pure {
         (Record memory old, Record memory next) = (context.before[i], context.change.later[j]);
         (Holder[] memory a, Holder[] memory b) = (old.holders, next.holders);
@@ -139,7 +140,7 @@ abstract contract Comparison is RegisterRules {
         if (!isSame || !isRanked || (old.party != next.party && !isReplaced)) revert Refused("CHANGE");
     }
 
-    /// @dev Whether more money is to be paid before that charge than it was, out of others that come before it now.
+    /// @dev Whether the charges that now rank ahead of this one add up to more than those that did before.
     function _hasMoreAhead(Entry[] memory a, Entry memory entry, Entry[] memory b, uint256 rank) private view returns (bool) {
         (uint256 had, uint256 has, uint256 currency, bool isNew) = (0, 0, 0, false);
         for (uint256 k = 0; k < b.length; k++) {
@@ -159,13 +160,14 @@ abstract contract Comparison is RegisterRules {
         return currency == MIXED || has > had;
     }
 
-    /// @dev Sums that are not public, or of two currencies, cannot be compared. @param currency 1 more than that of the amounts before, 0: of none.
+    /// @dev Amounts that are not public, or in different currencies, cannot be compared.
+    /// @param currency The currency of the amounts so far, plus 1; 0 if there were none.
     function _together(uint256 currency, uint256 amount) private pure returns (uint256) {
         uint256 own = (amount >> 64) + 1;
         return amount & UNKNOWN_AMOUNT == UNKNOWN_AMOUNT || (currency != 0 && currency != own) ? MIXED : own;
     }
 
-    /// @dev Entries that were on none of the records before: the step's own record alone gets any.
+    /// @dev Checks the entries that were on none of the records before. Only the step's own record may get new entries.
     function _checkAdded(StepContext memory context, uint256 j, bool areRights) private view {
         Entry[] memory entries = _entries(context.change.later[j], areRights);
         uint256 existing = context.before.length;
@@ -191,7 +193,7 @@ abstract contract Comparison is RegisterRules {
         return false;
     }
 
-    /// @dev Whether the rule is for entries of that kind, and it stands in the list that it belongs to.
+    /// @dev Whether the rule allows adding entries of that kind, and the entry is in the right list.
     function _canAdd(StepContext memory context, Entry memory entry, bool isRight) private view returns (bool) {
         if (entry.kind >= MOST_KINDS || (context.rule >> (32 + entry.kind)) & 1 == 0) return false;
         uint256 kind = kinds[entry.kind];

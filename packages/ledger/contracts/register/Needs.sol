@@ -6,11 +6,11 @@ import {StepContext, Entry, Record} from "./Records.sol";
 
 /// @title Who has to approve a step, and whether all have.
 abstract contract Needs is Comparison {
-    /// @dev Approvals are good for so long after the time to collect them.
+    /// @dev Approvals stay valid this long after the deadline for collecting them.
     uint256 private constant LONGEST_WAIT = 365 days;
 
-    // What a need asks for. From 16 on: an office, by its bit; 64 more for those of which one person never fills two; from 128 on: the party
-    // of an entry of that kind.
+    // The codes of a rule's required approvers. From 16: an office, by its bit; plus 64 if one person may not fill two
+    // such needs. From 128: the holder of an entry of that kind.
     uint256 private constant LOSERS = 1;
     uint256 private constant OWNER = 2;
     uint256 private constant TAKER = 3;
@@ -55,7 +55,7 @@ abstract contract Needs is Comparison {
         return true;
     }
 
-    /// @dev Nobody can release what is nobody's.
+    /// @dev An entry without a holder cannot be released by anybody.
     function _haveEndedSigned(StepContext memory context) private view returns (bool hasAny) {
         for (uint256 i = 0; i < 2 * context.before.length; i++) {
             Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);
@@ -67,7 +67,7 @@ abstract contract Needs is Comparison {
         }
     }
 
-    /// @dev Who asks for the step, or has an entry that ends by it, is no officer in it.
+    /// @dev The applicant, and the holder of an entry that the step ends, cannot approve it as an officer.
     function _isConcerned(StepContext memory context, bytes32 party) private view returns (bool) {
         if (party == context.change.applicant) return true;
         for (uint256 i = 0; i < 2 * context.before.length; i++) {
@@ -79,7 +79,8 @@ abstract contract Needs is Comparison {
         return false;
     }
 
-    /// @dev Nobody gives themselves a say by the very step that asks for it; only a new record has none before.
+    /// @dev Nobody can become an approver through the step itself, except on a new record, which has no earlier
+    /// parties.
     function _hasHolderSigned(StepContext memory context, uint256 kind) private view returns (bool) {
         bool isNew = context.before.length == 0;
         for (uint256 i = 0; i < (isNew ? 2 : 2 * context.before.length); i++) {
@@ -104,7 +105,7 @@ abstract contract Needs is Comparison {
         return false;
     }
 
-    /// @dev Whether an entry stops the step that neither its holder nor a court lets pass.
+    /// @dev Whether an entry blocks the step, and neither its holder nor a court has waived it.
     function _isStopped(StepContext memory context) private view returns (bool) {
         for (uint256 i = 0; i < 2 * context.before.length; i++) {
             Entry[] memory entries = _entries(context.before[i / 2], i % 2 == 0);

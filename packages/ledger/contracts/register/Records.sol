@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-// What a register's contract is told. docs/format/register.md says what each member means.
+// The inputs of a register's contract. docs/format/register.md explains each member.
 
 struct Holder {
     bytes32 party;
@@ -17,7 +17,7 @@ struct Entry {
     uint256 until;
 }
 
-/// @notice Its head is the SHA-256 of its ABI encoding.
+/// @notice A record. Its head is the SHA-256 of its ABI encoding.
 struct Record {
     bytes32 name;
     uint256 version;
@@ -30,7 +30,7 @@ struct Record {
     Entry[] stops;
 }
 
-/// @notice What everybody who approves a step signs the hash of.
+/// @notice The change of a step. Every approver signs its hash.
 struct Change {
     bytes32 rules;
     uint256 step;
@@ -43,19 +43,20 @@ struct Change {
     Record[] later;
 }
 
-/// @notice What holds for all steps: the hash of the rules' terms, the log whose key lets steps in, and keccak256 of the host's SHA-256 and the
-/// origin of the page where passkeys sign.
+/// @notice The terms common to all steps: the hash of the rules' terms, the log whose key admits steps, and keccak256
+/// of the host's SHA-256 and the origin of the page where passkeys sign.
 struct Terms {
     bytes32 rules;
     bytes32 log;
     bytes32 page;
 }
 
-/// @notice `log`: the place of the log's own among the approvals. `until`: how long its signature is good, in seconds of Unix time. `pageHash`: as in
-/// `Terms`. `dropped`: stops that are over, and reservations that have served. `lifts`: entries that the court lets the step pass, which its
-/// signature says too. `rest`: the signed step's bytes behind what it says to the contract. The last three are empty where no passkey has signed: the
-/// hash of the page's host, its origin, and for each approval nothing for a plain key, or the 5 bytes of flags and counter and what the client
-/// data say behind the origin.
+/// @notice What the sender adds to a step. `log`: the index of the log's approval. `until`: when the log's signature
+/// expires, in seconds of Unix time. `pageHash`: as in `Terms`. `dropped`: blocking entries that have expired, and
+/// reservations that were used. `lifts`: blocking entries that the court overrides, which its signature covers too.
+/// `rest`: the signed step's bytes after the part for the contract. The last three members are empty if no passkey has
+/// signed: the hash of the page's host, its origin, and for each approval either nothing (a plain key) or the 5 bytes
+/// of flags and counter followed by the client data after the origin.
 struct Sent {
     uint256 log;
     uint256 until;
@@ -68,8 +69,8 @@ struct Sent {
     bytes[] devices;
 }
 
-/// @notice A P-256 key and its signature, with s in the lower half of its range. `place`: 0 for who acts in no office, 1 for an official, and
-/// 2 more than its place among the rule's needs for who fills that one.
+/// @notice A P-256 key and its signature, with s in the lower half of its range. `place` is 0 for a party that acts in
+/// no office, 1 for an official, and 2 + n for the official who fills the rule's need number n.
 struct Approval {
     bytes32 x;
     bytes32 y;
@@ -90,6 +91,6 @@ struct StepContext {
     uint256[] offices;
     uint256[] places;
     bool isOrdered;
-    bool hasLosers; // who have not signed
-    bool hasTakers; // who have not signed
+    bool hasLosers; // whether anybody who loses has not signed
+    bool hasTakers; // whether anybody who gains has not signed
 }

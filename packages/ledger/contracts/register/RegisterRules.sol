@@ -34,7 +34,7 @@ abstract contract RegisterRules {
 
     uint256 internal constant MOST_KINDS = 16;
 
-    // A kind's word: a bit for each step that it stops, and flags.
+    // The word of a kind of entry: a bit for each step that it blocks, and flags.
     uint256 internal constant STOPS_ALL = 1 << 128;
     uint256 internal constant BURDENS = 1 << 129;
     uint256 internal constant RESERVES = 1 << 130;
@@ -43,9 +43,9 @@ abstract contract RegisterRules {
 
     /// @notice The contract whose members decide about the rules.
     Consortium public consortium;
-    /// @notice Of the rule file in force; 0 before the first.
+    /// @notice The version of the rule file in force; 0 before the first.
     uint256 public rulesVersion;
-    /// @notice Of the rules in force: the first 24 bytes of the keccak256 of their `Terms`, and their version.
+    /// @notice Identifies the rules in force: the first 24 bytes of the keccak256 of their `Terms`, and their version.
     bytes32 public terms;
     /// @notice keccak256 of the `Rules` in force.
     bytes32 public rulesHash;
@@ -55,7 +55,7 @@ abstract contract RegisterRules {
     mapping(bytes32 party => uint256) public officials;
     bytes32[] private _parties;
     uint256 private _steps;
-    /// @dev What was signed for these terms is good whenever they are in force, so their words always mean the same.
+    /// @dev A signature made for these terms is valid whenever they are in force, so their table must never differ.
     mapping(bytes32 terms => bytes32 words) private _words;
     mapping(bytes32 proposal => mapping(address member => bool)) private _approved;
 
@@ -64,7 +64,7 @@ abstract contract RegisterRules {
 
     error NotAMember(address account);
     error RulesNotNewer(uint256 version);
-    /// @notice The same rules were in force with other words.
+    /// @notice The same terms were in force before with a different table.
     error RulesAltered();
 
     constructor(Consortium consortium_) {

@@ -81,7 +81,7 @@ describe("the Corda driver over a bridge", { skip: lacksEvidence }, () => {
     }
   });
 
-  test("a refused token, and an address that is no bridge, are told apart", async () => {
+  test("a refused token and an address that is not a bridge give different errors", async () => {
     await assert.rejects(open("guessed").readAnchor(target), { code: "POLICY_LEDGER", data: { reason: "token" } });
     await assert.rejects(open("page").readAnchor(target), { code: "UNAVAILABLE_LEDGER", message: /is not the bridge/ });
   });

@@ -21,7 +21,8 @@ export function createAccount(key: Uint8Array): EvmAccount {
 
 /** Creates a key in a new file, mode 0600. @throws CONFLICT_EXISTS, USAGE_FILE */
 export async function createAccountFile(path: string): Promise<EvmAccount> {
-  const key = randomBytes(32); // one in 2^128 is not below the curve's order, and createAccount would refuse it
+  // A random key exceeds the curve's order with probability 2^-128; createAccount would refuse it.
+  const key = randomBytes(32);
   const account = createAccount(key);
   try {
     const file = await open(path, "wx", 0o600);

@@ -88,7 +88,7 @@ test("the local chain ends with its parent process, and the next start continues
   await ask(url as string, "anvil_mine", "0x7");
   parent.kill("SIGKILL");
   await once(parent, "exit");
-  const node = await startAnvil({ folder: kept }); // at once: the former one is still writing
+  const node = await startAnvil({ folder: kept }); // restarted at once, while the previous node is still writing
   assert.equal(isRunning(Number(pid)), false);
   assert.equal(await height(node), "0x7");
   await node.close();

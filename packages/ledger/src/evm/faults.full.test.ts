@@ -114,7 +114,7 @@ test("a node that restarts with its state: its anchors are proven, and anchoring
 test("a node that is killed and has lost its newest blocks: the anchor is made again", async (t) => {
   const kept = folder();
   const { setting, chain, notary } = await begin(t, { finality: 2 }, { keep: kept });
-  await written(chain, kept); // the contract
+  await written(chain, kept); // wait until the contract is on disk
   const file = readFileSync(join(kept, "chain.json"));
   notary.size = 5;
   await notary.reaches(5, "included");
@@ -173,7 +173,7 @@ test("a decision survives a node's crash before its block, and is made once", as
     () => readPool(chain, account.address),
     (pool) => Object.keys(pool).length === 1,
   );
-  await crash(chain); // and mines by itself again, without the transaction
+  await crash(chain); // the restarted node mines again, without the transaction
   assert.equal((await decided).executed, true);
   assert.deepEqual((await readConsortium(at)).members, [account.address, action.member]);
   assert.equal((await chain.control("eth_getTransactionCount", account.address, "latest")) as string, "0x2");
@@ -324,12 +324,12 @@ test("a transaction below the base fee is sent again with a higher fee and the s
 test("a gap in the account's nonces is filled", async (t) => {
   const { setting, chain, notary } = await begin(t);
   const nonce = await nonceOf(chain, setting.account.address);
-  await sendForeign(setting, nonce + 1, 50n); // waits for a transaction that nobody has sent
+  await sendForeign(setting, nonce + 1, 50n); // this one waits for a nonce that nobody has used
   notary.size = 5;
   await notary.reaches(5, "final");
   await eventually(
     () => waiting(setting),
-    (pool) => pool.length === 0, // what was behind the gap may be in the block after
+    (pool) => pool.length === 0, // the transaction after the gap may be in the next block
   );
   assert.equal(await setting.countAnchors(), 1);
   assert.equal(await nonceOf(chain, setting.account.address), nonce + 2);
@@ -426,7 +426,7 @@ test("a checkpoint that comes too late is skipped for the next one", async (t) =
   notary.size = 5;
   await notary.reaches(5, "submitted");
   const ours = await firstWaiting(setting);
-  await notary.close(); // or it would send it again
+  await notary.close(); // otherwise it would send it again
   await chain.control("anvil_dropTransaction", ours.hash);
   await chain.control("evm_setAutomine", true);
   const other = await startNotary(setting.ledger({ finality: 0 }), createMemoryAnchorStore());

@@ -40,7 +40,7 @@ const headerFields =
   gasUsed timestamp extraData mixHash nonce baseFeePerGas withdrawalsRoot blobGasUsed excessBlobGas parentBeaconBlockRoot
   requestsHash`.split(/\s+/);
 
-/** Numbers, which are short, without leading zeros; everything else as it is. */
+/** Strips leading zeros from numbers, which are the short fields; leaves everything else unchanged. */
 function asJsonRpc(field: Hex): Hex {
   return field.length < 2 + 16 ? `0x${BigInt(field === "0x" ? 0 : field).toString(16)}` : field;
 }

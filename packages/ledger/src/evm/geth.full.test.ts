@@ -12,10 +12,10 @@ import { createEvmLedger } from "./evm-ledger.ts";
 import { openRpc } from "./rpc.ts";
 
 const signer = createLogSigner();
-const account = accountOf("notary"); // without money: a consortium's chain asks for none
+const account = accountOf("notary"); // an account without funds, since a consortium's chain charges no fees
 const submission = (signForLedger: Signer) => ({ signForLedger, save: async () => {} });
 
-/** A contract that the account governs alone, and a driver that is told nothing of the chain but its id. */
+/** Deploys a contract that the account governs alone, and creates a driver that knows only the chain's id. */
 async function deployOn(url: string, chainId: number): Promise<{ contract: string; ledger: Ledger }> {
   const logs = [{ origin, publicKey: signer.publicKey }];
   const { contract } = await deployContract({ url, chainId, account, logs });
@@ -117,7 +117,7 @@ test("geth, proof of stake: an anchor is final when its block is finalized", {
   assert.ok((await ledger.collectProof(target, place)).proof.length > 1000);
 });
 
-test("geth, Clique: without a depth nothing is sent, and with one an anchor is final that deep", {
+test("geth, Clique: without a number of confirmations nothing is sent, and with one an anchor is final after that many", {
   skip: noGeth,
   timeout: 120_000,
 }, async (t) => {

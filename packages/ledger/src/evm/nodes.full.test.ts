@@ -38,7 +38,7 @@ async function startScene(t: TestContext) {
     calls,
     start: async () =>
       closing.adopt(await startNotary(ledger({ url, finality: "finalized" }), store), (one) => one.close()),
-    /** Finalizes the head, once it is the head no more. */
+    /** Finalizes the current head, after a newer block has been added. */
     async finalize() {
       const place = await readBlockPosition(chain.rpc, "latest");
       await chain.mine(3);

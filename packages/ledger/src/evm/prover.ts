@@ -40,7 +40,7 @@ export function createProver(name: string): Prover {
       if ((await readBlockPosition(rpc, toQuantity(early.place.block))).id === early.place.id) return early;
       held.delete(keyOf(target)); // a reorganization replaced its block
     }
-    // Where the head is final there is nothing to wait for, and a chain at rest makes no further block.
+    // If the head is final there is nothing to wait for, and an idle chain produces no further block.
     if (finality === 0) return collectAt(connection, name, target, final);
     const late =
       final >= position.block ? await collectAt(connection, name, target, final).catch(ignoreOurs) : undefined;

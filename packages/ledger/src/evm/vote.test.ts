@@ -20,7 +20,7 @@ const awaitPending = (count: number) =>
     (pending) => pending === count,
   );
 
-/** On a chain that makes a block only when it is told. */
+/** Deploys on a chain that produces blocks only on request. */
 async function deploy() {
   const members = [a, b, c, d].map(({ address }) => address);
   const waiting = { urls: [], start: () => chain.mine() };

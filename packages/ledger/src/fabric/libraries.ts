@@ -1,6 +1,6 @@
 /**
- * What the driver uses of Fabric's and gRPC's libraries. They are larger than the rest of a notary, so `attestry install
- * fabric` installs them, and whoever creates a ledger hands them over.
+ * What the driver uses of Fabric's and gRPC's libraries. They are larger than the rest of a notary, so `attestry
+ * install fabric` installs them, and whoever creates a ledger passes them in.
  */
 import type { KeyObject } from "node:crypto";
 

@@ -45,7 +45,10 @@ export function transactionOf(caller: Caller, target: AnchorTarget, attempt: num
   return transactionId(senderOf(caller, target, attempt));
 }
 
-/** @param input the chaincode's function, and its arguments @param now milliseconds since the epoch */
+/**
+ * @param input the chaincode's function, and its arguments
+ * @param now milliseconds since the epoch
+ */
 export function proposeCall(
   caller: Caller,
   target: AnchorTarget,

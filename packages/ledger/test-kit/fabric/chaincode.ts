@@ -82,7 +82,7 @@ export async function startChaincode(
   let last: Promise<unknown> = Promise.resolve();
   return {
     async simulate({ transaction: id, channel, input, proposal }, state) {
-      // The chaincode tells conversations apart by the transaction, and here several peers run the same one.
+      // The chaincode distinguishes conversations by transaction id, and here several peers run the same transaction.
       const before = last;
       const done = Promise.withResolvers<Simulation>();
       last = done.promise;

@@ -27,7 +27,7 @@ function start(): Worker {
 
 /** A worker that could not load its code never will; the next file gets a new one. */
 function discard(worker: Worker, error: ErrorEvent): void {
-  error.preventDefault(); // handled
+  error.preventDefault(); // marks the error as handled
   worker.terminate();
   if (spare === worker) spare = undefined;
 }

@@ -11,14 +11,15 @@ const longestAtOnce = isSecureContext ? 16 * 1024 * 1024 : -1;
 
 const loadHashInPieces = async (): Promise<typeof hashBlob> => (await import("./hash-blob.ts")).hashBlob;
 
-// Over plain HTTP there is no service worker either. Loaded now, an open page works without the network.
+// Over plain HTTP there is no service worker either, so the code is loaded now to let an open page work offline.
 if (!isSecureContext) loadHashInPieces().catch(reportError);
 
 async function hashAtOnce(blob: Blob): Promise<string> {
   const bytes = await blob.arrayBuffer();
   if (bytes.byteLength !== blob.size) throw new DOMException("The file changed while it was read.", "NotReadableError");
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join(""); // without core, to stay small
+  // Not core's encoder, to keep this worker small.
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** @throws when the code cannot be loaded, which is not the file's fault */

@@ -6,8 +6,8 @@ import { Icon, type IconName } from "./icons.tsx";
 import type { VerdictWords } from "./verdict.tsx";
 
 /**
- * How a check is displayed: by its status, except that a pass that rests on nobody, or on the notary alone, does not
- * look like one.
+ * How a check is displayed: by its status, except that a pass which nobody or only the notary confirms is not shown as
+ * a pass.
  */
 export type Look = Check["status"] | "unasked" | "alone";
 

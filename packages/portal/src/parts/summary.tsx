@@ -17,7 +17,7 @@ export interface SummaryProps {
   readonly proofName: string | undefined;
 }
 
-/** Facts that are not about this file, or not proven, must not look as if they were. */
+/** Captions that mark facts as unproven, or as being about another file. */
 const captions: { readonly [outcome in Outcome]?: "ofProof" | "claims" } = {
   altered: "ofProof",
   other_file: "ofProof",

@@ -1,7 +1,7 @@
 /** An address for content in the browser, valid while the component shows it. */
 import { useEffect, useMemo } from "preact/hooks";
 
-/** @param content bytes are a proof file's */
+/** @param content A blob, or the bytes of a proof file. */
 export function useBlobUrl(content: Blob | Uint8Array): string {
   const url = useMemo(
     () =>

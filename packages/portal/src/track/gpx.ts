@@ -2,7 +2,8 @@
 import type { Sighting } from "./position.ts";
 
 export function* readGpx(content: Uint8Array): Generator<Sighting> {
-  const text = new TextDecoder("latin1").decode(content); // a character a byte, so that its offsets are those of the content
+  // One character per byte, so that offsets in the text are those of the content.
+  const text = new TextDecoder("latin1").decode(content);
   for (const name of ["trkpt", "rtept", "wpt"]) {
     let count = 0;
     for (let at = text.indexOf(`<${name}`); at >= 0; ) {

@@ -14,7 +14,10 @@ import { pdfReader } from "./pdf.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { rehashBlob } from "./rehash.ts";
 
-/** Never throws for what a file, a proof or a notary holds. @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more */
+/**
+ * Does not throw for a bad file, proof or answer of a notary.
+ * @throws MALFORMED_TRUST_FILE; USAGE_FILE when the file cannot be read any more
+ */
 export async function judge(
   { notary, hash, file: content, proof: saved, link, trust }: Question,
   send?: typeof fetch,
@@ -72,7 +75,7 @@ function isOfRecording(proof: Uint8Array): boolean {
   }
 }
 
-/** Nothing is shown as signed by a proof that is invalid, or that nobody vouches for. */
+/** Signer and time are not shown for a proof that is invalid, or that nobody vouches for. */
 function isSigned(outcome: Answer["outcome"]): boolean {
   return outcome !== "invalid" && outcome !== "untrusted";
 }

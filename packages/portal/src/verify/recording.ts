@@ -38,7 +38,7 @@ export interface RecordingFound extends SegmentsReport {
   readonly pieces: readonly (Span & { readonly start: number; readonly length: number })[];
   /**
    * For a redacted file: its signer, and the signer of the recording that its `parts` are from. `altered` and `added`
-   * parts are the former's.
+   * parts are attributed to the file's signer.
    */
   readonly redacted?: { readonly by: string; readonly recordedBy: string } | undefined;
 }

@@ -25,7 +25,7 @@ for (const { title, refused, ...forgery } of forgeries)
     assert.equal(await tryForgery(await open(rules), rules, forgery, firstDay + 60 * week * plays++), refused);
   });
 
-/** A register of its own, in a year of its own: a chain's clock never goes back. */
+/** Creates a separate register in a later year, since a chain's clock never goes back. */
 async function createStage(register?: Parameters<typeof rulesFor>[0]): Promise<Stage> {
   const { chain, deploy, open } = started;
   const rules = rulesFor(register, { chainId: chain.chainId, contract: await deploy() });

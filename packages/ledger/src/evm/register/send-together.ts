@@ -30,7 +30,7 @@ export function createSender(sender: Sender): SendTogether {
   async function sendBatch(calls: readonly Hex[]): Promise<void> {
     const data = encodeFunctionData({ abi, functionName: "takeAll", args: [calls] });
     if (await isSent(sender, data, 100_000 + Math.ceil(lengthOf(calls) * (gasPerByte ?? 0)))) return;
-    gasPerByte = undefined; // these steps take more than those before
+    gasPerByte = undefined; // these steps need more gas than the earlier ones
     for (const call of calls) {
       const own = await estimate(sender, call);
       if (own !== undefined) await isSent(sender, call, Math.ceil(1.2 * own));

@@ -1,4 +1,4 @@
-/** A rule file as the words that `RegisterRules.sol` loads. */
+/** Encodes a rule file as the 256-bit words that `RegisterRules.sol` loads. */
 import { AttestryError, encodeUtf8, sha256 } from "@attestry/core";
 import { allows, type EntryRule, nobody, type Party, type Rules, type StepRule } from "@attestry/core/register";
 import { encodeAbiParameters, keccak256, parseAbiParameters } from "viem";
@@ -57,7 +57,7 @@ export function ruleTable(rules: Rules, log: Party): RuleTable {
   };
 }
 
-/** What the contract keeps of these rules, and of who is in office. */
+/** The hash that the contract stores of these rules and their office holders. */
 export function hashOfRules(table: RuleTable): Hex {
   return keccak256(encodeAbiParameters(parseAbiParameters(rulesParameters), [table]));
 }
@@ -76,7 +76,7 @@ const termsParameters = parseAbiParameters("bytes32, bytes32, bytes32");
 export function termsInForce(table: Pick<RuleTable, "version" | "terms">): Hex {
   const { rules, log, page } = table.terms;
   const known = inForce.get(table);
-  if (known !== undefined) return known; // thousands of steps are sent by the same rules
+  if (known !== undefined) return known; // cached, since thousands of steps are sent under the same rules
   const hash = keccak256(encodeAbiParameters(termsParameters, [rules, log, page]));
   const made: Hex = `0x${hash.slice(2, 50)}${table.version.toString(16).padStart(16, "0")}`;
   inForce.set(table, made);

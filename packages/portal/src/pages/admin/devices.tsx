@@ -129,7 +129,7 @@ function Left({ words, report }: { readonly words: Words; readonly report: Devic
   const duration = useDuration();
   if (report === undefined) return <p>{words.leftUnknown}</p>;
   const { waiting, waitedFor, uploads, uploadBytes } = report;
-  const isRegistered = waiting === 0 || waitedFor < 5; // the newest segment is always on its way
+  const isRegistered = waiting === 0 || waitedFor < 5; // the newest segment is always still being registered
   if (isRegistered && uploads === 0) return <p>{words.leftNothing}</p>;
   return (
     <>
@@ -179,7 +179,7 @@ const units = [
   ["second", 1],
 ] as const;
 
-/** The largest unit of which there are two, rounded down. */
+/** Uses the largest unit that gives at least two, rounded down. */
 function inUnits(seconds: number): readonly [value: number, unit: (typeof units)[number][0]] {
   const [unit, length] = units.find(([, one]) => seconds >= 2 * one) ?? units[3];
   return [Math.floor(Math.max(0, seconds) / length), unit];

@@ -37,7 +37,7 @@ export function Amend(props: AmendProps): VNode | null {
   );
 }
 
-/** This browser's key, if it is enrolled under that name; otherwise whose name it is. */
+/** This browser's key, if it is enrolled under that name; otherwise the name that it is enrolled under. */
 async function keyOf(name: string): Promise<Signer | "another" | "notary"> {
   const enrolled = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);
   if (enrolled.some(({ isNotary }) => isNotary)) return "notary";
@@ -51,7 +51,7 @@ function Form({ words, statement, signer, onDone }: AmendProps & { readonly sign
   const [isTried, setTried] = useState(false);
   const [version, setVersion] = useState<Version>();
   const { busy, error, run } = useAction();
-  /** A second try sends the same statements: the first may have arrived. */
+  /** A retry sends the same statements, since the first attempt may have arrived. */
   const signed = useRef(new Map<string, Uint8Array[]>());
   const copies = useRemote(() => findCopies(statement), "copies").value ?? [];
   const others = copies.filter(({ subject }) => subject !== statement.subject);

@@ -43,7 +43,8 @@ export async function signAmendment(
   const { issuer, subject, digest } = statement;
   const targets = [statement];
   for (const { index } of (await findCopies(statement)).filter((one) => one.subject === subject)) {
-    const { statement: copy } = parseProofFile(await notary.proofFile(index)); // a summary is not enough for what is permanent
+    // The change is permanent, so the notary's summary is not enough.
+    const { statement: copy } = parseProofFile(await notary.proofFile(index));
     if (copy.issuer === issuer && copy.subject === subject && equalBytes(copy.digest, digest)) targets.push(copy);
   }
   const after = await notary.newestCheckpoint();

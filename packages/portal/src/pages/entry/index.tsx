@@ -46,7 +46,7 @@ export function Page({ words, route }: PageProps<EntryWords>): VNode {
   );
 }
 
-/** What a proof only claims must not become the page's title. */
+/** Whether the proof was verified. An unverified claim must not become the page's title. */
 function isProven({ report, outcome }: Answer): boolean {
   return report?.statement !== undefined && outcome !== "invalid" && outcome !== "untrusted";
 }

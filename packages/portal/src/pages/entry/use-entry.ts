@@ -39,7 +39,7 @@ export function useEntry(index: number): EntryView {
       latestRequest.current += 1;
       const own = latestRequest.current;
       const show = (next: EntryState): void => {
-        if (latestRequest.current === own) setState(next); // a later question has replaced this one
+        if (latestRequest.current === own) setState(next); // ignored if a later request has replaced this one
       };
       let hash: string | undefined;
       if (file !== undefined) {

@@ -1,7 +1,10 @@
 /** What an item of the list still needs: processing, the user, or nothing. */
 import type { Item } from "./item.ts";
 
-/** "unfinished" needs the user: to drop the file again, or to sign in. So does "undecided": to say whether it is registered again. */
+/**
+ * "unfinished": the user must drop the file again, or sign in. "undecided": the user must say whether to register it
+ * again.
+ */
 export type ItemStatus = "under way" | "unfinished" | "undecided" | "done" | "refused";
 
 export function itemStatus(item: Item): ItemStatus {

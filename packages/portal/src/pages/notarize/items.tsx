@@ -182,7 +182,7 @@ function Line({ words, item, decide, mayRead }: LineProps): VNode {
   const earlier = item.state === "signed" && status === "undecided" ? item.earlier : undefined;
   return (
     <li class={`items__one items__one--${status.replace(" ", "-")}`} data-state={state}>
-      <Icon key={status} name={icons[status]} /> {/* drawn anew: Chromium leaves the old colour */}
+      <Icon key={status} name={icons[status]} /> {/* a new element, since Chromium would keep the old colour */}
       <div class="items__words">
         <p class="items__name">{name}</p>
         {earlier === undefined ? (

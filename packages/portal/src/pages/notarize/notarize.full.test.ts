@@ -230,7 +230,8 @@ test("fifty scans with a reload half way: the page names the missing files, and 
   const folder = join(temporaryFolder(t), "scans");
   mkdirSync(folder);
   const paths = Array.from({ length: 50 }, (_, at) => join(folder, `scan ${at}.tif`));
-  for (const path of paths) writeFileSync(path, Buffer.concat([Buffer.alloc(30_000), randomBytes(40_000)])); // of one size
+  // All of the same size.
+  for (const path of paths) writeFileSync(path, Buffer.concat([Buffer.alloc(30_000), randomBytes(40_000)]));
   await page.getByText("Each file’s own name, without its extension").click();
   await dropPaths(page.locator(".file-drop"), paths.slice(0, 7));
   await page.getByText("7 of 7 registered").waitFor();

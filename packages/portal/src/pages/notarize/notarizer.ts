@@ -30,7 +30,10 @@ export interface NotarizerParts extends OutboxParts {
 }
 
 export interface Notarizer {
-  /** @param subjectOf the record number of a file; undefined for none @param keep undefined: not in the vault */
+  /**
+   * @param subjectOf Returns a file's record number; undefined for none.
+   * @param keep Undefined if the files are not stored in the vault.
+   */
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Sends signed, unanswered statements, including those of earlier visits, and resumes uploads. */
   resume(entries: readonly JournalEntry[]): void;

@@ -44,7 +44,7 @@ export interface Outbox {
 /** Sends everything that waits in a few requests, with retries while the notary is unreachable. */
 export function createOutbox({ notary, journal, trust, uploader, onItem, onTrouble }: OutboxParts): Outbox {
   const waiting = new Set<Signed>();
-  /** Those whose content the log did not have. */
+  /** The statements whose content was not in the log. */
   const fresh = new WeakSet<Signed>();
   let sending = false;
   let failures = 0;
@@ -62,7 +62,7 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
       }
     } catch (error) {
       const code = isAttestryError(error) ? error.code : "";
-      // Thousands of files reach the notary's rate limit, which only sets the pace.
+      // Thousands of files reach the notary's rate limit, which slows the sending but is no error.
       failures = code === "POLICY_RATE" ? 1 : failures + 1;
       if (code !== "POLICY_RATE") onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
       if (!closed) timer = setTimeout(sendAll, backOff(failures, 1000, longestPause));

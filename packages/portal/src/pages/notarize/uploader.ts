@@ -120,7 +120,8 @@ export function createUploader(parts: UploaderParts): Uploader {
     const own = { ...entry, tab: thisTab() };
     waiting.delete(entry.id);
     files.delete(entry.id);
-    void parts.journal.write(own).catch(() => {}); // the upload is recorded too, and then it counts
+    // The journal is written again with the upload, and only that write must succeed.
+    void parts.journal.write(own).catch(() => {});
     begin(own, file);
   }
 

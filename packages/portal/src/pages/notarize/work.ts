@@ -30,7 +30,10 @@ export interface WorkContext {
 export interface Work {
   /** Undefined for users who may not store objects. */
   readonly vault: VaultClient | undefined;
-  /** @param subjectOf the record number of a file; undefined for none @param keep undefined: not in the vault */
+  /**
+   * @param subjectOf Returns a file's record number; undefined for none.
+   * @param keep Undefined if the files are not stored in the vault.
+   */
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Answers for files whose content is in the log already. */
   decide(ids: readonly number[], decision: Decision): void;

@@ -88,7 +88,7 @@ export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>)
 
 /**
  * Signs with whichever passkey the person chooses. If this browser does not know it, the signature fits two keys, and
- * both are returned: nobody has the other one.
+ * both are returned. That is safe, since nobody has the private key of the wrong one.
  * @throws USAGE when the person declines
  */
 export async function signAsOwner(hash: Hash): Promise<PasskeyApproval[]> {

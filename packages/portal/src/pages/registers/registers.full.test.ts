@@ -95,7 +95,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
 test("an objection gives a reason and blocks the application, and a registrar ends both", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
-  let late = 25 * 86_400_000; // what is applied for now was applied for weeks ago
+  let late = 25 * 86_400_000; // from now on, applications are dated weeks ago
   const { server, ownTitle, apply, surveyor } = await startRegister(t, { portal: distFolder, clock: () => Date.now() - late }); // biome-ignore format: one line
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const signer = signerOf(privateKey);
@@ -135,7 +135,7 @@ test("an objection gives a reason and blocks the application, and a registrar en
   await registrar.getByText("It expires soon.").waitFor();
   await look(registrar, "work");
   await registrar.getByRole("link", { name: "Notice" }).click();
-  await registrar.getByText("Passkeys work on one address only").waitFor(); // it is open at 127.0.0.1
+  await registrar.getByText("Passkeys work on one address only").waitFor(); // the page is open at 127.0.0.1
   await registrar.locator("summary", { hasText: "Dismiss the objection" }).click();
   await registrar.getByLabel("Reason").first().fill("a notice takes nothing from the owner");
   await registrar.getByRole("button", { name: "Dismiss the objection" }).click();

@@ -100,7 +100,7 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   }
   await olga.getByRole("button", { name: "Issue an extract" }).click();
   const extract = [await save(olga, "Extract (PDF)"), await save(olga, "Proof file")];
-  const onPaper = `${site}/registers/land/extracts/KT4711?version=3`; // the QR code's
+  const onPaper = `${site}/registers/land/extracts/KT4711?version=3`; // the address in the QR code
   await sam.goto(onPaper);
   await sam.getByRole("heading", { name: "This extract is still current" }).waitFor();
 

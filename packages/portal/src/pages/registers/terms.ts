@@ -9,7 +9,7 @@ export function say(words: Readonly<Record<string, string>>, name: string): stri
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
 }
 
-/** Why an application was refused: by its code in the reader's language, else as the notary has it. */
+/** Why an application was refused: by its code in the reader's language, or else in the notary's own words. */
 export function whyRefused(
   { refusals }: Terms,
   { reason = "", message }: { readonly reason?: string; readonly message: string },

@@ -2,7 +2,7 @@
 import type { ObjectQuery, VaultClient } from "@attestry/core/client";
 import { search } from "../../api.ts";
 
-/** Where no object has the number as it was typed, the log says how it is spelled. */
+/** If no object has the number as it was typed, the log's search finds its registered spelling. */
 export async function findObjects(vault: VaultClient, query: ObjectQuery): ReturnType<VaultClient["find"]> {
   const exact = await vault.find(query);
   if (exact.objects.length > 0 || query.subject === undefined) return exact;

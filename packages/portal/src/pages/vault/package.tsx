@@ -48,7 +48,8 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob) 
       const { entryIndex, event } = read.given;
       const eventProof = await notary.proofFile(entryIndex);
       const proofFile = async (index: number) => (index === entryIndex ? eventProof : notary.proofFile(index));
-      events.unshift(await checkCustodyEvent(read, custody, { ...means, notary: { ...notary, proofFile } })); // what is packed is what is checked
+      // The bytes that are checked are those that are packed.
+      events.unshift(await checkCustodyEvent(read, custody, { ...means, notary: { ...notary, proofFile } }));
       const path = `custody/${entryIndex}.cbor`;
       files.push({ name: path, content: decodeBase64(event) });
       files.push({ name: `${path}.proof`, content: eventProof });

@@ -22,7 +22,7 @@ export function retentionState({ state, holds, retainUntil }: VaultObject): Rete
   return retainUntil !== undefined && Date.parse(retainUntil) > Date.now() ? "retained" : "whole";
 }
 
-/** Retention forever has a time beyond the year 9999, the last that the notary can write. @param at ISO 8601 */
+/** "Forever" is stored as the end of the year 9999, the last time that the notary can write. @param at ISO 8601 */
 export function isForever(at: string | undefined): boolean {
   return at !== undefined && Date.parse(at) >= Date.UTC(9999, 11, 31);
 }

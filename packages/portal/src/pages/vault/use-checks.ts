@@ -14,7 +14,10 @@ import { trustInput } from "../../verify/trust-store.ts";
 
 export type Checks = ReadonlyMap<string, CheckedEvent>;
 
-/** The results so far. They depend on the previous event, so an event after a closed gap is checked again. */
+/**
+ * The results so far. They depend on the previous event, so an event is checked again once its missing predecessor is
+ * loaded.
+ */
 export function checkOf(checks: Checks, read: ReadEvent): CheckedEvent | undefined {
   return checks.get(keyOf(read));
 }

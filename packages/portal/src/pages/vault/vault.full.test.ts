@@ -540,7 +540,7 @@ test("an unreachable notary, an ended session and damaged content have their own
   await page.unroute("**/content?**");
   const stored = globSync(`**/${id}`, { cwd: server.data })[0] ?? assert.fail("it is not on the disk");
   const ciphertext = readFileSync(join(server.data, stored));
-  // Damage in the third segment shows when sending has begun; in the second, before that.
+  // Damage in the third segment is detected after sending has begun; damage in the second, before.
   for (const [at, message] of [
     [2_500_000, "The copy is incomplete. Nothing was saved."],
     [1_500_000, "The stored data is damaged."],

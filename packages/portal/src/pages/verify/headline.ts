@@ -1,4 +1,4 @@
-/** The verdict's title and sentence, where the outcome's usual ones would say too much or too little. */
+/** The verdict's title and sentence, for cases in which the usual ones would overstate or understate the result. */
 import type { Span } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import { differences, isStrange, timeText } from "../../parts/recording/positions.ts";

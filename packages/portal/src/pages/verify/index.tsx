@@ -137,7 +137,7 @@ interface ReadingProps {
   onCancel(): void;
 }
 
-/** The file is read: for its thumbprint, or once more to see which parts of a recording it has. */
+/** The file is read: for its hash, or once more to see which parts of a recording it has. */
 function Reading({ words, stage, onCancel }: ReadingProps): VNode {
   const { kind, name, done, size } = stage;
   return (

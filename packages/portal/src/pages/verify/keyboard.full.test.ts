@@ -48,7 +48,8 @@ test("the focus is visible", async (t) => {
     const seen: string = await page.evaluate(() => {
       const element = document.activeElement;
       if (element === null || element === document.body) return "nothing";
-      const around = element.closest(".file-drop") ?? element; // its input is shown by what is around it
+      // The hidden input's focus is shown on the label around it.
+      const around = element.closest(".file-drop") ?? element;
       const { outlineStyle, outlineWidth } = getComputedStyle(around);
       return outlineStyle === "none" || outlineWidth === "0px" ? `${element.outerHTML} has no outline` : "seen";
     });

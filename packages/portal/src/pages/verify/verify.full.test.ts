@@ -1,4 +1,4 @@
-/** The verify page as a citizen meets it: each verdict in a real Chromium, against a real notary. */
+/** The verify page as a citizen uses it: each verdict in a real Chromium, against a real notary. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeVerifierKey, publicKey, sha256, signatureType } from "@attestry/core";
@@ -29,7 +29,7 @@ async function drop(page: Page, ...files: TestFile[]): Promise<void> {
   await page.locator(":is(.verify, .next) > .file-drop input").setInputFiles(files as never);
 }
 
-/** Waits for the verdict and gives its outcome, its title and the whole of its words. */
+/** Waits for the verdict, and returns its outcome, title and full text. */
 async function verdict(page: Page): Promise<{ outcome: string | null; title: string; words: string }> {
   const panel = page.locator(".verdict");
   await panel.waitFor();

@@ -106,7 +106,7 @@ export const terms = {
     ended: "Ended",
   },
   steps: {
-    /** After which nobody shall ask. */
+    /** The neutral name of any step that the reader may not see. */
     change: "Change",
     "take-over": "Import from an older register",
     register: "First registration",

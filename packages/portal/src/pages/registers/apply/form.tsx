@@ -186,7 +186,7 @@ function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): 
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));
   const at = wanted >= 0 ? wanted : givers.length === 1 ? 0 : -1;
   const giver = givers[at];
-  // A correction can be about anything; most steps that move a share are about just that.
+  // A correction can change anything, but most steps that move a share do only that.
   const isMove = giver !== undefined && (from !== null || !rule.change.includes("add"));
   const isEntryAlone = givers.length === 0 && form.ends.length === 0 && form.sets.length === 0 && !form.opens;
   return {

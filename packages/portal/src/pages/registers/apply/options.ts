@@ -88,9 +88,12 @@ function about(rule: StepRule, verb: string): string[] {
   return rule.change.flatMap((allowed) => (allowed.startsWith(`${verb} `) ? [allowed.slice(verb.length + 1)] : []));
 }
 
-/** Those that the record has; where the step may set any, also those that other steps of the register name. */
+/**
+ * The fields that can be set: those that the record has and, if the step may set any field, those that the register's
+ * other steps name.
+ */
 function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | undefined): string[] {
-  // With holders, "name" stands for theirs, which is asked for beside their share.
+  // In a register with holders, "name" is a holder's name, which the form asks for beside the share.
   const isParticular = (field: string): boolean => field !== "ranks" && !(field === "name" && rules.held.length > 0);
   if (!rule.change.includes("set")) return about(rule, "set").filter(isParticular);
   const named = Object.values(rules.steps).flatMap((one) => about(one, "set"));

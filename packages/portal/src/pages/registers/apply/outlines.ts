@@ -9,7 +9,7 @@ export interface Feature {
   readonly names: ReadonlySet<string>;
   /** The coordinates of its polygons. */
   readonly polygons: readonly unknown[];
-  /** Whether it is the outline of all of them together, and of none alone. */
+  /** Whether this is the outline of all the parcels together, rather than of a single one. */
   readonly isWhole?: boolean;
 }
 

@@ -30,7 +30,7 @@ export function Proposals({ words, register }: ProposalsProps): VNode | null {
   const inOffice = new Set<Party>(rules.amend.flat().flatMap((office) => rules.officials[office] ?? []));
   const approve = ({ text }: RulesProposal): Promise<boolean> =>
     run(async () => {
-      const { draft } = parseRules(text); // worked out here, from the text itself
+      const { draft } = parseRules(text); // computed here from the text, not taken from the notary
       await registers.approveRules(register, draft, await signWithPasskey(draft, inOffice));
       setReloads(reloads + 1);
     });

@@ -21,7 +21,7 @@ export interface PiecesProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly list: KnownList;
-  /** Shows it once its list is verified. */
+  /** Renders the recording once its segment list is verified. */
   children(recording: RecordingFound): VNode;
 }
 

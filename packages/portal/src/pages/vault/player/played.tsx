@@ -97,7 +97,8 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
             <RecordingPieces
               words={context.words.recording}
               recording={recording}
-              player={recording.isIntact ? player : undefined} // else nobody knows where the player has which second
+              // In a changed file, player time cannot be mapped to the recording's seconds.
+              player={recording.isIntact ? player : undefined}
             />
           );
         }}

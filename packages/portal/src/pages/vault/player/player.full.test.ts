@@ -32,7 +32,7 @@ async function startVault(t: TestContext): Promise<VaultServer | undefined> {
 interface Stored {
   readonly name: string;
   readonly type: string;
-  /** What is stored in the place of the recording. */
+  /** The content that is stored instead of the recording. */
   readonly content?: Uint8Array;
 }
 

@@ -14,7 +14,7 @@ import net.corda.core.contracts.TypeOnlyCommandData;
 import net.corda.core.crypto.Crypto;
 import net.corda.core.transactions.LedgerTransaction;
 
-/** The rules that every member checks before it signs an anchor, and a validating notary too. */
+/** The rules that every member, and a validating notary, checks before it signs an anchor. */
 public final class AnchorContract implements Contract {
 
   /** The command of {@link AnchorState}. It is here so that stored transactions can be read. */

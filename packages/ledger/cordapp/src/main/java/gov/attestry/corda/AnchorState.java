@@ -38,7 +38,7 @@ public final class AnchorState implements LinearState {
     return root;
   }
 
-  /** One for all anchors of a log. The size is the external part, so that vaults find an anchor by it. */
+  /** The same id for all anchors of a log. The size is the external part, so that vaults find an anchor by it. */
   @Override
   public UniqueIdentifier getLinearId() {
     return new UniqueIdentifier(Long.toString(size), idOf(origin));

@@ -11,8 +11,8 @@ import net.corda.core.crypto.SecureHash;
 import net.corda.core.identity.AbstractParty;
 
 /**
- * A checkpoint that its log has signed. Each anchor of a log consumes the one before it. A log is its origin together with its key, so
- * whoever uses the origin with another key begins another chain, and is in nobody's way.
+ * A checkpoint that its log has signed. Each anchor of a log consumes the one before it. A log is its origin together
+ * with its key, so whoever uses the origin with another key begins another chain, and blocks nobody.
  */
 @BelongsToContract(AnchorContract.class)
 public final class SignedAnchorState implements LinearState {
@@ -47,7 +47,7 @@ public final class SignedAnchorState implements LinearState {
     return root;
   }
 
-  /** One for all anchors of a log. The size is the external part, so that vaults find an anchor by it. */
+  /** The same id for all anchors of a log. The size is the external part, so that vaults find an anchor by it. */
   @Override
   public UniqueIdentifier getLinearId() {
     return new UniqueIdentifier(Long.toString(size), idOf(origin, logKey));

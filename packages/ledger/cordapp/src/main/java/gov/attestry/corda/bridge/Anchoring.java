@@ -83,7 +83,7 @@ final class Anchoring {
     askQuorum(members, "answer", member -> node.run(PATIENCE_FOR_ANSWER, ReachMember.class, member, log));
     SignedAnchorState newest = node.run(PATIENCE_FOR_ANSWER, FindNewestAnchor.class, log);
     if (newest != null && newest.getSize() >= anchor.getSize()) return;
-    // The notary refuses to have an anchor followed twice; a log's first follows none.
+    // The notary lets an anchor be consumed only once, but a log's first anchor consumes none.
     if (newest == null && node.isRunning(RecordAnchor.class)) {
       throw new NodeException("An anchor that was begun earlier is still at the notary.");
     }

@@ -30,7 +30,7 @@ public final class Drain {
       }
       for (StateMachineInfo flow : calls.stateMachinesSnapshot()) calls.killFlow(flow.getId());
     } catch (NodeException | RuntimeException failure) {
-      calls.setFlowsDrainingModeEnabled(false); // it would outlast a restart
+      calls.setFlowsDrainingModeEnabled(false); // draining mode would outlast a restart
       System.err.println(failure.getMessage());
       System.exit(1);
     }

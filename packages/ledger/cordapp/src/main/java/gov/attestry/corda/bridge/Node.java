@@ -48,7 +48,7 @@ final class Node {
     }
   }
 
-  /** Runs a flow to its end, or stops it when the time is over. */
+  /** Runs a flow to its end, or stops it at the time-out. */
   <T> T run(Duration patience, Class<? extends FlowLogic<T>> flow, Object... arguments) throws NodeException {
     FlowHandle<T> handle = start(flow, arguments);
     try {
@@ -59,7 +59,7 @@ final class Node {
     }
   }
 
-  /** The result of a flow, which goes on when the time is over. */
+  /** The result of a flow, which keeps running after the time-out. */
   <T> T await(FlowHandle<T> handle, Duration patience) throws NodeException {
     try {
       return handle.getReturnValue().get(patience.toMillis(), TimeUnit.MILLISECONDS);

@@ -44,7 +44,7 @@ final class Settings {
     return parseAddress(required("listen"));
   }
 
-  /** Where Prometheus asks. */
+  /** The address at which Prometheus scrapes the metrics. */
   Optional<InetSocketAddress> metrics() {
     return optional("metrics").map(Settings::parseAddress);
   }
@@ -54,7 +54,7 @@ final class Settings {
     return new InetSocketAddress(address.getHost(), address.getPort());
   }
 
-  /** Callers show it. */
+  /** The access token that callers must present. */
   String token() {
     return required("token");
   }

@@ -10,7 +10,7 @@ import net.corda.core.flows.FlowLogic;
 import net.corda.core.flows.StartableByRPC;
 import net.corda.core.transactions.SignedTransaction;
 
-/** The transactions of a log's anchors of one size: at most one, unless its very first was made twice. */
+/** The transactions of a log's anchors of one size: at most one, unless the first anchor was made twice. */
 @StartableByRPC
 public final class FindAnchors extends FlowLogic<List<SignedTransaction>> {
   private final UUID log;

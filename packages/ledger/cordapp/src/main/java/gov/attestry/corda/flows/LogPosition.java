@@ -3,7 +3,7 @@ package gov.attestry.corda.flows;
 import java.util.UUID;
 import net.corda.core.serialization.CordaSerializable;
 
-/** How far a node knows the anchors of a log. */
+/** The newest anchor of a log that a node knows. */
 @CordaSerializable
 public final class LogPosition {
   private final UUID log;
@@ -18,7 +18,7 @@ public final class LogPosition {
     return log;
   }
 
-  /** Of the newest anchor; 0 without any. */
+  /** The size of the newest anchor; 0 if there is none. */
   public long getSize() {
     return size;
   }

@@ -14,8 +14,8 @@ import net.corda.core.identity.Party;
 import net.corda.core.node.StatesToRecord;
 
 /**
- * Ends when the member has answered; who is down never does. A member that knows a newer anchor of the log hands it over, so that a node
- * which has lost its own goes on where it was.
+ * Ends when the member has answered; never, if it is down. A member that knows a newer anchor of the log sends it, so
+ * that a node which has lost its anchors can resume from there.
  */
 @InitiatingFlow
 @StartableByRPC

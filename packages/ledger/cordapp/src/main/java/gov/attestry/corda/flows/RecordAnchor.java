@@ -14,8 +14,8 @@ import net.corda.core.node.StatesToRecord;
 import net.corda.core.transactions.SignedTransaction;
 
 /**
- * Has an anchor notarised and keeps it. Never stop it in between: the notary would know the anchor, and this node could not follow it.
- * It goes on by itself after a restart.
+ * Has an anchor notarised and keeps it. Never stop it in between: the notary would know the anchor, and this node could
+ * not follow it. It resumes by itself after a restart.
  */
 @StartableByRPC
 public final class RecordAnchor extends FlowLogic<SignedTransaction> {

@@ -49,7 +49,7 @@ final class NetworkMap {
       SerializedBytes<NodeInfo> info = new SerializedBytes<>(node.get("info").binaryValue());
       DigitalSignature signature = new DigitalSignature(node.get("signature").binaryValue());
       SignedNodeInfo signed = new SignedNodeInfo(info, singletonList(signature));
-      signed.verified(); // a node would pass over it, and say so in its log alone
+      signed.verified(); // a node would ignore an invalid file, and report that only in its log
       nodes.put("nodeInfo-" + info.getHash(), signed);
     }
   }

@@ -49,7 +49,7 @@ final class NodeKeys {
     save(storeOf("JKS", "identity", "identity-private-key"), stores.resolve("nodekeystore.jks"));
     save(storeOf("JKS", "tls", "cordaclienttls"), stores.resolve("sslkeystore.jks"));
     save(storeOf("PKCS12", "bridge", "bridge"), stores.resolve("bridge.p12"));
-    // The node trusts every alias that begins so.
+    // The node trusts every alias with this prefix.
     KeyStore trusted = emptyStore("JKS");
     for (int at = 0; at < authorities.size(); at++) {
       trusted.setCertificateEntry("cordarootca" + (at == 0 ? "" : "-" + at), parseCertificate(authorities.get(at)));

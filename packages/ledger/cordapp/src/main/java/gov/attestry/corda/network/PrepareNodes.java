@@ -78,7 +78,7 @@ public final class PrepareNodes {
     String library = Party.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     byte[] version = new File(library).getName().getBytes(UTF_8);
     if (hasRun && holds(mark, version)) return;
-    // Half a database holds a lock that nobody releases. No node has started on it: it has no queues.
+    // A half-created database holds a lock that is never released. No node has started on it, since it has no queues.
     if (!Files.exists(mark) && !Files.exists(folder.resolve("artemis"))) Files.deleteIfExists(folder.resolve(DATABASE));
     if (!hasRun) Files.deleteIfExists(mark);
     if (!hasRun && emptyDatabase != null) Files.copy(emptyDatabase, folder.resolve(DATABASE));
