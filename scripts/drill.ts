@@ -55,8 +55,8 @@ async function drill(title: string, play: (scene: Scene) => Promise<void>): Prom
 }
 
 /**
- * Starts the notary `name`; the first one's keys are copied for the others. @throws with its output when it does not
- * start
+ * Starts the notary `name`; the first one's keys are copied for the others.
+ * @throws with its output when it does not start
  */
 async function startOne(scene: Scene, name: string, database = scene.database): Promise<RunningNotary> {
   const home = join(scene.folder, name);

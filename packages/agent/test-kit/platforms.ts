@@ -15,7 +15,7 @@ interface Scope {
   after(done: () => void | Promise<void>): void;
 }
 
-/** Why tests with pipes are skipped; false where there are pipes. */
+/** Why tests with pipes are skipped; false if there are pipes. */
 export const lacksPipes: string | false =
   spawnSync("mkfifo", ["--version"]).error === undefined ? false : "this system has no mkfifo";
 

@@ -6,7 +6,7 @@ import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Why tests with a TPM are skipped; false where there is one. */
+/** Why tests with a TPM are skipped; false if there is one. */
 export const lacksTpm: string | false = ["swtpm", "tpm2_quote"].every(
   (tool) => spawnSync(tool, ["--version"]).error === undefined,
 )

@@ -84,7 +84,7 @@ export interface QuorumNetwork {
   close(): Promise<void>;
 }
 
-/** A network of so many GoQuorum validators, with a block a second where there is something to put into it. */
+/** A network of this many GoQuorum validators, with a block a second where there is something to put into it. */
 export async function startQuorum(consensus: QuorumConsensus, count: number): Promise<QuorumNetwork> {
   const chainId = 1337;
   const folder = newFolder();

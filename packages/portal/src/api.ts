@@ -18,7 +18,11 @@ export async function fetchCertificate(index: number, language: string): Promise
 /** The number of empty pages to skip before asking the user whether to continue. */
 const maxEmptyPages = 30;
 
-/** The forgiving search. @param terms of `GET /v1/search` @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST */
+/**
+ * The forgiving search.
+ * @param terms of `GET /v1/search`
+ * @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST
+ */
 export async function search(terms: Readonly<Record<string, string>>): Promise<EntryPage> {
   const query = new URLSearchParams(terms);
   for (let skipped = 0; ; skipped++) {

@@ -143,8 +143,8 @@ function uint(value: number): Uint8Array {
 }
 
 /**
- * Fragmented MP4 as `attestry record` writes it of a camera's stream, by ffmpeg: what a player needs first, and then each second. Undefined
- * where there is no ffmpeg.
+ * Fragmented MP4 as `attestry record` writes it of a camera's stream, by ffmpeg: what a player needs first, and then
+ * each second. Undefined if there is no ffmpeg.
  */
 export function encodeFragments(
   seconds: number,

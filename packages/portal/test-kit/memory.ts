@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 
-/** Resident bytes of all of the browser's renderers; undefined where the system does not say (other than Linux). */
+/** Resident bytes of all of the browser's renderers; undefined if the system does not say (other than Linux). */
 async function rendererMemory(page: Page): Promise<number | undefined> {
   if (process.platform !== "linux") return undefined;
   const session = await page.context().browser()?.newBrowserCDPSession();

@@ -14,7 +14,10 @@ export interface Reading {
   collateral(context: AttestContext): Promise<Parts>;
 }
 
-/** @param data 64 bytes for the hardware to sign @throws UNAVAILABLE_EVIDENCE saying what is missing */
+/**
+ * @param data 64 bytes for the hardware to sign
+ * @throws UNAVAILABLE_EVIDENCE saying what is missing
+ */
 export type Read = (data: Uint8Array) => Promise<Reading>;
 
 export interface Fetched {

@@ -26,7 +26,10 @@ export interface PartReader {
   close(): Promise<void>;
 }
 
-/** @param onBytes called with the number of hashed bytes @throws the system's error, or one of code NOT_A_FILE */
+/**
+ * @param onBytes called with the number of hashed bytes
+ * @throws the system's error, or one of code NOT_A_FILE
+ */
 export async function openParts(path: string, onBytes: (count: number) => void): Promise<PartReader> {
   const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   const before = await file.stat();

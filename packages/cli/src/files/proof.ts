@@ -79,7 +79,11 @@ function remedy(path: string): string {
   return `: it is damaged, cut short, or another kind of file. Get the proof again: ${commandToRestore(path)}`;
 }
 
-/** The command that writes a proof file again. @param path ends in `.proof` @param given its file, if that is known */
+/**
+ * The command that writes a proof file again.
+ * @param path ends in `.proof`
+ * @param given its file, if that is known
+ */
 export function commandToRestore(path: string, given?: string): string {
   const beside = path.slice(0, -".proof".length);
   const file = given ?? (isFile(beside) ? beside : undefined);

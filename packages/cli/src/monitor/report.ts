@@ -89,7 +89,10 @@ export interface SignerOptions {
   readonly passphraseFile?: string;
 }
 
-/** @param ownKey used without `--key`, and created if it does not exist @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE */
+/**
+ * @param ownKey used without `--key`, and created if it does not exist
+ * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE
+ */
 export async function openReportSigner(
   { name, key, passphraseFile }: SignerOptions,
   ownKey: string,

@@ -53,7 +53,8 @@ export async function stateFile(
 }
 
 /**
- * A signed statement about content with that hash, as of now. @throws MALFORMED_STATEMENT when a claim is out of bounds
+ * A signed statement about content with that hash, as of now.
+ * @throws MALFORMED_STATEMENT when a claim is out of bounds
  */
 export function signDigest(
   digest: Uint8Array,

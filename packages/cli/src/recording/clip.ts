@@ -119,7 +119,10 @@ export async function copySegments(path: string, all: Recording, chosen: Recordi
   });
 }
 
-/** @param start the segment's offset in the file at `path` @throws VERIFY_DIGEST */
+/**
+ * @param start the segment's offset in the file at `path`
+ * @throws VERIFY_DIGEST
+ */
 export async function copySegment(
   content: Content,
   start: number,

@@ -58,7 +58,10 @@ export interface TypedSource {
   readonly keep?: string | undefined;
 }
 
-/** @param option a member's name as the user typed it @throws USAGE */
+/**
+ * @param option a member's name as the user typed it
+ * @throws USAGE
+ */
 export function sourceSettings(typed: TypedSource, option: (name: string) => string): SourceSettings {
   const { name, source, store = false, channels: isApart = false, headers } = typed;
   checkForm(option("name"), name, nameForm);

@@ -20,7 +20,12 @@ export function segmentSize(text: string, option = "--segment"): SegmentSize {
 
 const seconds: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3600 };
 
-/** A length of time as `15s`, `10min`, `1h`. @param least seconds @param most seconds @throws USAGE */
+/**
+ * A length of time as `15s`, `10min`, `1h`.
+ * @param least seconds
+ * @param most seconds
+ * @throws USAGE
+ */
 export function millisecondsFrom(
   text: string | undefined,
   option: string,

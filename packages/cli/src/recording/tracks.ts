@@ -40,7 +40,10 @@ export interface Tracks {
   readonly fragments: AsyncIterable<FragmentBytes>;
 }
 
-/** @param timescale ticks per second of the header that will contain the tracks @throws USAGE, USAGE_FILE */
+/**
+ * @param timescale ticks per second of the header that will contain the tracks
+ * @throws USAGE, USAGE_FILE
+ */
 export async function readTracks(path: string, tracks: readonly WantedTrack[], timescale: number): Promise<Tracks> {
   const chosen = tracks.flatMap(({ position }) => ["-map", `0:${position}`]);
   const numbers = tracks.flatMap(({ id }, at) => ["-streamid", `${at}:${id}`]);

@@ -46,7 +46,10 @@ export function tokenIfAny(options: AdministratorOptions): string | undefined {
   }
 }
 
-/** @param what describes the required token, for the error @throws POLICY_UNAUTHORISED when there is none */
+/**
+ * @param what describes the required token, for the error
+ * @throws POLICY_UNAUTHORISED when there is none
+ */
 export function withRole(options: RegisterOptions, what: string = "a token with the role registrar"): RegisterClient {
   return createRegisterClient({ url: serverUrl(options.server), token: bearerToken(options, what) });
 }

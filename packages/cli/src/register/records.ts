@@ -34,7 +34,7 @@ interface ReadRow {
   readonly row: number;
   readonly number: string;
   readonly state: string;
-  /** Undefined where the row has none. */
+  /** Undefined if the row has none. */
   readonly holder: OldHolder | undefined;
   /** Whether the table says what the holder's share is. */
   readonly hasShare: boolean;
@@ -137,7 +137,7 @@ function withoutControls(text: string): string {
 
 type TextOf = (source: Source | undefined) => Read;
 
-/** The name of the source's column; empty where it has several, or none. */
+/** The name of the source's column; empty if it has several, or none. */
 function headOf(source: Source | undefined): string {
   return Array.isArray(source) && source.length === 1 ? source[0] : "";
 }

@@ -24,7 +24,10 @@ interface Collected {
   readonly leaf: Uint8Array;
 }
 
-/** @returns how many were renewed @throws as `Sealer.seal` */
+/**
+ * @returns how many were renewed
+ * @throws as `Sealer.seal`
+ */
 export async function renewFiles(
   files: AsyncIterable<FoundFile>,
   sealer: Sealer,

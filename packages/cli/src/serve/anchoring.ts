@@ -132,8 +132,8 @@ export function accountFile(option: string | undefined, data: string): string {
 }
 
 /**
- * The sending account; its key is created if it does not exist and the caller allows it. @throws USAGE_FILE, NOT_FOUND,
- * MALFORMED_KEY
+ * The sending account; its key is created if it does not exist and the caller allows it.
+ * @throws USAGE_FILE, NOT_FOUND, MALFORMED_KEY
  */
 export async function openAccount(path: string, mayMake: boolean): Promise<EvmAccount> {
   const { createAccountFile, openAccountFile } = await import("@attestry/ledger/evm");

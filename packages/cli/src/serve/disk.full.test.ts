@@ -8,7 +8,7 @@ import { firstLine, type Json, temporaryHome } from "../../test-kit/program.ts";
 
 const attestry = join(import.meta.dirname, "../../bin/attestry");
 
-/** A small disk at `folder`, in a mount namespace that ends with the test. Undefined where that is not allowed. */
+/** A small disk at `folder`, in a mount namespace that ends with the test. Undefined if that is not allowed. */
 async function smallDisk(t: TestContext, folder: string) {
   mkdirSync(folder);
   const holder = spawn("sh", [

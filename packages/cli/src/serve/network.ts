@@ -5,7 +5,7 @@ import type { ChainAccess, MemberAccess } from "@attestry/network";
 import type { EvmLedgerSettings, LedgerConfig } from "@attestry/server";
 import { overNodes } from "./nodes.ts";
 
-/** @throws NOT_FOUND, USAGE where the folder has no such member's keys, UNAVAILABLE_LEDGER where its nodes do not run */
+/** @throws NOT_FOUND, USAGE if the folder has no such member's keys, UNAVAILABLE_LEDGER if its nodes do not run */
 export async function openNetwork(folder: string, member: string | undefined): Promise<MemberAccess> {
   const { openMember } = await import("@attestry/network");
   return openMember(resolve(folder), member);

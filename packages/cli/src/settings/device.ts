@@ -7,7 +7,7 @@ export function deviceTokenPath(dataFolder: string): string {
   return join(dataFolder, "device.token");
 }
 
-/** Undefined where no device was enrolled. @throws USAGE_FILE */
+/** Undefined if no device was enrolled. @throws USAGE_FILE */
 export function deviceToken(dataFolder: string): string | undefined {
   const path = deviceTokenPath(dataFolder);
   return existsSync(path) ? readText(path).trim() : undefined;

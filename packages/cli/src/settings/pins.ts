@@ -25,7 +25,8 @@ export interface NotedLogs extends Pins {
   matches(keys: LogKeys): boolean | undefined;
   /**
    * Pins the keys, durably. An existing pin only follows key changes, and a better source replaces a proof as its
-   * source. @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
+   * source.
+   * @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
    */
   add(keys: LogKeys, source: string): void;
   /** Pins keys that the user has confirmed, in place of any others. @throws as `add` */

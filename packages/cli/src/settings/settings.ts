@@ -16,8 +16,8 @@ import { fileError } from "../errors.ts";
 import { homeFolder } from "./home.ts";
 
 /**
- * The data folder: `--data`, $ATTESTRY_DATA, or ~/.attestry. Absolute; it need not exist. @throws USAGE when none is
- * set and there is no home folder
+ * The data folder: `--data`, $ATTESTRY_DATA, or ~/.attestry. Absolute; it need not exist.
+ * @throws USAGE when none is set and there is no home folder
  */
 export function dataFolder(option: string | undefined): string {
   const folder = option ? resolve(option) : usualDataFolder();
@@ -85,8 +85,8 @@ export function wholeNumber(text: string, name: string, min: number, max: number
 }
 
 /**
- * Parses an option's value with `read`: if it cannot be parsed, the command was called wrongly. @throws USAGE, and
- * other errors of `read`
+ * Parses an option's value with `read`: if it cannot be parsed, the command was called wrongly.
+ * @throws USAGE, and other errors of `read`
  */
 export function optionValue<T>(option: string, read: () => T): T {
   try {

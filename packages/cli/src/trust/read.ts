@@ -3,7 +3,10 @@ import { AttestryError, decodeTrustFile, parseTrustFile, type Trust } from "@att
 import type { Policy } from "@attestry/core/tlog";
 import { optionValue, readText } from "../settings/settings.ts";
 
-/** @param label how messages name the file @throws USAGE, USAGE_FILE */
+/**
+ * @param label how messages name the file
+ * @throws USAGE, USAGE_FILE
+ */
 export function readTrust(path: string, label: string = `--trust ${path}`): Trust {
   const text = readText(path, decodeTrustFile);
   if (/^[ \t]*quorum[ \t]/m.test(text))

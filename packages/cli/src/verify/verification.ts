@@ -84,8 +84,9 @@ export const exitOf: Readonly<Record<FileVerdict, ExitCode>> = {
 };
 
 /**
- * Verifies content with that hash by a given proof. @param source the proof's path @param segments the recording's
- * segments in the file
+ * Verifies content with that hash by a given proof.
+ * @param source the proof's path
+ * @param segments the recording's segments in the file
  */
 export async function verifyWithProof(
   proof: Uint8Array,

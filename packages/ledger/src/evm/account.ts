@@ -10,7 +10,10 @@ import { type PrivateKeyAccount, privateKeyToAccount } from "viem/accounts";
 /** Signs transactions; exposes its `address`, but not its key. */
 export type EvmAccount = PrivateKeyAccount;
 
-/** @param key 32 bytes. @throws MALFORMED_KEY when it is not valid on the curve */
+/**
+ * @param key 32 bytes.
+ * @throws MALFORMED_KEY when it is not valid on the curve
+ */
 export function createAccount(key: Uint8Array): EvmAccount {
   try {
     return privateKeyToAccount(`0x${Buffer.from(key).toString("hex")}`);

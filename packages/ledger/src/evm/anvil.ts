@@ -56,7 +56,8 @@ export async function fundOnAnvil({ url }: Pick<Anvil, "url">, account: string):
 }
 
 /**
- * Resolves when the node listens. @throws UNAVAILABLE_LEDGER when it cannot be started, e.g. because the port is in use
+ * Resolves when the node listens.
+ * @throws UNAVAILABLE_LEDGER when it cannot be started, e.g. because the port is in use
  */
 export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   let closing = false;

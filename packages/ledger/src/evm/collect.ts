@@ -16,7 +16,11 @@ import type { Connection } from "./finality.ts";
 import { readHeader } from "./header.ts";
 import { asRecord, parseData, toQuantity } from "./rpc.ts";
 
-/** The proof in the state after a block, checked. @param name the ledger's name @throws UNAVAILABLE_LEDGER */
+/**
+ * The proof in the state after a block, checked.
+ * @param name the ledger's name
+ * @throws UNAVAILABLE_LEDGER
+ */
 export async function collectAt(
   { rpc, chainId, contract }: Connection,
   name: string,

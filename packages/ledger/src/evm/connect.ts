@@ -22,7 +22,10 @@ export async function connect(options: ConnectOptions): Promise<ContractAt> {
   return connectTo(options, "AttestryAnchors", runtimeBytecode);
 }
 
-/** @param name of the contract @param code its expected code */
+/**
+ * @param name of the contract
+ * @param code its expected code
+ */
 export async function connectTo(options: ConnectOptions, name: string, code: Hex): Promise<ContractAt> {
   const rpc = openRpc(options.url);
   const { chainId } = options;

@@ -95,7 +95,8 @@ export function proposalIn({ topics }: Receipt): Hex {
 }
 
 /**
- * The proposal with that id; undefined when it was decided, or never existed. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
+ * The proposal with that id; undefined when it was decided, or never existed.
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
  */
 export async function readProposal(at: ContractAt, id: Hex): Promise<Proposal | undefined> {
   const proposal = await readAnyProposal(at, id);
@@ -103,8 +104,8 @@ export async function readProposal(at: ContractAt, id: Hex): Promise<Proposal | 
 }
 
 /**
- * Approves another member's proposal. @throws POLICY_LEDGER with the reason `not-a-member`, `UnknownProposal` or
- * `ProposalLapsed`
+ * Approves another member's proposal.
+ * @throws POLICY_LEDGER with the reason `not-a-member`, `UnknownProposal` or `ProposalLapsed`
  */
 export async function approveProposal(at: ContractAt, account: EvmAccount, id: Hex): Promise<Decision> {
   await call(at, account, encodeCall("approve", [id]));
@@ -130,8 +131,8 @@ export async function hasOtherLogKey(at: ContractAt, origin: string, { x, y }: L
 }
 
 /**
- * Replaces a log's key, with a signature of the current one; a writer sends it. @throws POLICY_LEDGER,
- * UNAVAILABLE_LEDGER
+ * Replaces a log's key, with a signature of the current one; a writer sends it.
+ * @throws POLICY_LEDGER, UNAVAILABLE_LEDGER
  */
 export async function rotateLogKey(
   at: ContractAt,
@@ -145,8 +146,8 @@ export async function rotateLogKey(
 }
 
 /**
- * Gives up a role of the sending account; a member's writers are removed too. @throws POLICY_LEDGER when it does not
- * have the role; UNAVAILABLE_LEDGER
+ * Gives up a role of the sending account; a member's writers are removed too.
+ * @throws POLICY_LEDGER when it does not have the role; UNAVAILABLE_LEDGER
  */
 export async function resignRole(at: ContractAt, account: EvmAccount, role: Role): Promise<void> {
   const { address } = account;

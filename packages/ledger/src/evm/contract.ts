@@ -34,8 +34,8 @@ type ViewName = ContractFunctionName<typeof abi, "view">;
 type CallName = ContractFunctionName<typeof abi, "nonpayable">;
 
 /**
- * Calls a view function of the contract, as of a block: a number or tag of the JSON-RPC encoding. @throws
- * UNAVAILABLE_LEDGER, POLICY_LEDGER when there is no contract
+ * Calls a view function of the contract, as of a block: a number or tag of the JSON-RPC encoding.
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER when there is no contract
  */
 export async function readContract<N extends ViewName>(
   { rpc, contract }: ContractAt,

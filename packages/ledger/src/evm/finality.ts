@@ -19,7 +19,8 @@ export interface Connection extends ContractAt {
 const bftMixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6365";
 
 /**
- * Detects the chain's finality rule from the newest block. @throws POLICY_LEDGER when it has none; UNAVAILABLE_LEDGER
+ * Detects the chain's finality rule from the newest block.
+ * @throws POLICY_LEDGER when it has none; UNAVAILABLE_LEDGER
  */
 export async function findFinality(rpc: Rpc): Promise<Finality> {
   const block = asRecord(await rpc.call("eth_getBlockByNumber", ["latest", false]), "the newest block");

@@ -71,7 +71,8 @@ async function findEvent(
 }
 
 /**
- * @param block a number or a tag of the JSON-RPC encoding. @throws UNAVAILABLE_LEDGER when the node does not have it
+ * @param block a number or a tag of the JSON-RPC encoding.
+ * @throws UNAVAILABLE_LEDGER when the node does not have it
  */
 export async function readBlockPosition(rpc: Rpc, block: string): Promise<BlockPosition> {
   const header = asRecord(await rpc.call("eth_getBlockByNumber", [block, false]), "the block");

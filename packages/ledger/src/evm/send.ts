@@ -52,7 +52,8 @@ const defaultPatience = 5;
 
 /**
  * Sends, resends or replaces the transaction, or does nothing while it is pending; call it again until the purpose is
- * achieved. Waits for no block. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, and the contract's errors (`refusalOf`)
+ * achieved. Waits for no block.
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, and the contract's errors (`refusalOf`)
  */
 export function sendTransaction(sending: Sending): Promise<SentTransaction> {
   return accounts.run([`${sending.chainId} ${sending.account.address}`], async () => {

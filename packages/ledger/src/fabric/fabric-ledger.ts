@@ -16,7 +16,7 @@ export interface FabricLedgerOptions extends ChannelOptions {
   readonly logKey: PublicKey;
   /** Hash of the block `proofsFrom`, in hexadecimal: nothing is sent to another channel of that name. Default: not checked */
   readonly firstBlock?: string | undefined;
-  /** A transaction that is in no block after so many milliseconds is sent again. Default 30,000. */
+  /** A transaction that is in no block after this many milliseconds is sent again. Default 30,000. */
   readonly patienceMs?: number | undefined;
 }
 

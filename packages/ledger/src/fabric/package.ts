@@ -20,7 +20,10 @@ export interface WrittenChaincode {
 
 const label = "attestry-anchors_1";
 
-/** @param address where the peers reach the program: host and port @param out is made where it does not exist */
+/**
+ * @param address where the peers reach the program: host and port
+ * @param out is made where it does not exist
+ */
 export async function writeChaincode(out: string, address: string): Promise<WrittenChaincode> {
   const connection = { address, dial_timeout: "10s", tls_required: false };
   const code = tar({ "connection.json": JSON.stringify(connection) });

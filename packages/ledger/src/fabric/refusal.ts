@@ -26,7 +26,10 @@ export function isAnswer(error: unknown): boolean {
   return isGatewayError(error) && error.code === status.unknown;
 }
 
-/** @param what was asked for: "endorse the anchor" @param peer its address, for people */
+/**
+ * @param what was asked for: "endorse the anchor"
+ * @param peer its address, for people
+ */
 export function explain(error: unknown, what: string, peer: string): unknown {
   if (!isGatewayError(error)) return error;
   const said = (error.details ?? []).map(({ mspId, message }) => `${mspId}: ${message}`).join("; ");

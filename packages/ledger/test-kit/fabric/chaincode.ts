@@ -40,7 +40,11 @@ export interface Simulation {
 }
 
 export interface RunningChaincode {
-  /** Runs a call over the state, and changes nothing there. @param input `protos.ChaincodeInput` @param proposal `protos.SignedProposal` */
+  /**
+   * Runs a call over the state, and changes nothing there.
+   * @param input `protos.ChaincodeInput`
+   * @param proposal `protos.SignedProposal`
+   */
   simulate(
     call: {
       readonly transaction: string;

@@ -1,4 +1,4 @@
-/** GPX 1.1 (topografix.com/GPX/1/1): the points of tracks; where there are none, of routes and waypoints. */
+/** GPX 1.1 (topografix.com/GPX/1/1): the points of tracks; if there are none, of routes and waypoints. */
 import type { Sighting } from "./position.ts";
 
 export function* readGpx(content: Uint8Array): Generator<Sighting> {

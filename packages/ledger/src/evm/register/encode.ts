@@ -31,7 +31,8 @@ const commitmentLength = 6 + 60;
 
 /**
  * The data of a call that takes the step, without approvals that the contract cannot check.
- * @param signer the log @param until when the log's signature ends, by the ledger's clock: seconds of Unix time
+ * @param signer the log
+ * @param until when the log's signature ends, by the ledger's clock: seconds of Unix time
  */
 export async function encodeTake(
   rules: Rules,

@@ -60,7 +60,11 @@ const pieceLength = 35;
 /** Milliseconds to wait for new rules to become final before the caller has to retry. */
 const longestFinality = 10_000;
 
-/** @param contract 0x and 40 digits @param log the party whose key admits steps @throws as `connect` */
+/**
+ * @param contract 0x and 40 digits
+ * @param log the party whose key admits steps
+ * @throws as `connect`
+ */
 export async function openRegisterLedger(
   options: EvmRegisterOptions,
   contract: string,

@@ -32,7 +32,10 @@ const words = ["", "losers", "owner", "taker", "holder", "applicant", "order"];
 const firstOffice = 16;
 const most = { states: 15, kinds: 16, steps: 128, offices: 48, needs: 8, choices: 2 } as const;
 
-/** @param log the party whose key admits steps @throws MALFORMED_RULES where the contract has no room for them */
+/**
+ * @param log the party whose key admits steps
+ * @throws MALFORMED_RULES if the contract has no room for them
+ */
 export function ruleTable(rules: Rules, log: Party): RuleTable {
   const { states, entries, steps, officials } = rules;
   const offices = Object.keys(officials);

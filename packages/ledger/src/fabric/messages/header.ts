@@ -33,7 +33,11 @@ export function buildHeader(
   });
 }
 
-/** `protos.Proposal`. @param input the chaincode's function, and its arguments @param now milliseconds since the epoch */
+/**
+ * `protos.Proposal`.
+ * @param input the chaincode's function, and its arguments
+ * @param now milliseconds since the epoch
+ */
 export function encodeProposal(
   sender: Sender,
   channelId: string,

@@ -57,7 +57,10 @@ export interface AnchorContents {
   readonly time: number;
 }
 
-/** @param status names the witnesses' keys @throws MALFORMED_* when it is not a proof file */
+/**
+ * @param status names the witnesses' keys
+ * @throws MALFORMED_* when it is not a proof file
+ */
 export async function readContents(bytes: Uint8Array, status: NotaryStatus | undefined): Promise<Contents> {
   const { statement, evidence, receipts } = parseProofFile(bytes);
   const target = leafHash(statement.entry);

@@ -17,7 +17,7 @@ export function whyRefused(
   return Object.hasOwn(refusals, reason) ? refusals[reason as keyof typeof refusals] : message;
 }
 
-/** A register's name: in the reader's language where there is one, else as its rule file has it. */
+/** A register's name: in the reader's language if there is one, else as its rule file has it. */
 export function titleOf(
   { registers }: Terms,
   { name, title }: { readonly name: string; readonly title: string },

@@ -4,7 +4,7 @@ import { readRange } from "../../../verify/recording.ts";
 import type { FeedSource } from "./feed.ts";
 import { beginsOf, readHeader } from "./fragments.ts";
 
-/** Undefined where the browser reads the content better by itself. @throws UNAVAILABLE_SERVER */
+/** Undefined if the browser reads the content better by itself. @throws UNAVAILABLE_SERVER */
 export async function findSource(recording: Recording, address: string): Promise<FeedSource | undefined> {
   const [first, ...segments] = segmentsOf(recording);
   if (startOf(recording).unit !== "seconds" || first?.duration !== 0 || typeof MediaSource === "undefined")
