@@ -13,7 +13,7 @@ test("npm run dev restarts the notary when a source changes, and serves it at th
   const dev = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(dev, "exit");
   t.after(async () => {
-    dev.kill("SIGTERM");
+    dev.kill("SIGINT");
     await exited;
     rmSync(data, { recursive: true, force: true });
   });
@@ -37,6 +37,6 @@ test("npm run dev restarts the notary when a source changes, and serves it at th
   assert.notEqual(await awaitLine(/^sign in (\S+)/), firstLink, "each start prints a new link");
   assert.equal(await readOrigin(), origin);
 
-  dev.kill("SIGTERM");
+  dev.kill("SIGINT");
   assert.deepEqual(await exited, [0, null]);
 });
