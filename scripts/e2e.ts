@@ -58,7 +58,7 @@ function attestry(...args: string[]): { code: number; out: string } {
 }
 
 async function startNotary(port: number): Promise<void> {
-  // The README's first command. npm passes what follows `--` on.
+  // The README's command for a notary. npm passes what follows `--` on.
   notary = spawn("npm", ["run", "--silent", "up", "--", "--data", data, "--port", String(port)], {
     cwd: clone,
     stdio: ["ignore", "pipe", "inherit"],
