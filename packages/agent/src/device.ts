@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import {
   type AttestryError,
   type EndReason,
@@ -13,6 +13,8 @@ import {
   parseStatement,
   type QuotedCheckpoint,
 } from "@attestry/core";
+import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
+import { makeFolder } from "@attestry/files";
 import { openEvidenceStore } from "./attest/evidence-store.ts";
 import type { Attester } from "./attester.ts";
 import type { Piece, SegmentSize } from "./cutter.ts";
@@ -60,6 +62,10 @@ export interface Source {
   readonly longest?: number | undefined;
   /** Path of existing content. Without it, the content is written into the folder. */
   readonly path?: string | undefined;
+  /** Of existing content: its path below a watched folder, with slashes. Default: the file's name. */
+  readonly name?: string | undefined;
+  /** Of existing content: 2 for the second content under that name, and so on. */
+  readonly version?: number | undefined;
   /** Extension of the written file: ".mp4". */
   readonly extension?: string | undefined;
   readonly contentType?: string | undefined;
@@ -97,7 +103,8 @@ export function openDevice(options: DeviceOptions): Device {
   const onMark = (mark: Mark): void => tally.onMark(mark);
 
   function conclude(head: Head, proof: Uint8Array | undefined): void {
-    const proofPath = `${join(folder, head.path.split(/[\\/]/).at(-1) ?? head.path)}.proof`;
+    const { file = fileNameOf(head.path), version = 1 } = parseFileSubject(head.subject) ?? {};
+    const proofPath = proofPathOf(folder, file, version);
     const marks = spool.marks(head.id);
     if (marks.length === 0) return; // the file was recorded again meanwhile
     const whole = recordingProof(head.statement, marks, proof, notes.get(head.id), evidence.find(marks[0]));
@@ -108,7 +115,8 @@ export function openDevice(options: DeviceOptions): Device {
       spool.freeRoom();
       options.writeProof(proofPath, whole);
     }
-    for (const { id, path } of spool.list()) if (path === head.path && id < head.id) forget(id);
+    for (const { id, path, subject } of spool.list())
+      if (path === head.path && subject === head.subject && id < head.id) forget(id);
     if (proof !== undefined) forget(head.id, options.stores ? { path: head.path, proof: proofPath } : undefined);
     options.onProof({ path: head.path, proof: proofPath, isRegistered: proof !== undefined });
   }
@@ -136,16 +144,19 @@ export function openDevice(options: DeviceOptions): Device {
     registrar.offer(head);
   }
 
-  async function begin({ path, extension = "", contentType, segment }: Source): Promise<Recorder> {
+  async function begin(source: Source): Promise<Recorder> {
+    const { path, extension = "", contentType, segment, version = 1 } = source;
     const after = await options.newestCheckpoint();
     const time = Math.max(0, Math.round(clock.now()));
     const taken = new Set(spool.list().map((one) => one.path)); // a power cut may have come before the file was made
     const kept = path === undefined ? freePath(folder, `${name}-${compactTime(time)}`, extension, taken) : undefined;
     const content = path ?? (kept as string);
-    const before = latest?.path === content ? latest.before : previous();
-    latest = { path: content, before };
-    const subject = content.split(/[\\/]/).at(-1) ?? name;
-    const described = { path: content, subject: path === undefined ? subject : `${name}/${subject}`, contentType };
+    const file = source.name ?? fileNameOf(content);
+    const subject = path === undefined ? file : encodeFileSubject({ device: name, file, version });
+    makeFolder(dirname(proofPathOf(folder, file, version)));
+    const before = latest?.subject === subject ? latest.before : previous();
+    latest = { subject, before };
+    const described = { path: content, subject, contentType };
     const recording = { ...described, id: spool.begin(described) };
     if (kept !== undefined) await (await open(kept, "wx")).close(); // after the spool entry, or a power cut would orphan it
     const { makeRoom } = options;
@@ -171,7 +182,7 @@ export function openDevice(options: DeviceOptions): Device {
   }
 
   /** A file that is recorded again replaces its first recording in the chain. */
-  let latest: { readonly path: string; readonly before: Uint8Array | undefined } | undefined;
+  let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
   const left: readonly Spooled[] = spool.list(); // by earlier runs
   return {
@@ -218,6 +229,15 @@ export function openDevice(options: DeviceOptions): Device {
       spool.close();
     },
   };
+}
+
+/** The first content under a name has FILE.proof, the next FILE.proof.1, and so on. */
+export function proofPathOf(folder: string, file: string, version: number): string {
+  return `${join(folder, file)}.proof${version === 1 ? "" : `.${version - 1}`}`;
+}
+
+function fileNameOf(path: string): string {
+  return path.split(/[\\/]/).at(-1) ?? path;
 }
 
 /** Splits a piece so that no part makes more than a few segments. */

@@ -4,13 +4,14 @@ export { type AttesterKind, type AttesterOptions, attesterKinds, openAttester } 
 export { type Attester, noAttester } from "./attester.ts";
 export { type ConnectionOptions, openConnection, type RecorderConnection } from "./connection.ts";
 export type { Piece, SegmentSize } from "./cutter.ts";
-export { type Device, type DeviceOptions, openDevice, type Recorded, type Source } from "./device.ts";
-export { type RecorderHealth, readHealth } from "./health/health.ts";
+export { type Device, type DeviceOptions, openDevice, proofPathOf, type Recorded, type Source } from "./device.ts";
+export { type FolderHealth, type RecorderHealth, readHealth } from "./health/health.ts";
 export { reportHealth } from "./health/report.ts";
 export { type HealthAddress, type HealthServer, serveHealth } from "./health/serve.ts";
 export { type Clock, systemClock } from "./recorder.ts";
 export type { NotaryConnection } from "./registrar.ts";
 export type { Identity } from "./signing.ts";
+export { endsEarly, isAppendOnly } from "./sources/containers.ts";
 export { type Feed, fetchFeed } from "./sources/feed.ts";
 export { hasFfmpeg, noFfmpeg, openStream, type Stream } from "./sources/ffmpeg.ts";
 export { headerLength, splitFragments } from "./sources/fragments.ts";

@@ -114,6 +114,10 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   let playing = 0;
   let fullSince: number | undefined;
   let nextTry = 0;
+  /** Whether the content has its own times. The clock then says nothing about it, however slowly it is read. */
+  let isSelfTimed = false;
+  /** A pause while a file is read or copied is no gap in what was recorded. */
+  const isLive = options.keeps || segment.unit === "seconds";
 
   let signing: Promise<void> | undefined;
   let failure: unknown;
@@ -185,6 +189,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
     async write(piece) {
       if (failure !== undefined) throw failure;
       const now = elapsed();
+      isSelfTimed ||= piece.at !== undefined && !options.keeps;
       const at = piece.at ?? Math.max(now, piece.notBefore ?? 0);
       if (!(await writePiece(piece.bytes))) {
         if (fullSince === undefined) cutter.end(at);
@@ -193,6 +198,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
       }
       if (fullSince !== undefined) gap("disk-full", at);
       else if (
+        isLive &&
         piece.at === undefined &&
         now - lastArrival >= Math.max(silence, 2 * playing, segment.unit === "seconds" ? 2 * segment.size : 0)
       )
@@ -203,7 +209,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
       [lastCame, lastArrival] = [at, now];
       if (pending.length > 1000) await signing;
     },
-    tick: () => cutter.tick(elapsed()),
+    tick: () => (isSelfTimed ? undefined : cutter.tick(elapsed())),
     gap,
     async end(reason) {
       if (fullSince !== undefined) gap("disk-full", elapsed());

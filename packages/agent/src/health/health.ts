@@ -4,6 +4,16 @@ import { statfsSync } from "node:fs";
 import type { Device } from "../device.ts";
 import type { Uploads } from "../upload/queue.ts";
 
+/** The files of a watched folder that have no proof. */
+export interface FolderHealth {
+  /** Not complete yet, or not compared with their proofs yet. */
+  readonly waiting: number;
+  /** Hidden, empty and temporary files, and links. */
+  readonly passedOver: number;
+  /** Files that were edited or cannot be signed, one message each. */
+  readonly alarms: readonly string[];
+}
+
 export interface SourceHealth {
   readonly name: string;
   /** Why nothing can be recorded; undefined while it can. */
@@ -19,6 +29,8 @@ export interface SourceHealth {
   readonly waitedFor: number;
   /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
   readonly receiptAfter?: number | undefined;
+  /** Of a watched folder. */
+  readonly files?: FolderHealth | undefined;
 }
 
 export interface RecorderHealth {
@@ -37,6 +49,7 @@ export interface RunningSource {
   readonly name: string;
   readonly device: Pick<Device, "status">;
   readonly trouble: string | undefined;
+  readonly files?: FolderHealth | undefined;
 }
 
 export interface HealthParts {
@@ -59,6 +72,7 @@ export function readHealth({ folder, running, uploads, clockError }: HealthParts
   const why = running.map(({ device }) => device.status().trouble).find((one) => one !== undefined);
   const problems = [
     ...sources.flatMap(({ name, trouble }) => (trouble === undefined ? [] : [`${name} is not recording: ${trouble}.`])),
+    ...sources.flatMap(({ name, files }) => files?.alarms.map((alarm) => `${name}: ${alarm}`) ?? []),
     ...(waitedFor > longWait || why?.facts.retry === false // a refusal does not go away by itself
       ? [`Nothing was registered for ${duration(waitedFor)}. ${why?.message ?? ""}`.trim()]
       : []),
@@ -70,11 +84,11 @@ export function readHealth({ folder, running, uploads, clockError }: HealthParts
   return { problems, sources, uploads: uploads?.waiting() ?? { recordings: 0, bytes: 0 }, disk, clockAhead };
 }
 
-function healthOf({ name, trouble, device }: RunningSource): SourceHealth {
+function healthOf({ name, trouble, files, device }: RunningSource): SourceHealth {
   const { segments, bytes, gaps, lastSegment, waiting, waitedFor, receipts } = device.status();
   const sorted = receipts.toSorted((a, b) => a - b);
   return {
-    ...{ name, trouble, segments, bytes, gaps, waiting, waitedFor: Math.round(waitedFor) },
+    ...{ name, trouble, files, segments, bytes, gaps, waiting, waitedFor: Math.round(waitedFor) },
     lastSegment: lastSegment === undefined ? undefined : new Date(lastSegment).toISOString(),
     receiptAfter: sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * 0.99))],
   };

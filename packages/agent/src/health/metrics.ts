@@ -16,6 +16,21 @@ const ofSources: readonly Metric<SourceHealth>[] = [
   ["waiting_segments", "Segments that are not registered yet.", ({ waiting }) => waiting],
   ["waiting_seconds", "Age of the oldest unregistered segment.", ({ waitedFor }) => waitedFor],
   [
+    "files_waiting",
+    "Files of a watched folder that are not complete or not checked yet.",
+    ({ files }) => files?.waiting,
+  ],
+  [
+    "files_passed_over",
+    "Files of a watched folder that are hidden, empty or temporary.",
+    ({ files }) => files?.passedOver,
+  ],
+  [
+    "files_refused",
+    "Files of a watched folder that were edited or cannot be signed.",
+    ({ files }) => files?.alarms.length,
+  ],
+  [
     "receipt_seconds",
     "99th percentile of the time from a segment's end to its receipt.",
     ({ receiptAfter }) => receiptAfter,

@@ -19,6 +19,11 @@ export function healthPage({ problems, sources, uploads, disk, clockAhead }: Rec
       ? '<p class="state">Recording. No action needed.</p>'
       : `<div class="state problem">${problems.map((one) => `<p>${escaped(one)}</p>`).join("")}</div>`;
   const facts = [
+    ...sources.flatMap(({ name, files }) =>
+      files === undefined
+        ? []
+        : [[`Files of ${escaped(name)}`, `${files.waiting} waiting, ${files.passedOver} passed over`]],
+    ),
     ["Waiting for the vault", uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${size(uploads.bytes)})`],
     ["Free disk space", `${size(disk.free)} of ${size(disk.size)}`],
     ["Clock", clockAhead === 0 ? "right" : `${duration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`],

@@ -6,8 +6,17 @@ import type { Piece } from "../cutter.ts";
 
 const lookEvery = 200;
 
-/** Ends after `quiet` milliseconds without a write, or when `stop` aborts. @throws the system's errors */
-export async function* readGrowing(path: string, quiet: number, stop: AbortSignal): AsyncGenerator<Piece> {
+/**
+ * Ends when the file is finished, or when `stop` aborts.
+ * @param quiet the milliseconds without a write after which it is finished, or a test of them
+ * @throws the system's errors
+ */
+export async function* readGrowing(
+  path: string,
+  quiet: number | ((idle: number) => Promise<boolean>),
+  stop: AbortSignal,
+): AsyncGenerator<Piece> {
+  const isFinished = typeof quiet === "number" ? async (idle: number): Promise<boolean> => idle >= quiet : quiet;
   const file: FileHandle = await open(path, "r");
   try {
     for (let [at, last] = [0, performance.now()]; ; ) {
@@ -16,7 +25,7 @@ export async function* readGrowing(path: string, quiet: number, stop: AbortSigna
         at += bytesRead;
         last = performance.now();
         yield { bytes: buffer.subarray(0, bytesRead) };
-      } else if (stop.aborted || performance.now() - last >= quiet) return;
+      } else if (stop.aborted || (await isFinished(performance.now() - last))) return;
       else await pause(lookEvery, { signal: stop });
     }
   } finally {

@@ -165,13 +165,11 @@ async function verifyFiles(
     onLoneProof: inventory.addLoneProof,
   };
   for await (const outcomes of gathered(hashFiles(walkFiles(paths, events, proofs, exclude), progress.addBytes))) {
-    for (const { file, digest } of outcomes) {
-      inventory.addFile(proofPathFor(file), digest);
-      if (!inDetail) rows.add(file.path, locateProof(file)?.path);
-    }
+    for (const { file, digest } of outcomes) inventory.addFile(proofPathFor(file), digest);
     for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying)) {
       progress.addFiles(1);
       progress.clear();
+      if (!inDetail && !isAttestryError(report)) rows.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
       else {
         summary.add(show(path, report, output, inDetail), report);

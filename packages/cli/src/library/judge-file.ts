@@ -9,6 +9,7 @@ import { rehasher } from "../renew/rehash.ts";
 import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { withRestoreHint } from "../verify/restore-hint.ts";
+import { proofOfVersion, withSameName } from "../verify/same-name.ts";
 import { findSegments } from "../verify/segments.ts";
 import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
 
@@ -22,6 +23,16 @@ export interface ProofLocation {
 
 /** @param path undefined for content that cannot be read again */
 export async function judgeFile(
+  path: string | undefined,
+  whole: Uint8Array,
+  location: ProofLocation | undefined,
+  verifying: VerifyContext,
+): Promise<FileReport> {
+  const own = location?.required === false ? { ...location, path: proofOfVersion(location.path, whole) } : location;
+  return withSameName(await judgeByProof(path, whole, own, verifying), location?.path, verifying);
+}
+
+async function judgeByProof(
   path: string | undefined,
   whole: Uint8Array,
   location: ProofLocation | undefined,

@@ -1,6 +1,15 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { watch } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
@@ -23,6 +32,16 @@ async function recorded(
   const files = readdirSync(folder).filter((file) => !file.startsWith("."));
   assert.equal(files.length, 2, stderr);
   return { folder, file: join(folder, files.find((file) => !file.endsWith(".proof")) ?? ""), code };
+}
+
+/** One packet of 16 bytes a second: MAVLink 1, without a payload. */
+function flightLog(seconds: number): Buffer {
+  const packets = Array.from({ length: seconds }, (_, second) => {
+    const packet = Buffer.alloc(16);
+    packet.writeBigUInt64BE(BigInt(second) * 1_000_000n);
+    return packet.fill(0xfe, 8, 9);
+  });
+  return Buffer.concat(packets);
 }
 
 async function verified(file: string, ...options: string[]): Promise<Json> {
@@ -117,20 +136,81 @@ test("a file that is copied into the folder is timed by its own timestamps, not 
   const child = start(["record", camera, "--name", "drone", "--out", out, ...notaryArgs], { home });
   t.after(() => child.kill("SIGKILL"));
   await once(child.stderr as Readable, "data"); // it has started watching
-  const packets = Array.from({ length: 60 }, (_, second) => {
-    const packet = Buffer.alloc(16); // MAVLink 1, without a payload
-    packet.writeBigUInt64BE(BigInt(second) * 1_000_000n);
-    return packet.fill(0xfe, 8, 9);
-  });
   const log = join(camera, "flight.tlog");
-  writeFileSync(log, Buffer.concat(packets));
+  writeFileSync(log, flightLog(60));
   await once(child.stdout as Readable, "data");
   child.kill("SIGINT");
   assert.equal((await once(child, "exit"))[0], 0);
-  packets[30]?.fill(7, 9);
-  writeFileSync(log, Buffer.concat(packets));
+  writeFileSync(log, flightLog(60).fill(7, 30 * 16 + 9, 31 * 16));
   const { segments } = await verified(log, "--proof", join(out, "flight.tlog.proof"));
   assert.deepEqual([segments.unit, segments.altered], ["seconds", [{ from: 30, to: 32 }]]);
+});
+
+test("the dock signs each complete file of a card once, never an edit, and a reused name as a further recording", async (t) => {
+  const [card, out] = [join(home, "card"), join(home, "card-proofs")];
+  const at = (name: string): string => join(card, "DCIM/100MEDIA", name);
+  const proofOf = (name: string): string => join(out, "DCIM/100MEDIA", `${name}.proof`);
+  const box = (type: string, body: Uint8Array): Buffer => {
+    const header = Buffer.from(`....${type}`);
+    header.writeUInt32BE(8 + body.length);
+    return Buffer.concat([header, body]);
+  };
+  const video = (seed: number): Buffer =>
+    Buffer.concat([box("ftyp", noise(8, 1)), box("mdat", noise(3_500_000, seed)), box("moov", noise(100, seed))]);
+  mkdirSync(at(""), { recursive: true });
+  writeFileSync(at("EDITED.MP4"), video(1));
+  writeFileSync(at("REUSED.MP4"), video(2));
+  writeFileSync(at("REUSED.SRT"), "1\n00:00:00,000 --> 00:00:01,000\n");
+  writeFileSync(at("SLOW.tlog"), flightLog(2));
+  writeFileSync(at("CUT.MP4"), video(3).subarray(0, 2_000_000));
+  writeFileSync(at("NEXT.MP4.part"), video(4));
+  const child = start(["record", card, "--name", "unit-12", "--out", out, ...notaryArgs], { home });
+  t.after(() => child.kill("SIGKILL"));
+  let said = "";
+  const hears = async (...all: readonly RegExp[]): Promise<void> => {
+    while (!all.every((one) => one.test(said))) await once(child, "said");
+  };
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on("data", (text) => {
+      said += text;
+      child.emit("said");
+    });
+  await hears(/NEXT\.MP4\.part is passed over/);
+  appendFileSync(at("SLOW.tlog"), flightLog(4).subarray(32));
+  await hears(/EDITED\.MP4\.proof/, /REUSED\.MP4\.proof/, /REUSED\.SRT\.proof/, /SLOW\.tlog\.proof/);
+  assert.equal(existsSync(proofOf("CUT.MP4")), false);
+
+  const firstProofs = ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name)));
+  appendFileSync(at("CUT.MP4"), video(3).subarray(2_000_000));
+  writeFileSync(at("EDITED.MP4"), video(1).fill(0, 300_000, 300_004));
+  writeFileSync(at("REUSED.MP4"), video(5));
+  for (const name of ["EDITED.MP4", "REUSED.MP4"]) utimesSync(at(name), 1e9, 1e9); // as a copy that keeps the camera's time
+  await hears(/EDITED\.MP4 was changed after it was signed/, /REUSED\.MP4\.proof\.1/, /CUT\.MP4\.proof/);
+  child.kill("SIGINT");
+  assert.equal((await once(child, "close"))[0], 1);
+  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are passed over: 1\./);
+  assert.deepEqual(
+    ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name))),
+    firstProofs,
+  );
+
+  const { values } = await runJson(["verify", card, "--proof", out, "--exclude", "*.part", ...notaryArgs], { home });
+  const verdicts = values.map(({ file, verdict }) => `${file.split("/").at(-1)} ${verdict}`);
+  const others = ["REUSED.MP4", "REUSED.SRT", "SLOW.tlog"].map((name) => `${name} verified`);
+  assert.deepEqual(verdicts.sort(), ["CUT.MP4 verified", "EDITED.MP4 altered", ...others]);
+  const reused = values.find(({ file }) => file === at("REUSED.MP4"));
+  assert.match(
+    reused.summary,
+    /other content under this file name: earlier, as unit-12\/DCIM\/100MEDIA\/REUSED\.MP4\./,
+  );
+  const first = join(home, "first.mp4");
+  writeFileSync(first, video(2));
+  writeFileSync(`${first}.proof`, firstProofs[1] as Buffer);
+  const [alone] = (await runJson(["verify", first, ...notaryArgs], { home })).values;
+  assert.match(alone.summary, /later, as unit-12#2\/DCIM\/100MEDIA\/REUSED\.MP4\./);
+  writeFileSync(at("SLOW.tlog"), flightLog(4).fill(7, 60));
+  const { segments } = await verified(at("SLOW.tlog"), "--proof", proofOf("SLOW.tlog"));
+  assert.deepEqual(segments.altered, [{ from: 2, to: 3 }]);
 });
 
 test("it records while offline, and the next run registers it", async (t) => {

@@ -1,5 +1,5 @@
 /** One source that is being recorded. */
-import { type Device, type MqttLibrary, type Piece, splitFragments } from "@attestry/agent";
+import { type Device, type FolderHealth, type MqttLibrary, type Piece, splitFragments } from "@attestry/agent";
 import type { SourceSettings } from "./settings.ts";
 
 export interface Recording extends SourceSettings {
@@ -14,6 +14,8 @@ export interface Recording extends SourceSettings {
   note(text: string): void;
   /** Called with the reason for an outage, and with undefined on recovery. */
   onTrouble(why: string | undefined): void;
+  /** Called after each look at a watched folder. */
+  onFiles(files: FolderHealth): void;
 }
 
 /**

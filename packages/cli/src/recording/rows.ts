@@ -40,7 +40,7 @@ export function createRows(): Rows {
       if (recording === undefined || statement === undefined || !isWhole(recording)) return;
       for (const root of rootsOf(recording)) known.add(root);
       const { time, previous } = startOf(recording);
-      const device = `${statement.issuer} ${statement.subject.replace(/(-\d{8}T\d{6}Z|\/).*$/, "")}`;
+      const device = `${statement.issuer} ${statement.subject.replace(/(-\d{8}T\d{6}Z|[#/]).*$/, "")}`;
       made.push({ file, device, time, previous: previous && encodeHex(previous) });
     },
     afterMissing() {

@@ -4,6 +4,7 @@ import { existsSync, renameSync } from "node:fs";
 import {
   type Attester,
   type Device,
+  type FolderHealth,
   type HealthServer,
   type MqttLibrary,
   openDevice,
@@ -42,6 +43,7 @@ export interface RecorderTarget {
 interface Running extends SourceSettings {
   readonly device: Device;
   trouble: string | undefined;
+  files?: FolderHealth;
 }
 
 /** Milliseconds that the end of a recording waits for the notary. The rest is registered at the next start. */
@@ -153,13 +155,16 @@ async function recordOne(
     if (why === undefined && running.trouble !== undefined) note("Recording resumed.");
     running.trouble = why;
   };
+  const onFiles = (files: FolderHealth): void => {
+    running.files = files;
+  };
   const resumed = device.interrupted();
   const resuming = device.resume();
   resuming.catch(() => {}); // it is waited for below
   if (source === undefined || !comesOnce(source)) await resuming;
   while (source !== undefined && !stop.aborted) {
     try {
-      await recordSource(source, { ...running, ...{ folder: out, resumed, stop, mqtt, note, onTrouble } });
+      await recordSource(source, { ...running, ...{ folder: out, resumed, stop, mqtt, note, onTrouble, onFiles } });
       break;
     } catch (error) {
       if (!isService) throw error;
@@ -178,10 +183,18 @@ async function finish(
 ): Promise<ExitCode> {
   const ends = await Promise.all(running.map(({ device }) => device.settle(patience)));
   const trouble = ends.find((one): one is AttestryError => one !== undefined);
-  if (trouble === undefined) {
-    await uploads?.settle();
-    return 0;
-  }
+  if (trouble === undefined) await uploads?.settle();
+  const files = running.flatMap((one) => one.files ?? []);
+  const count = (of: (one: FolderHealth) => number): number => files.reduce((sum, one) => sum + of(one), 0);
+  const refused = count(({ alarms }) => alarms.length);
+  const left = Object.entries({
+    "edited or unreadable, and not signed": refused,
+    "passed over": count(({ passedOver }) => passedOver),
+    "left for the next start": count(({ waiting }) => waiting),
+    "not in the vault yet": uploads?.waiting().recordings ?? 0,
+  });
+  for (const [what, number] of left) if (number > 0) output.note(`Files that are ${what}: ${number}.`);
+  if (trouble === undefined) return refused > 0 ? 1 : 0;
   report.tellWaiting();
   output.note(
     `${plain(trouble.message)} Run the same command without a source when that is ${trouble.facts.retry ? "resolved" : "fixed"}: it registers what is left.`,

@@ -6,7 +6,8 @@ import { loadAddOn } from "@attestry/server/add-ons";
 import { fileError } from "../errors.ts";
 import { standardInput } from "../files/walk.ts";
 import { recordAddress } from "./addresses.ts";
-import { recordFile, recordFolder } from "./files.ts";
+import { recordFolder } from "./dock/dock.ts";
+import { recordFile } from "./files.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
 import { isAddress, isTopic, type SourceSettings } from "./settings.ts";
 

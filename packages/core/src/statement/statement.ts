@@ -274,11 +274,20 @@ export function checkClaims(claims: ParsedClaims): void {
     throw new AttestryError("MALFORMED_STATEMENT", "A quoted checkpoint's root hash must have 32 bytes.");
 }
 
+/** Whether a statement can have that subject. */
+export function isSubject(text: string): boolean {
+  return isSignable(text, variants, maxText);
+}
+
+/** A lone surrogate is refused too: it would be signed as U+FFFD. */
+function isSignable(text: string, allowed: RegExp | undefined, most: number): boolean {
+  const fits = text.length > 0 && text.length <= most;
+  return fits && (isAllSeen(text) || (allowed !== undefined && isAllSeen(text.replaceAll(allowed, ""))));
+}
+
 /** @param allowed invisible characters that it may contain */
 function checkText(name: string, text: string, allowed?: RegExp, most = maxText): void {
-  const fits = text.length > 0 && text.length <= most;
-  // A lone surrogate is refused too: it would be signed as U+FFFD.
-  if (fits && (isAllSeen(text) || (allowed !== undefined && isAllSeen(text.replaceAll(allowed, ""))))) return;
+  if (isSignable(text, allowed, most)) return;
   throw new AttestryError(
     "MALFORMED_STATEMENT",
     `The ${name} must have 1 to ${most} characters, without control or invisible characters.`,

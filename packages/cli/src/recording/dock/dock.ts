@@ -1,0 +1,125 @@
+/**
+ * Watches a folder that cameras or their cards are emptied into. Each file is signed once, and a proof is never replaced:
+ * other content under a known name is a further recording, or an alarm if it is an edit of the signed one.
+ */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { endsEarly, isAppendOnly, proofPathOf } from "@attestry/agent";
+import { isAttestryError } from "@attestry/core";
+import { canBeSigned } from "@attestry/core/file-subject";
+import { pause } from "@attestry/core/retry";
+import { fileError } from "../../errors.ts";
+import { plain } from "../../terminal/output.ts";
+import { withContent } from "../../verify/segments.ts";
+import { readHead, signFile } from "../files.ts";
+import type { Recording } from "../recording.ts";
+import { type DockedFile, scanFolder } from "./scan.ts";
+import { compareWithSigned } from "./versions.ts";
+
+/** Milliseconds without a write until a file counts as finished. */
+const quiet = 5000;
+/** The same for a file whose container announces more than it has. */
+const stalled = 120_000;
+/** Milliseconds. */
+const betweenScans = 500;
+
+/** What is known of a file while its stamp stays the same. */
+interface Seen {
+  readonly file: DockedFile;
+  /** Monotonic milliseconds. */
+  readonly since: number;
+  readonly hasGrown: boolean;
+  /** Whether it was signed while it grew: its writer may still have changed the header at the end. */
+  wasLive: boolean;
+  isDone: boolean;
+  /** Why it is not signed, if somebody has to act. */
+  alarm?: string | undefined;
+}
+
+/** Runs until it is stopped. @throws USAGE_FILE when the folder cannot be listed; what stops the device */
+export async function recordFolder(folder: string, recording: Recording): Promise<void> {
+  const { stop, note } = recording;
+  note(`Recording new files in ${plain(folder)}. Ctrl-C stops.`);
+  let seen = new Map<string, Seen>();
+  let passedOver: ReadonlyMap<string, string> = new Map();
+  const report = (): void => {
+    const all = [...seen.values()];
+    const waiting = all.filter(({ isDone }) => !isDone).length;
+    recording.onFiles({ waiting, passedOver: passedOver.size, alarms: all.flatMap(({ alarm }) => alarm ?? []) });
+  };
+  const hasProof = ({ file }: Seen): number => Number(existsSync(proofPathOf(recording.folder, file.name, 1)));
+
+  while (!stop.aborted) {
+    const began = performance.now();
+    const scan = await scanFolder(folder, resolve(recording.folder)).catch((error: unknown) => {
+      throw fileError(error, folder, "recorded");
+    });
+    for (const [name, why] of scan.passedOver)
+      if (!passedOver.has(name)) note(`${plain(name)} is passed over: ${why}.`);
+    passedOver = scan.passedOver;
+    seen = new Map(scan.files.map((file) => [file.name, seenAgain(file, seen.get(file.name))]));
+    const interval = Math.max(betweenScans, 20 * (performance.now() - began)); // a full card takes long to scan
+    report();
+    // After a start every signed file is hashed again. New ones must not wait for that.
+    const open = [...seen.values()].filter(({ isDone }) => !isDone).map((one) => ({ one, order: hasProof(one) }));
+    for (const { one } of open.sort((a, b) => a.order - b.order)) {
+      const hasWorked = await take(one, recording).catch((error: unknown) => giveUp(one, error, recording));
+      if (hasWorked) report();
+      if (stop.aborted || (hasWorked && performance.now() - began > interval)) break;
+    }
+    await pause(began + interval - performance.now(), { signal: stop });
+  }
+}
+
+function seenAgain(file: DockedFile, before: Seen | undefined): Seen {
+  if (before?.file.stamp === file.stamp) return before;
+  const hasGrown = before !== undefined && !before.isDone && file.size > before.file.size;
+  return { file, since: performance.now(), hasGrown, wasLive: before?.wasLive ?? false, isDone: false };
+}
+
+/** Signs the file if it is due. Returns false if it has to wait. */
+async function take(seen: Seen, recording: Recording): Promise<boolean> {
+  const { file, since, hasGrown, wasLive } = seen;
+  const { path, name } = file;
+  const isCut = (): Promise<boolean> => withContent(path, endsEarly);
+  const isFinished = async (idle: number): Promise<boolean> => idle >= stalled || (idle >= quiet && !(await isCut()));
+  const isComplete = await isFinished(performance.now() - since);
+  const isFirst = !existsSync(proofPathOf(recording.folder, name, 1));
+  if (!isComplete && !(hasGrown && isFirst && isAppendOnly(await readHead(path)))) return false;
+
+  const found = await compareWithSigned(file, recording.folder);
+  [seen.isDone, seen.wasLive] = [isComplete, !isComplete];
+  if (found.kind === "signed") return true;
+  const { version } = found;
+  if (found.kind === "edited" && !wasLive)
+    return raise(seen, `${name} was changed after it was signed, and is not signed again. ${found.changes}`, recording);
+  if (!canBeSigned({ device: recording.name, file: name, version }))
+    return raise(
+      seen,
+      `${name} is not signed: its name is too long or has invisible characters. Rename it.`,
+      recording,
+    );
+  if (version > 1) recording.note(`${plain(name)} ${whyAgain[found.kind]} Its earlier proof stays.`);
+  if (isComplete && (await isCut())) recording.note(`${plain(name)} is cut short or damaged. It is signed as it is.`);
+  await signFile(path, { name, version, isFinished: isComplete ? undefined : isFinished }, recording);
+  return true;
+}
+
+const whyAgain = {
+  new: "has other content than before, and is signed as a further recording.",
+  grown: "has grown since it was signed, and is signed again.",
+  edited: "changed when it was finished, and is signed again.",
+} as const;
+
+/** One file that cannot be read must not stop the others. */
+function giveUp(seen: Seen, error: unknown, recording: Recording): boolean {
+  if (!isAttestryError(error) || (error.code !== "USAGE_FILE" && error.code !== "CONFLICT_FILE_CHANGED")) throw error;
+  const isBusy = error.code === "CONFLICT_FILE_CHANGED" || !existsSync(seen.file.path); // the next scan will tell
+  return isBusy || raise(seen, `${seen.file.name} is not signed: ${error.message}`, recording);
+}
+
+function raise(seen: Seen, alarm: string, { note }: Recording): true {
+  [seen.isDone, seen.alarm] = [true, alarm];
+  note(plain(alarm));
+  return true;
+}

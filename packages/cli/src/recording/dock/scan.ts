@@ -1,0 +1,55 @@
+/** Lists a watched folder with its subfolders: the files to sign, and what is passed over. */
+import { type Dirent, lstatSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { isProofFileName } from "@attestry/core";
+
+export interface DockedFile {
+  readonly path: string;
+  /** Below the watched folder, with slashes. */
+  readonly name: string;
+  readonly size: number;
+  /** Changes whenever the file is written or replaced, even by a copy that keeps the camera's time. */
+  readonly stamp: string;
+}
+
+export interface Scan {
+  /** By name, so that a video and its sidecars follow one another. */
+  readonly files: readonly DockedFile[];
+  /** By name: why it is not signed. */
+  readonly passedOver: ReadonlyMap<string, string>;
+}
+
+/** What browsers, file managers and transfer programs call a file until they have all of it. */
+const temporary = /\.(part|partial|filepart|crdownload|tmp)$/i;
+
+/** @param proofs the folder of the proofs, which may lie within @throws when the folder itself cannot be listed */
+export async function scanFolder(folder: string, proofs: string): Promise<Scan> {
+  const files: DockedFile[] = [];
+  const passedOver = new Map<string, string>();
+
+  async function visit(entry: Dirent, name: string): Promise<void> {
+    const path = join(folder, name);
+    const isOurs = isProofFileName(entry.name) || (entry.parentPath === proofs && entry.name.startsWith("."));
+    if (isOurs || path === proofs) return;
+    if (entry.name.startsWith(".")) passedOver.set(name, "it is hidden");
+    else if (entry.isDirectory()) await list(`${name}/`).catch(() => passedOver.set(name, "it cannot be listed"));
+    else if (!entry.isFile()) passedOver.set(name, "it is a link or a device");
+    else if (temporary.test(name)) passedOver.set(name, "its name marks an unfinished copy");
+    else {
+      const found = lstatSync(path, { throwIfNoEntry: false });
+      if (found === undefined) return;
+      const { size, ino, mtimeMs, ctimeMs } = found;
+      if (size === 0) passedOver.set(name, "it is empty");
+      else files.push({ path, name, size, stamp: [size, ino, mtimeMs, ctimeMs].join() });
+    }
+  }
+
+  async function list(prefix: string): Promise<void> {
+    const entries = await readdir(join(folder, prefix, "."), { withFileTypes: true });
+    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) await visit(entry, prefix + entry.name);
+  }
+
+  await list("");
+  return { files, passedOver };
+}

@@ -1,0 +1,65 @@
+/** Compares a file with all that was signed under its name. The proofs are the only memory of that. */
+import { createHash } from "node:crypto";
+import { createReadStream, existsSync } from "node:fs";
+import { proofPathOf } from "@attestry/agent";
+import { compareRecording, equalBytes, isAttestryError, type ProofFile, type Recording } from "@attestry/core";
+import { hashFile } from "../../files/hash-file.ts";
+import { readProof } from "../../files/proof.ts";
+import { describeSegments, withContent } from "../../verify/segments.ts";
+import type { DockedFile } from "./scan.ts";
+
+export type Comparison =
+  /** It has its proof. */
+  | { readonly kind: "signed" }
+  /** `grown`: an earlier version is its beginning. `version`: the next that is free. */
+  | { readonly kind: "new" | "grown"; readonly version: number }
+  /** Most of an earlier version is in it, but not all. `changes` says where, in sentences. */
+  | { readonly kind: "edited"; readonly version: number; readonly changes: string };
+
+/** @param folder of the proofs @throws as `hashFile` */
+export async function compareWithSigned({ path, name }: DockedFile, folder: string): Promise<Comparison> {
+  const paths: string[] = [];
+  while (existsSync(proofPathOf(folder, name, paths.length + 1)))
+    paths.push(proofPathOf(folder, name, paths.length + 1));
+  const version = paths.length + 1;
+  if (version === 1) return { kind: "new", version };
+  const { digest } = await hashFile(path);
+  const proofs = paths.flatMap((one) => tryProof(one) ?? []).reverse();
+  if (proofs.some(({ statement }) => equalBytes(statement.digest, digest))) return { kind: "signed" };
+  for (const { recording, statement } of proofs) {
+    const end = recording?.marks.at(-1)?.mark;
+    if (recording === undefined || end?.kind !== "end" || end.offset === 0) continue;
+    if (equalBytes(await hashBeginning(path, end.offset), statement.digest)) return { kind: "grown", version };
+    const changes = await findEdits(path, recording, end);
+    if (changes !== undefined) return { kind: "edited", version, changes };
+  }
+  return { kind: "new", version };
+}
+
+/** A damaged proof proves nothing, but keeps its place. */
+function tryProof(path: string): ProofFile | undefined {
+  try {
+    return readProof(path);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
+
+async function hashBeginning(path: string, length: number): Promise<Uint8Array> {
+  const hash = createHash("sha256");
+  for await (const bytes of createReadStream(path, { end: length - 1, highWaterMark: 1024 * 1024 })) hash.update(bytes);
+  return hash.digest();
+}
+
+/** Undefined unless the file has more than half of the recording: two files of one camera may share a header or padding. */
+async function findEdits(
+  path: string,
+  recording: Recording,
+  end: { readonly from: number; readonly offset: number },
+): Promise<string | undefined> {
+  const report = await withContent(path, (content) => compareRecording(recording, content));
+  const lost = [...report.missing, ...report.altered].reduce((sum, { from, to }) => sum + to - from, 0);
+  const length = report.unit === "bytes" ? end.offset : end.from / 1000;
+  return lost < length / 2 ? describeSegments(report) : undefined;
+}
