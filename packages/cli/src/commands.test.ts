@@ -8,7 +8,7 @@ import { awaitLedger, sellTitle } from "../../server/test-kit/register-sale.ts";
 import { type Json, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
-test("a quick test runs each command, except the one that needs npm's registry", () => {
+test("a quick test runs each command, except the one that downloads", () => {
   const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.full.test.ts"] })
     .map((file) => readFileSync(join(import.meta.dirname, file), "utf8"))
     .filter((source) => source.includes("test-kit/program.ts"));

@@ -69,7 +69,7 @@ export const commands: readonly Entry[] = [
   { name: "monitor", summary: "check a notary's log from outside", load: () => import("./commands/monitor.ts") },
   {
     name: "install",
-    summary: "add drivers: Azure, PostgreSQL, HSMs, MQTT",
+    summary: "add drivers (Azure, PostgreSQL, HSMs) or ledger nodes",
     load: () => import("./commands/install.ts"),
   },
 ];

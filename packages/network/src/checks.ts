@@ -73,8 +73,15 @@ export const isAtLeast = (version: string, oldest: string): boolean =>
   version.localeCompare(oldest, "en", { numeric: true }) >= 0;
 
 /** @param argument The option that makes the program print its version. */
-export async function checkProgram(program: string, argument: string, oldest: string, cure: string): Promise<void> {
-  const { stdout } = await promisify(execFile)(program, [argument], { timeout: 120_000 }).catch(
+export async function checkProgram(
+  program: string,
+  argument: string,
+  oldest: string,
+  cure: string,
+  environment: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  const env = { ...process.env, ...environment };
+  const { stdout } = await promisify(execFile)(program, [argument], { env, timeout: 120_000 }).catch(
     (cause: { stderr?: string; code?: unknown }) => {
       throw refuse(`${program} does not run (${cause.stderr?.trim().split("\n")[0] || cause.code}). ${cure}`, cause);
     },

@@ -1,6 +1,7 @@
 /** `@attestry/network`: ledger networks of several organizations, from a plan to running nodes. */
 export { type WrittenFiles, writeFiles } from "./files.ts";
 export { checkEmpty } from "./folder.ts";
+export { installProgram, type ProgramName } from "./install/install.ts";
 export {
   type ChainAccess,
   type ChannelAccess,

@@ -1,27 +1,49 @@
-/** `attestry install`: installs optional libraries beside this program, each in its tested version. */
+/** `attestry install`: installs optional libraries beside this program, and ledger nodes in the user's cache. */
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import { type AddOnName, addOns } from "@attestry/server/add-ons";
 import { Argument, type Command } from "commander";
-import { action, type Context, type ExitCode } from "../command.ts";
+import { action } from "../command.ts";
 import { examples } from "../help.ts";
+import { install, isProgram, programs } from "../network/programs.ts";
 
 export function configure(command: Command): void {
-  const list = Object.entries(addOns).map(([name, { about }]) => `  ${name.padEnd(10)} ${about}`);
+  const list = (all: Readonly<Record<string, { readonly about: string }>>): string =>
+    Object.entries(all)
+      .map(([name, { about }]) => `  ${name.padEnd(13)} ${about}`)
+      .join("\n");
   command
     .description(
       "Installs optional libraries from npm's registry, beside this program. Install them again after each update " +
-        `of Attestry.\n\n${list.join("\n")}`,
+        `of Attestry.\n\n${list(addOns)}\n\nOr downloads a ledger's programs from their makers, into your cache.\n\n${list(programs)}`,
     )
-    .addArgument(new Argument("<name>", "what to install").choices(Object.keys(addOns)))
+    .addArgument(new Argument("<name>", "what to install").choices([...Object.keys(addOns), ...Object.keys(programs)]))
+    .option("--from <place>", "for a ledger's programs: a folder or a mirror's address that has the makers' files")
     .option("--json", "print one JSON object")
-    .addHelpText("after", examples(["attestry install postgres", "before attestry up --database postgres://…"]));
-  action(command, async (context, _options, name) => install(context, name as AddOnName));
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry install postgres", "before attestry up --database postgres://…"],
+        ["attestry install geth", "before attestry network up"],
+      ),
+    );
+  action<{ readonly from?: string }>(command, async (context, { from }, name) => {
+    if (from !== undefined && !isProgram(name))
+      throw new AttestryError(
+        "USAGE",
+        "--from is for a ledger's programs. Libraries come from npm's own registry setting.",
+      );
+    const folder = isProgram(name) ? await install(context, name, from) : installLibraries(name as AddOnName);
+    context.output.value({ installed: name, folder });
+    context.output.line(`${name} is installed.`);
+    return 0;
+  });
 }
 
-async function install({ output }: Context, name: AddOnName): Promise<ExitCode> {
+/** @returns their folder */
+function installLibraries(name: AddOnName): string {
   const folder = fileURLToPath(addOns[name].folder);
   try {
     accessSync(folder, constants.W_OK);
@@ -37,9 +59,7 @@ async function install({ output }: Context, name: AddOnName): Promise<ExitCode> 
       "UNAVAILABLE_SERVER",
       `npm could not install ${name} (see above). Check the network, then try again.`,
     );
-  output.value({ installed: name, folder });
-  output.line(`${name} is installed.`);
-  return 0;
+  return folder;
 }
 
 function npm(args: readonly string[], cwd: string): { status: number | null; error?: Error } {

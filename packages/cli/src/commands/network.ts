@@ -5,6 +5,7 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { addMembership } from "../network/members.ts";
 import { addNew } from "../network/new.ts";
+import { withProgram } from "../network/programs.ts";
 import { load, onFolder } from "../network/shared.ts";
 import { plain, quoted } from "../terminal/output.ts";
 import { size } from "../terminal/progress.ts";
@@ -50,9 +51,11 @@ async function warnOfPlan(output: Context["output"], dir: string): Promise<void>
   if (warning !== undefined) output.note(warning);
 }
 
-async function up({ output }: Context, _options: object, dir: unknown): Promise<ExitCode> {
+async function up(context: Context, _options: object, dir: unknown): Promise<ExitCode> {
+  const { output } = context;
+  const { startNetwork } = await load();
   await warnOfPlan(output, dir as string);
-  const { contract, nodes, next, warning } = await (await load()).startNetwork(resolve(dir as string));
+  const { contract, nodes, next, warning } = await withProgram(context, () => startNetwork(resolve(dir as string)));
   output.value({ contract, nodes, next, warning });
   for (const { name, url } of nodes) output.line(`${name}  ${url}`);
   if (warning !== undefined) output.note(warning);

@@ -113,6 +113,12 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   if (warning !== undefined) output.note(warning);
   const isForTrials = plan.kind === "ethereum";
   if (isForTrials) output.note("This kind is for trials. For a real consortium use --kind quorum (Besu).");
+  if (plan.kind === "quorum" || plan.kind === "fabric") {
+    const maker = plan.kind === "quorum" ? "Besu" : "Fabric";
+    output.note(
+      `This kind is a preview: it was checked against ${maker}'s source and mocks, and never run on ${maker} itself.`,
+    );
+  }
   if (plan.members.length > 1) {
     output.note(
       "This is a trial: the keys of all these members are in this folder, so its holder can sign for them all. " +

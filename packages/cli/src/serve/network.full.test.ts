@@ -27,7 +27,7 @@ test("a plan is made, and each obstacle to running it is reported with its remed
 
   await run(["network", "new", "trial", "--kind", "ethereum", ...members], { home });
   const without = await run(["network", "up", "trial"], { home, env: { ATTESTRY_GETH: join(home, "none") } });
-  assert.deepEqual([without.code, /get-geth\.sh/.test(without.stderr)], [3, true]);
+  assert.deepEqual([without.code, /attestry install geth/.test(without.stderr)], [3, true]);
   const notary = await run(["up", "--data", "d", "--port", "0", "--network", "trial"], { home });
   assert.deepEqual([notary.code, /attestry network up/.test(notary.stderr)], [3, true]);
   const alone = await run(["up", "--data", "d", "--port", "0", "--member", "police"], { home });

@@ -6,6 +6,7 @@ import { readCordapp } from "@attestry/ledger/corda";
 import type { Deployment, Metrics, PlacedNode, Program } from "../deploy/deployment.ts";
 import { shellWord } from "../deploy/machines.ts";
 import type { NetworkFolder } from "../folder.ts";
+import { cordaChecksum, versions } from "../install/releases.ts";
 import { type MemberNode, nodesOf } from "../plan.ts";
 import { formatNetworkMap, type NodeCard, notaryOf, readCards } from "./cards.ts";
 import { keyFile, secretFile } from "./keys.ts";
@@ -14,11 +15,6 @@ import { loggingConfiguration, opened, plainCode } from "./programs.ts";
 
 /** Corda 4.10 needs Java 11, and the CorDapp is compiled where it runs. */
 const image = "eclipse-temurin:11.0.25_9-jdk-jammy";
-
-const tested = {
-  version: "4.10",
-  checksum: "349ae73e5656e154158c1bc5e4040cf4f529b4992995daabfada7371a11ac8c8",
-} as const;
 
 const bridgePort = machinePorts.node + portOffsets.bridge;
 const metricsPort = machinePorts.node + portOffsets.metrics;
@@ -123,8 +119,8 @@ export function checkCordaVersion(version: string): void {
   throw new AttestryError("USAGE", message);
 }
 
-function formatSettings({ version = tested.version }: MemberNode): string {
+function formatSettings({ version = versions.corda }: MemberNode): string {
   checkCordaVersion(version);
-  const checksum = version === tested.version ? tested.checksum : "";
+  const checksum = version === versions.corda ? cordaChecksum : "";
   return formatProperties({ version, checksum, opened: `(${opened.join(" ")})`, plain_code: shellWord(plainCode) });
 }

@@ -1,13 +1,14 @@
-/** Corda's node, Java, and the CorDapp with its bridge, as scripts/get-corda.sh puts them together. */
+/** Corda's node, Java, and the CorDapp with its bridge, as `attestry install corda` or scripts/get-corda.sh puts them together. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { AttestryError } from "@attestry/core";
 import type { NetworkFolder } from "../folder.ts";
+import { curedBy, installedCorda } from "../install/install.ts";
 
 export interface Programs {
-  /** Java 11, which the node needs. The bridge needs a later version. */
+  /** Java 11, which the node needs. The bridge needs a whole runtime, which the script does not get. */
   readonly java: string;
   readonly bridgeJava: string;
   /** The node's libraries. */
@@ -20,23 +21,34 @@ export interface Programs {
 /** Where scripts/get-corda.sh puts it, in a clone. */
 const built = join(import.meta.dirname, "../../../../.nodes/corda");
 
-/** In $ATTESTRY_CORDA, or in this clone. @throws UNAVAILABLE_LEDGER with how to get them */
+/** In $ATTESTRY_CORDA, in this clone, or in the cache. @throws UNAVAILABLE_LEDGER with how to get them */
 export async function findPrograms(): Promise<Programs> {
   const named = process.env["ATTESTRY_CORDA"];
   const folder = named ?? built;
-  if (!existsSync(join(folder, "attestry-bridge.jar"))) {
-    const what = named ? `There is no Corda in ${named}, which $ATTESTRY_CORDA names.` : "There is no Corda node here.";
-    const how = "scripts/get-corda.sh gets version 4.10 with Java 11 (210 MB; needs Maven and Python)";
-    throw new AttestryError("UNAVAILABLE_LEDGER", `${what} ${how}. Or name its folder in $ATTESTRY_CORDA.`);
+  if (existsSync(join(folder, "attestry-bridge.jar")))
+    return {
+      java: join(folder, "java", "bin", "java"),
+      bridgeJava: "java",
+      libraries: join(folder, "lib"),
+      ...jarsIn(folder),
+    };
+  if (named) {
+    const message = `There is no Corda in ${named}, which $ATTESTRY_CORDA names. Unset it, and run attestry install corda.`;
+    throw new AttestryError("UNAVAILABLE_LEDGER", message);
   }
-  return {
-    java: join(folder, "java", "bin", "java"),
-    bridgeJava: "java",
-    libraries: join(folder, "lib"),
-    cordapps: ["contracts", "flows"].map((part) => join(folder, `attestry-${part}.jar`)),
-    bridge: join(folder, "attestry-bridge.jar"),
-  };
+  const installed = await installedCorda();
+  if (installed === undefined) {
+    const message = "There is no Corda node with this version's CorDapp here. Run attestry install corda.";
+    throw new AttestryError("UNAVAILABLE_LEDGER", message, curedBy("corda"));
+  }
+  const { java, libraries, cordapp } = installed;
+  return { java, bridgeJava: java, libraries, ...jarsIn(cordapp) };
 }
+
+const jarsIn = (folder: string): Pick<Programs, "cordapps" | "bridge"> => ({
+  cordapps: ["contracts", "flows"].map((part) => join(folder, `attestry-${part}.jar`)),
+  bridge: join(folder, "attestry-bridge.jar"),
+});
 
 /** Packages that Corda's serialisation accesses, which Java has closed since version 9. */
 export const opened: readonly string[] = [

@@ -10,6 +10,7 @@ import { AttestryError } from "@attestry/core";
 import { findPorts } from "../checks.ts";
 import { type EvmNetwork, evmPathsOf, type NodeCard, ownNodes, settingsOf } from "../evm/cards.ts";
 import { type NetworkFolder, pathsOf, writeWhole } from "../folder.ts";
+import { curedBy, installedGeth } from "../install/install.ts";
 import { lastProcess, type ProcessRecord, runningProcess, startAll, startProcess } from "../process.ts";
 import { callIpc } from "./ipc.ts";
 import { formatKeystore, keystorePassword } from "./keystore.ts";
@@ -19,16 +20,17 @@ const run = promisify(execFile);
 /** Where scripts/get-geth.sh puts it, in a clone. */
 const built = join(import.meta.dirname, "../../../../.nodes/geth");
 
-/** $ATTESTRY_GETH, the one of this clone, or one on the path. @throws UNAVAILABLE_LEDGER with how to get one */
+/** $ATTESTRY_GETH, or the one of this clone, of the cache, or on the path. @throws UNAVAILABLE_LEDGER with how to get one */
 export async function findGeth(): Promise<string> {
   const named = process.env["ATTESTRY_GETH"];
   const onPath = (process.env["PATH"] ?? "").split(delimiter).map((folder) => join(folder, "geth"));
-  const program = named ? [named] : [built, ...onPath];
+  const program = named ? [named] : [built, installedGeth() ?? [], ...onPath].flat();
   const found = program.find((path) => existsSync(path));
-  const how = "scripts/get-geth.sh builds it (ten minutes; needs Go), or name yours in $ATTESTRY_GETH";
+  const how = "attestry install geth gets it, or name yours in $ATTESTRY_GETH";
+  const offer = named ? {} : curedBy("geth");
   if (found === undefined) {
     const what = named ? `There is no ${named}, which $ATTESTRY_GETH names.` : "There is no geth on this machine.";
-    throw new AttestryError("UNAVAILABLE_LEDGER", `${what} A trial network runs version 1.13.15: ${how}.`);
+    throw new AttestryError("UNAVAILABLE_LEDGER", `${what} A trial network runs version 1.13.15: ${how}.`, offer);
   }
   const { stdout } = await run(found, ["version"]).catch((cause: unknown) => {
     throw new AttestryError("UNAVAILABLE_LEDGER", `${found} does not run. Use geth 1.13.15: ${how}.`, { cause });
@@ -36,7 +38,7 @@ export async function findGeth(): Promise<string> {
   const version = /^Version: (\S+)/m.exec(stdout)?.[1] ?? "of unknown version";
   if (/^1\.1[0-3]\./.test(version)) return found;
   const why = "From 1.14 on, geth needs a second program to make blocks.";
-  throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`);
+  throw new AttestryError("UNAVAILABLE_LEDGER", `${found} is geth ${version}. ${why} Use 1.13.15: ${how}.`, offer);
 }
 
 /** Starts this machine's stopped nodes, and connects them to one another and to `others`. */

@@ -1,14 +1,12 @@
 /** The three programs of a node, wherever it runs: orderer, peer, and the chaincode beside the peer. */
 import type { Program } from "../deploy/deployment.ts";
 import { shellScript } from "../deploy/shell.ts";
+import { fabricChecksums, fabricUrl, versions } from "../install/releases.ts";
 import { nameOf, type Role, usualPorts } from "./addresses.ts";
 import type { Chaincode } from "./chaincode.ts";
 import type { FabricNode } from "./folder.ts";
 import { type FabricCard, keyPath } from "./members.ts";
 import { mspFiles, ordererSettings, peerSettings } from "./settings.ts";
-
-/** The newest version of Fabric 3.1: those before 3.1.4 have a deadlock in BFT ordering, or a broken image. */
-const fabricVersion = "3.1.5";
 
 export interface Setting {
   readonly members: readonly FabricCard[];
@@ -26,15 +24,16 @@ export function programsOf(node: FabricNode, setting: Setting): Program[] {
 }
 
 function fabricProgram(role: Role, node: FabricNode, { members, home }: Setting): Program {
-  const { member, ports = usualPorts, version = fabricVersion } = node;
-  const url = `https://github.com/hyperledger/fabric/releases/download/v${version}/hyperledger-fabric-linux-amd64-${version}.tar.gz`;
+  const { member, ports = usualPorts, version = versions.fabric } = node;
+  const url = fabricUrl("linux-x64", version);
+  const known = version === versions.fabric && { checksum: fabricChecksums["linux-x64"] };
   const key = (name: string, path: string) => ({ name, from: keyPath(member.name, name), path });
   const isPeer = role === "peer";
   return {
     name: nameOf(role, node.name),
     product: `fabric-${role}`,
     container: { image: `hyperledger/fabric-${role}:${version}`, data: "/var/hyperledger/production" },
-    installed: { user: "fabric", config: `/etc/fabric/${role}`, distribution: { url, folder: home } },
+    installed: { user: "fabric", config: `/etc/fabric/${role}`, distribution: { url, ...known, folder: home } },
     ports: [
       { name: "members", number: ports[role], reach: "members" },
       isPeer

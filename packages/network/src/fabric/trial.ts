@@ -6,6 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { checkPorts, checkProgram, findPorts } from "../checks.ts";
 import type { Program } from "../deploy/deployment.ts";
 import { pathsOf, writeWhole } from "../folder.ts";
+import { curedBy, installedFabric } from "../install/install.ts";
 import { runningProcess, startAll, startProcess } from "../process.ts";
 import { portNames } from "./addresses.ts";
 import type { Chaincode } from "./chaincode.ts";
@@ -18,9 +19,14 @@ export const homeVariable = "ATTESTRY_FABRIC_HOME";
 
 /** @throws UNAVAILABLE_LEDGER */
 async function findHome(): Promise<string> {
-  const named = process.env[homeVariable];
-  const cure = `Unpack Fabric's distribution, and name its folder in $${homeVariable}.`;
-  if (!named) throw new AttestryError("UNAVAILABLE_LEDGER", `This trial runs Fabric's own programs. ${cure}`);
+  const named = process.env[homeVariable] || installedFabric();
+  const cure = `Run attestry install fabric-nodes, or unpack Fabric's distribution and name its folder in $${homeVariable}.`;
+  if (named === undefined)
+    throw new AttestryError(
+      "UNAVAILABLE_LEDGER",
+      `This trial runs Fabric's own programs. ${cure}`,
+      curedBy("fabric-nodes"),
+    );
   const parts = ["bin/orderer", "bin/peer", "config/orderer.yaml", "config/core.yaml", "builders/ccaas"];
   const missing = parts.find((part) => !existsSync(join(named, part)));
   if (missing !== undefined) throw new AttestryError("UNAVAILABLE_LEDGER", `${named} has no ${missing}. ${cure}`);

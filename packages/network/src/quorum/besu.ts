@@ -3,8 +3,6 @@ import { isIP } from "node:net";
 import type { Layout } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
 
-export const besuVersion = "26.8.0";
-
 /** Earlier ones do not start with this first block, or leave accounts without funds out of their blocks. */
 export const oldestBesu = "26.7.1";
 

@@ -6,8 +6,9 @@ import type { Alert, Deployment, NotaryAccess, PlacedNode, Program } from "../de
 import { json } from "../deploy/machines.ts";
 import { shellScript } from "../deploy/shell.ts";
 import { type EvmNetwork, settingsOf } from "../evm/cards.ts";
+import { besu, versions } from "../install/releases.ts";
 import { formatPlan, nodesOf, withNodes } from "../plan.ts";
-import { besuFiles, besuVersion, enode, oldestBesu, usualPorts as ports } from "./besu.ts";
+import { besuFiles, enode, oldestBesu, usualPorts as ports } from "./besu.ts";
 
 type Chain = Omit<EvmNetwork, "path">;
 
@@ -46,13 +47,13 @@ function programOf(
   genesis: object,
   enodeOf: (name: string, host: string) => string,
 ): Program {
-  const { name, member, host, version = besuVersion } = node;
+  const { name, member, host, version = versions.besu } = node;
   checkBesuVersion(version);
   const dialled = (one: PlacedNode): string => one.podName ?? one.host;
   const peers = all.map((one) => enodeOf(one.name, dialled(one)));
   const alsoAdmitted = all.flatMap((one) => (one.outbound ?? []).map((address) => enodeOf(one.name, address)));
   const names = all.flatMap((one) => (one.name !== name && isIP(dialled(one)) === 0 ? [dialled(one)] : []));
-  const url = `https://github.com/besu-eth/besu/releases/download/${version}/besu-${version}.tar.gz`;
+  const { url } = besu(version);
   const distribution = { url, checksum: `${url}.sha256`, folder: "/opt/besu", isWrapped: true };
   return {
     name,

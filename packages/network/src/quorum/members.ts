@@ -9,6 +9,7 @@ import { accept, remove, type Voting } from "../evm/membership.ts";
 import { addressesOf, type NodeAddress, ownAddresses } from "../evm/nodes.ts";
 import { awaitBlocks, observeNode, observeOther, observeProcess } from "../evm/observe.ts";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
+import { curedBy } from "../install/install.ts";
 import type { Ballot, Fields, Observation, StartedNetwork } from "../kind.ts";
 import { type Member, type PlannedNode, runsElsewhere } from "../plan.ts";
 import { startTrial, trialPeers } from "./trial.ts";
@@ -21,12 +22,12 @@ async function ownNodes(network: EvmNetwork): Promise<NodeAddress[]> {
   throw noAddress(network);
 }
 
-function noAddress({ path }: NetworkFolder): AttestryError {
+function noAddress({ path, plan }: NetworkFolder): AttestryError {
   const message =
-    "No node of this network runs here. For a trial, name the folder of Besu's distribution in $ATTESTRY_BESU_HOME and run attestry network up. " +
+    "No node of this network runs here. For a trial, run attestry install besu, and then attestry network up. " +
     "For real machines, write what runs them (attestry network files), and add to your " +
     `nodes in ${pathsOf(path).plan} where this machine reaches their JSON-RPC, such as rpc: http://127.0.0.1:8545.`;
-  return new AttestryError("USAGE", message);
+  return new AttestryError("USAGE", message, runsElsewhere(plan) ? {} : curedBy("besu"));
 }
 
 /** @param except a member whose account is not to be used */

@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { checkPorts, checkProgram, findPorts } from "../checks.ts";
 import { type EvmNetwork, evmPathsOf, ownNodes } from "../evm/cards.ts";
 import { pathsOf, readJson, writeJson, writeWhole } from "../folder.ts";
+import { installedBesu } from "../install/install.ts";
 import { runsElsewhere } from "../plan.ts";
 import { runningProcess, startAll, startProcess } from "../process.ts";
 import { type BesuPorts, besuFiles, enode, oldestBesu } from "./besu.ts";
@@ -27,15 +28,23 @@ export async function trialPeers(network: EvmNetwork): Promise<string[]> {
   return [...own, ...(existsSync(peers) ? await readJson<string[]>(peers) : [])];
 }
 
-/** Starts the nodes that do not run, where $ATTESTRY_BESU_HOME names the distribution. @throws UNAVAILABLE_LEDGER */
+/** The distribution that $ATTESTRY_BESU_HOME names, or else the one in the cache, with its own Java. */
+function findBesu(): { readonly home: string; readonly java: Readonly<Record<string, string>> } | undefined {
+  const named = process.env["ATTESTRY_BESU_HOME"];
+  if (named) return { home: named, java: {} };
+  const installed = installedBesu();
+  return installed && { home: installed.home, java: { JAVA_HOME: installed.javaHome } };
+}
+
+/** Starts the nodes that do not run, if this machine has Besu. @throws UNAVAILABLE_LEDGER */
 export async function startTrial(network: EvmNetwork): Promise<void> {
   const { path, plan, genesis } = network;
-  const home = process.env["ATTESTRY_BESU_HOME"];
-  if (!home || runsElsewhere(plan)) return;
-  const program = resolve(home, "bin/besu");
+  const besu = findBesu();
+  if (besu === undefined || runsElsewhere(plan)) return;
+  const program = resolve(besu.home, "bin/besu");
   const cure =
-    "Unpack Besu's distribution, install the Java that it asks for, and name its folder in $ATTESTRY_BESU_HOME.";
-  await checkProgram(program, "--version", oldestBesu, cure);
+    "Unpack Besu's distribution, install Java 25, and name its folder in $ATTESTRY_BESU_HOME. Or unset that, and run attestry install besu.";
+  await checkProgram(program, "--version", oldestBesu, cure, besu.java);
   const known = await readPorts(path);
   const own = ownNodes(network);
   const free = await findPorts(["peers", "rpc", "metrics"], own.length);
@@ -51,7 +60,7 @@ export async function startTrial(network: EvmNetwork): Promise<void> {
       const layout = { config: folder, data: join(folder, "data"), listen: host, inContainer: false };
       const files = besuFiles({ host, ports, key: evmPathsOf(path).nodeKey(member, name), genesis, peers }, layout);
       for (const [file, text] of Object.entries(files)) await writeWhole(join(folder, file), text);
-      const environment = { BESU_OPTS: process.env["BESU_OPTS"] ?? "-Xmx1g" };
+      const environment = { ...besu.java, BESU_OPTS: process.env["BESU_OPTS"] ?? "-Xmx1g" };
       await startProcess({
         folder,
         program,

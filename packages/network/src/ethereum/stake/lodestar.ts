@@ -20,7 +20,8 @@ export async function findLodestar(): Promise<string> {
   const version = isThere ? (await readJson<{ version: string }>(manifest)).version : undefined;
   if (version === "1.5.1") return home;
   const found = version === undefined ? `There is no Lodestar in ${home}.` : `${home} has Lodestar ${version}.`;
-  const how = "scripts/get-lodestar.sh gets it. Name another folder that it made in $ATTESTRY_LODESTAR_HOME.";
+  const how =
+    "scripts/get-lodestar.sh gets it, in a clone of Attestry. Name another folder that it made in $ATTESTRY_LODESTAR_HOME.";
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} A trial with proof of stake runs version 1.5.1: ${how}`);
 }
 

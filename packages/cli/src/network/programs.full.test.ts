@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { test } from "node:test";
+import { checkPlatform, geth, java25 } from "../../../network/src/install/releases.ts";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+
+test("network up names the command that installs its program, and then uses that program", async (t) => {
+  const home = temporaryHome(t);
+  const options = { home, env: { XDG_CACHE_HOME: join(home, "cache"), ATTESTRY_BESU_HOME: "" } };
+  const programs = join(home, "cache/attestry/programs");
+  await run(["network", "new", "n", "--kind", "quorum", "--members", "county"], options);
+  const up = async (): Promise<string> => (await run(["network", "up", "n"], options)).stderr;
+  assert.match(await up(), /run attestry install besu/);
+
+  // Java has a checksum in the source, so a folder's own checksum does not count.
+  const archive = (name: string, file: string, text: string): void => {
+    mkdirSync(join(home, "content", file, ".."), { recursive: true });
+    writeFileSync(join(home, "content", file), text, { mode: 0o755 });
+    execFileSync("tar", ["-czf", name, "content"], { cwd: home });
+    const digest = createHash("sha256").update(readFileSync(join(home, name))).digest("hex"); // biome-ignore format: one line
+    writeFileSync(join(home, `${name}.sha256`), `${digest}  ${name}\n`);
+  };
+  const java = java25(checkPlatform());
+  archive(basename(java.url), "release", "not Temurin");
+  const refused = await run(["install", "besu", "--from", home], options);
+  assert.match(refused.stderr, /does not match the SHA-256 that Attestry has for it/);
+  assert.deepEqual([refused.code, readdirSync(programs)], [1, []]);
+
+  mkdirSync(join(programs, java.name));
+  archive("besu-26.8.0.tar.gz", "bin/besu", '#!/bin/sh\necho "Java is in $JAVA_HOME" >&2; exit 1\n');
+  const installed = await run(["install", "besu", "--from", home], options);
+  assert.match(installed.stderr, /matches the SHA-256 beside it \(Attestry has none of its own for it\)/);
+  assert.ok((await up()).includes(`Java is in ${join(programs, java.name)}`));
+
+  const missing = await run(["install", "geth", "--from", home], options);
+  assert.ok(missing.stderr.includes(`${basename(geth(checkPlatform()).url)}.sha256. It must have`), missing.stderr);
+});

@@ -1,0 +1,49 @@
+/** Installs the programs that trial networks run: for `attestry install`, and when `attestry network up` lacks one. */
+import { isAttestryError } from "@attestry/core";
+import type { ProgramName } from "@attestry/network";
+import type { Context } from "../command.ts";
+import { useProxyFromEnvironment } from "../settings/proxy.ts";
+import { plain } from "../terminal/output.ts";
+import { createProgress } from "../terminal/progress.ts";
+import { canAsk, withQuestions } from "../terminal/questions.ts";
+import { load } from "./shared.ts";
+
+export const programs: Readonly<Record<ProgramName, { readonly about: string }>> = {
+  geth: { about: "geth, for trial networks of kind ethereum" },
+  besu: { about: "Besu and Java 25, for trial networks of kind quorum" },
+  "fabric-nodes": { about: "Fabric's orderer and peer, for trial networks of kind fabric" },
+  corda: { about: "Corda and Java 11, for trial networks of kind corda" },
+};
+
+export const isProgram = (name: unknown): name is ProgramName => Object.hasOwn(programs, String(name));
+
+/** @returns its folder @throws as `installProgram` */
+export async function install({ output }: Context, name: ProgramName, from: string | undefined): Promise<string> {
+  const warning = useProxyFromEnvironment(from === undefined ? [] : [from]);
+  if (warning !== undefined) output.note(warning);
+  return (await load()).installProgram(name, {
+    from,
+    tell: (sentence) => output.note(sentence),
+    progress(file, bytes) {
+      output.note(`Downloading ${file}`);
+      const line = createProgress("Downloading", true);
+      if (bytes !== undefined) line.setTotal(1, bytes);
+      return { add: line.addBytes, end: line.end };
+    },
+  });
+}
+
+/** Runs `start`. If it lacks a program, offers on a terminal to install that, and runs it again. */
+export async function withProgram<T>(context: Context, start: () => Promise<T>): Promise<T> {
+  try {
+    return await start();
+  } catch (error) {
+    const name = isAttestryError(error) ? error.data["install"] : undefined;
+    if (!isProgram(name) || !canAsk()) throw error;
+    context.output.note(plain((error as Error).message));
+    const answer = await withQuestions((ask) => ask(`Download ${programs[name].about}?`, "yes", () => {}));
+    if (!/^y(es)?$/i.test(answer)) throw error;
+    await install(context, name, undefined);
+    return start();
+  }
+}

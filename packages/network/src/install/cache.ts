@@ -1,0 +1,74 @@
+/** Programs in the user's cache. Each folder there appears whole, by one rename, or not at all. */
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { homedir } from "node:os";
+import { basename, join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type DownloadOptions, download } from "./download.ts";
+import type { Release } from "./releases.ts";
+
+const cacheFolder = (): string =>
+  resolve(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry", "programs");
+
+/** Where something of that name is, or would be, installed. */
+export const folderOf = ({ name }: Pick<Release, "name">): string => join(cacheFolder(), name);
+
+/** Makes `folder` from what `make` writes, unless it exists. `make` may also use its second argument, which is deleted. */
+export async function installFolder(
+  what: Pick<Release, "name">,
+  make: (folder: string, scratch: string) => Promise<void>,
+): Promise<string> {
+  const folder = folderOf(what);
+  if (existsSync(folder)) return folder;
+  let scratch: string | undefined;
+  try {
+    await mkdir(cacheFolder(), { recursive: true });
+    scratch = await mkdtemp(join(cacheFolder(), ".installing-"));
+    await mkdir(join(scratch, "new"));
+    await make(join(scratch, "new"), scratch);
+    await rename(join(scratch, "new"), folder);
+  } catch (cause) {
+    // Another command may have installed it meanwhile.
+    if (!existsSync(folder)) throw isAttestryError(cause) ? cause : explain(what.name, cause);
+  } finally {
+    if (scratch !== undefined) await rm(scratch, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+function explain(name: string, cause: unknown): AttestryError {
+  const { message, stderr } = cause as { readonly message?: string; readonly stderr?: string };
+  const reason = stderr?.trim().split("\n")[0] || message;
+  const isFull = /ENOSPC|EDQUOT|No space left/.test(`${message} ${stderr}`);
+  const cure = isFull
+    ? "Free some space, or set XDG_CACHE_HOME to a folder on another disk."
+    : "Nothing of it is left.";
+  return new AttestryError("USAGE_FILE", `${name} cannot be installed in ${cacheFolder()} (${reason}). ${cure}`, {
+    cause,
+  });
+}
+
+export async function runIn(cwd: string, program: string, words: readonly string[]): Promise<void> {
+  await promisify(execFile)(program, words, { cwd });
+}
+
+/** @param depth of the folders around the archive's content */
+export const untar =
+  (depth: number) =>
+  (archive: string, folder: string): Promise<void> =>
+    runIn(folder, "tar", ["-xzf", archive, "--no-same-owner", `--strip-components=${depth}`]);
+
+/** Downloads, checks and unpacks a release, unless it is installed. @returns its folder @throws as `download`, USAGE_FILE */
+export function installRelease(
+  release: Release,
+  unpack: (file: string, folder: string) => Promise<void>,
+  options: DownloadOptions,
+): Promise<string> {
+  return installFolder(release, async (folder, scratch) => {
+    const file = basename(release.url);
+    await download(release, join(cacheFolder(), `${file}.part`), join(scratch, file), options);
+    await unpack(join(scratch, file), folder);
+  });
+}

@@ -1,0 +1,147 @@
+/** Fetches a release and checks it. An interrupted download is kept, and continued the next time. */
+import { createHash } from "node:crypto";
+import { createReadStream, createWriteStream } from "node:fs";
+import { copyFile, readFile, rename, rm, stat } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { AttestryError } from "@attestry/core";
+import type { Release } from "./releases.ts";
+
+export interface DownloadOptions {
+  /** A folder, or the address of one, that has the makers' files under their own names. Default: the makers' servers. */
+  readonly from?: string | undefined;
+  /** Called when a download begins, with the bytes to come if they are known. */
+  progress?(file: string, bytes: number | undefined): { add(bytes: number): void; end(): void };
+  /** Called for each file that was checked, with a sentence that says against what. */
+  tell?(sentence: string): void;
+}
+
+interface Expected {
+  readonly algorithm: "sha256" | "md5";
+  readonly digest: string;
+  /** Its source, as the end of a sentence. */
+  readonly basis: string;
+}
+
+const isUrl = (source: string): boolean => /^https?:\/\//.test(source);
+
+/** Without the user name, password and query that a mirror's address may have. */
+const shown = (source: string): string =>
+  isUrl(source) ? `${URL.parse(source)?.origin}${URL.parse(source)?.pathname}` : source;
+
+/**
+ * Puts the checked file at `target`.
+ * @param partial where the download is kept until it is whole
+ * @throws UNAVAILABLE_SERVER, NOT_FOUND, VERIFY_DIGEST; the system's errors of the disk
+ */
+export async function download(
+  release: Release,
+  partial: string,
+  target: string,
+  options: DownloadOptions,
+): Promise<void> {
+  const file = basename(release.url);
+  const { from } = options;
+  const source =
+    from === undefined ? release.url : isUrl(from) ? `${from.replace(/\/+$/, "")}/${file}` : join(from, file);
+  const expected = await findChecksum(release, source, from !== undefined);
+  if (isUrl(source)) {
+    await receive(source, partial, options);
+    await rename(partial, target);
+  } else await copyFile(source, target).catch(explainMissing(source, `Put ${release.url} there.`));
+  const hash = createHash(expected.algorithm);
+  await pipeline(createReadStream(target), hash);
+  const found = hash.digest("hex");
+  if (found !== expected.digest) {
+    await rm(target);
+    const message = `${shown(source)} does not match ${expected.basis}: ${found} instead of ${expected.digest}. It was not installed. Try again; if that fails too, do not use this source.`;
+    throw new AttestryError("VERIFY_DIGEST", message);
+  }
+  options.tell?.(`${file} matches ${expected.basis}.`);
+}
+
+async function findChecksum({ checksum }: Release, source: string, isMirror: boolean): Promise<Expected> {
+  if (typeof checksum === "string")
+    return { algorithm: "sha256", digest: checksum, basis: "the SHA-256 that Attestry has for it" };
+  if (isMirror) return readChecksum(`${source}.sha256`, "the SHA-256 beside it (Attestry has none of its own for it)");
+  if ("suffix" in checksum)
+    return readChecksum(
+      source + checksum.suffix,
+      "the SHA-256 that its maker publishes (Attestry has none of its own for it)",
+    );
+  const { headers } = await request(source, { method: "HEAD" });
+  const digest = Buffer.from(headers.get(checksum.header) ?? "", "base64").toString("hex");
+  if (digest.length === 32)
+    return {
+      algorithm: "md5",
+      digest,
+      basis: "the MD5 that its maker publishes, which detects damage but not forgery",
+    };
+  throw new AttestryError("UNAVAILABLE_SERVER", `${source} comes without its checksum. ${useMirror}`);
+}
+
+async function readChecksum(source: string, basis: string): Promise<Expected> {
+  const cure = "It must have the file's SHA-256, as sha256sum prints it.";
+  const text = isUrl(source)
+    ? await (await request(source, {}, cure)).text().catch(explainFailure(source))
+    : await readFile(source, "utf8").catch(explainMissing(source, cure));
+  const digest = /^[0-9a-f]{64}\b/i.exec(text.trim())?.[0].toLowerCase();
+  if (digest !== undefined) return { algorithm: "sha256", digest, basis };
+  throw new AttestryError("VERIFY_DIGEST", `${shown(source)} has no checksum. ${cure}`);
+}
+
+async function receive(url: string, partial: string, { progress }: DownloadOptions): Promise<void> {
+  const have = (await stat(partial).catch(() => undefined))?.size ?? 0;
+  const response = await request(url, have === 0 ? {} : { headers: { range: `bytes=${have}-` } });
+  if (response.status === nothingLeft) return response.body?.cancel();
+  const line = progress?.(basename(url), Number(response.headers.get("content-length")) || undefined);
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    const reader = response.body?.getReader();
+    try {
+      for (;;) {
+        const piece = await reader?.read().catch(explainFailure(url));
+        if (piece?.value === undefined) return;
+        line?.add(piece.value.length);
+        yield piece.value;
+      }
+    } finally {
+      await reader?.cancel().catch(() => {}); // after a failure of the disk; otherwise it has ended
+    }
+  }
+  // A server that ignores the range sends the whole file.
+  await pipeline(pieces, createWriteStream(partial, { flags: response.status === 206 ? "a" : "w" })).finally(() =>
+    line?.end(),
+  );
+}
+
+/** The answer to a range that begins at the file's end. */
+const nothingLeft = 416;
+
+const useMirror = "Without internet, name a mirror or a folder with --from (docs/networks.md).";
+
+async function request(
+  url: string,
+  { method = "GET", headers = {} }: { readonly method?: string; readonly headers?: Readonly<Record<string, string>> },
+  cure = useMirror,
+): Promise<Response> {
+  const init = { method, headers: { "accept-encoding": "identity", ...headers } };
+  const response = await fetch(url, init).catch(explainFailure(url));
+  if (response.ok || response.status === nothingLeft) return response;
+  await response.body?.cancel();
+  throw new AttestryError("UNAVAILABLE_SERVER", `${shown(url)} answers with status ${response.status}. ${cure}`);
+}
+
+const explainFailure =
+  (url: string) =>
+  (error: { readonly cause?: { readonly code?: string } }): never => {
+    const reason = error.cause?.code ?? "no answer";
+    const message = `${shown(url)} cannot be downloaded (${reason}). Run this again: it continues where it stopped. ${useMirror}`;
+    throw new AttestryError("UNAVAILABLE_SERVER", message);
+  };
+
+const explainMissing =
+  (path: string, cure: string) =>
+  (cause: NodeJS.ErrnoException): never => {
+    if (cause.code !== "ENOENT" && cause.code !== "ENOTDIR") throw cause;
+    throw new AttestryError("NOT_FOUND", `There is no ${path}. ${cure}`, { cause });
+  };

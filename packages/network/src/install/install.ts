@@ -1,0 +1,111 @@
+/** `attestry install` for the programs of trial networks, and where they are afterwards. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { copyFile, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { readCordapp } from "@attestry/ledger/corda";
+import { folderOf, installFolder, installRelease, runIn, untar } from "./cache.ts";
+import type { DownloadOptions } from "./download.ts";
+import {
+  besu,
+  checkPlatform,
+  corda,
+  fabric,
+  geth,
+  java11,
+  java25,
+  quasar,
+  type Release,
+  thisPlatform,
+} from "./releases.ts";
+
+/** `fabric` is the notary's driver. */
+export type ProgramName = "geth" | "besu" | "fabric-nodes" | "corda";
+
+const installers: Readonly<Record<ProgramName, (options: DownloadOptions) => Promise<string>>> = {
+  geth: (options) => installRelease(geth(checkPlatform()), untar(1), options),
+  async besu(options) {
+    await installRelease(java25(checkPlatform()), untar(1), options);
+    return installRelease(besu(), untar(1), options);
+  },
+  "fabric-nodes": (options) => installRelease(fabric(checkPlatform()), untar(0), options),
+  corda: installCorda,
+};
+
+/**
+ * Installs the program in the user's cache, with Java where it needs that. What is there already is kept.
+ * @returns its folder
+ * @throws UNAVAILABLE_SERVER, NOT_FOUND, VERIFY_DIGEST, USAGE, USAGE_FILE
+ */
+export async function installProgram(name: ProgramName, options: DownloadOptions = {}): Promise<string> {
+  return installers[name](options);
+}
+
+/** The `data` of an error that `attestry install` cures, so that a command can offer to run it. */
+export const curedBy = (install: ProgramName): { readonly data: { readonly install: ProgramName } } => ({
+  data: { install },
+});
+
+const ifInstalled = (what: Pick<Release, "name"> | undefined): string | undefined =>
+  what !== undefined && existsSync(folderOf(what)) ? folderOf(what) : undefined;
+
+const javaHome = (folder: string): string =>
+  process.platform === "darwin" ? join(folder, "Contents", "Home") : folder;
+
+export function installedGeth(): string | undefined {
+  const folder = ifInstalled(thisPlatform && geth(thisPlatform));
+  return folder && join(folder, "geth");
+}
+
+export function installedBesu(): { readonly home: string; readonly javaHome: string } | undefined {
+  const [home, java] = [ifInstalled(besu()), ifInstalled(thisPlatform && java25(thisPlatform))];
+  return home === undefined || java === undefined ? undefined : { home, javaHome: javaHome(java) };
+}
+
+export const installedFabric = (): string | undefined => ifInstalled(thisPlatform && fabric(thisPlatform));
+
+/** Undefined also if the CorDapp there is that of another version of Attestry. */
+export async function installedCorda(): Promise<
+  Readonly<Record<"java" | "libraries" | "cordapp", string>> | undefined
+> {
+  const [java, libraries] = [ifInstalled(thisPlatform && java11(thisPlatform)), ifInstalled(corda)];
+  if (java === undefined || libraries === undefined) return undefined;
+  const cordapp = ifInstalled(await describeCordapp());
+  return cordapp === undefined ? undefined : { java: join(javaHome(java), "bin", "java"), libraries, cordapp };
+}
+
+async function describeCordapp(): Promise<{ readonly name: string; readonly sources: readonly [string, string][] }> {
+  const sources = Object.entries(await readCordapp()).filter(([path]) => path.endsWith(".java"));
+  return {
+    name: `cordapp-${createHash("sha256").update(JSON.stringify(sources)).digest("hex").slice(0, 16)}`,
+    sources,
+  };
+}
+
+/** The same steps as `corda/run-corda.sh` takes on real machines. */
+async function installCorda(options: DownloadOptions): Promise<string> {
+  const java = javaHome(await installRelease(java11(checkPlatform()), untar(1), options));
+  const tool = (name: string): string => join(java, "bin", name);
+  const libraries = await installRelease(
+    corda,
+    async (jar, folder) => {
+      await runIn(folder, tool("jar"), ["-xf", jar]);
+      for (const own of (await readdir(folder)).filter((name) => name.startsWith("quasar-core-")))
+        await rm(join(folder, own));
+      const newer = await installRelease(quasar, (file, to) => rename(file, join(to, "quasar.jar")), options);
+      await copyFile(join(newer, "quasar.jar"), join(folder, "quasar.jar"));
+    },
+    options,
+  );
+  const cordapp = await describeCordapp();
+  return installFolder(cordapp, async (folder, scratch) => {
+    for (const [path, text] of cordapp.sources) await writeFile(join(scratch, basename(path)), text);
+    await mkdir(join(scratch, "classes"));
+    const settings = ["--release", "8", "-parameters", "-g:none", "-proc:none", "-encoding", "UTF-8"];
+    const files = cordapp.sources.map(([path]) => basename(path));
+    await runIn(scratch, tool("javac"), [...settings, "-cp", join(libraries, "*"), "-d", "classes", ...files]);
+    await runIn(scratch, tool("java"), ["-cp", "classes", "gov.attestry.corda.network.PackCordapp", "classes", folder]);
+    const parts = ["bridge", "network"].flatMap((part) => ["-C", "classes", `gov/attestry/corda/${part}`]);
+    await runIn(scratch, tool("jar"), ["-cf", join(folder, "attestry-bridge.jar"), ...parts]);
+  });
+}

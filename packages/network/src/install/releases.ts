@@ -1,0 +1,115 @@
+/**
+ * The makers' own releases of the programs that trials run, with their SHA-256 where one is known. Those of Temurin are
+ * from the build records of Docker's official image `eclipse-temurin` (macOS: from several projects that pin it), and
+ * those of Fabric, which publishes none, from a Homebrew formula.
+ */
+import { AttestryError } from "@attestry/core";
+
+export interface Release {
+  /** Its folder in the cache. */
+  readonly name: string;
+  readonly url: string;
+  /**
+   * The SHA-256 in hexadecimal; or where its maker publishes a checksum: in a file with this suffix, or as MD5 in a
+   * header of the download.
+   */
+  readonly checksum: string | { readonly suffix: string } | { readonly header: "content-md5" };
+}
+
+/** Fabric before 3.1.4 has a deadlock in BFT ordering, or a broken image. */
+export const versions = { geth: "1.13.15", besu: "26.8.0", fabric: "3.1.5", corda: "4.10" } as const;
+
+const platforms = ["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64"] as const;
+type Platform = (typeof platforms)[number];
+
+/** Undefined where the makers have no release that a trial can run. */
+export const thisPlatform: Platform | undefined = platforms.find(
+  (one) => one === `${process.platform}-${process.arch}`,
+);
+
+/** @throws USAGE */
+export function checkPlatform(): Platform {
+  if (thisPlatform !== undefined) return thisPlatform;
+  throw new AttestryError(
+    "USAGE",
+    "Ledger nodes can be installed on Linux and macOS, for x64 and arm64. On Windows use WSL.",
+  );
+}
+
+const asInGo = (platform: Platform): string => platform.replace("x64", "amd64");
+
+export const geth = (platform: Platform): Release => ({
+  name: `geth-${versions.geth}`,
+  url: `https://gethstore.blob.core.windows.net/builds/geth-${asInGo(platform)}-${versions.geth}-c5ba367e.tar.gz`,
+  checksum: { header: "content-md5" },
+});
+
+export const besu = (version: string = versions.besu): Release => ({
+  name: `besu-${version}`,
+  url: `https://github.com/besu-eth/besu/releases/download/${version}/besu-${version}.tar.gz`,
+  checksum: { suffix: ".sha256" },
+});
+
+export const fabricChecksums: Readonly<Record<Platform, string>> = {
+  "linux-x64": "b9c31fd490991e76f8acb1835dee09fc19fee5428cb13e190ee6e0bdd2c37858",
+  "linux-arm64": "4a42cad740a7e0373eda6bf1e27c86e9b06132f9bb751daf7f0f7dc1d1bbfed9",
+  "darwin-x64": "866b64b036ba9eff51ba2131bbe34b4b9057192f5766859ede22ea1cdd564158",
+  "darwin-arm64": "d67a5c3366746a984f8ee9ae0ebf5c8b357c9d33dd589fa0b7668d739472cef0",
+};
+
+export const fabricUrl = (platform: Platform, version: string): string =>
+  `https://github.com/hyperledger/fabric/releases/download/v${version}/hyperledger-fabric-${asInGo(platform)}-${version}.tar.gz`;
+
+export const fabric = (platform: Platform): Release => ({
+  name: `fabric-${versions.fabric}`,
+  url: fabricUrl(platform, versions.fabric),
+  checksum: fabricChecksums[platform],
+});
+
+function temurin(
+  kind: "jre" | "jdk",
+  [version, build]: readonly [string, number],
+  platform: Platform,
+  checksums: Partial<Record<Platform, string>>,
+): Release {
+  const [major] = version.split(".");
+  const [system, processor] = platform.replace("darwin", "mac").replace("arm64", "aarch64").split("-");
+  const file = `OpenJDK${major}U-${kind}_${processor}_${system}_hotspot_${version}_${build}.tar.gz`;
+  return {
+    name: `${kind}-${version}`,
+    url: `https://github.com/adoptium/temurin${major}-binaries/releases/download/jdk-${version}%2B${build}/${file}`,
+    checksum: checksums[platform] ?? { suffix: ".sha256.txt" },
+  };
+}
+
+/** For Besu. */
+export const java25 = (platform: Platform): Release =>
+  temurin("jre", ["25.0.4.1", 1], platform, {
+    "linux-x64": "1731a34baadec5479258ea0202e4d5d865d2efeee60cb0c7d7eb056fe96ca219",
+    "linux-arm64": "34828cbb93ed31c281c84ecb31ddab655d11a802f263c1fc019d42e9e0230fed",
+    "darwin-arm64": "5b02bcc908da092e7e00b9772d4f9bbb87f44a60b7c90f7cf5a91a1d98f37e1b",
+  });
+
+/** For Corda, with the compiler for the CorDapp. */
+export const java11 = (platform: Platform): Release =>
+  temurin("jdk", ["11.0.28", 6], platform, {
+    "linux-x64": "7dfd551795a8884b26cbb02e0301da95db40160bb194f48271dc2ef9367f50c2",
+    "linux-arm64": "32c316cb3998a9c9dee2829fbb577ea1c0ed666700cec73e049d44c342bb19af",
+  });
+
+const maven = "https://repo.maven.apache.org/maven2";
+
+export const cordaChecksum = "349ae73e5656e154158c1bc5e4040cf4f529b4992995daabfada7371a11ac8c8";
+
+export const corda: Release = {
+  name: `corda-${versions.corda}`,
+  url: `${maven}/net/corda/corda/${versions.corda}/corda-${versions.corda}.jar`,
+  checksum: cordaChecksum,
+};
+
+/** Corda's own Quasar cannot read Java 11's classes. */
+export const quasar: Release = {
+  name: "quasar-0.8.0",
+  url: `${maven}/co/paralleluniverse/quasar-core/0.8.0/quasar-core-0.8.0.jar`,
+  checksum: "1e1075a2fa2e35717f803bbb03bb1d571e379c2b23c52077021ab2f5efc77c79",
+};
