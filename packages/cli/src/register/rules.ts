@@ -124,7 +124,7 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     return code;
   }
   const [{ text, hash }, proposals] = await Promise.all([client.rules(register), client.proposals(register)]);
-  if (options.out !== undefined) writeFileWhole(options.out, new TextEncoder().encode(text));
+  if (options.out !== undefined) writeFileWhole(options.out, new TextEncoder().encode(withVisibility(text)));
   const rules = parseRules(text);
   const { version, title, officials, amend } = rules;
   output.value({
@@ -206,4 +206,17 @@ function stepLines({ from, to, needs, change, instrument, notice, days, ground }
 
 function inWords(needs: StepRule["needs"]): string {
   return needs.map((words) => words.join(" or ")).join(", ");
+}
+
+/** A file without that member has the default, which is written out so that it can be read and edited. */
+function withVisibility(text: string): string {
+  const file = JSON.parse(text) as object;
+  if ("visibility" in file) return text;
+  const stated = `${JSON.stringify({ ...file, visibility: parseRules(text).visibility }, undefined, 2)}\n`;
+  try {
+    parseRules(stated);
+    return stated;
+  } catch {
+    return text; // the default names a step or an office that this file does not have
+  }
 }

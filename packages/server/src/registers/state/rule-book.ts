@@ -17,6 +17,7 @@ import {
   shippedRules,
 } from "@attestry/core/register";
 import type { RuleFiles } from "./rule-files.ts";
+import { statesVisibility, withoutUsualVisibility } from "./usual-visibility.ts";
 
 export interface RuleFile {
   readonly rules: Rules;
@@ -110,7 +111,7 @@ export async function openRuleBook(
     const text = shippedRules.get(register);
     if (text === undefined)
       throw new AttestryError("NOT_FOUND", `There is no register "${register}". There are ${names().join(", ")}.`);
-    const appointed = appoint(text, { keeper: [keeper] }, page, ledgers.get(register));
+    const appointed = appoint(withoutUsualVisibility(text), { keeper: [keeper] }, page, ledgers.get(register));
     const file = { rules: parseRules(appointed), text: appointed, entry: undefined };
     shipped.set(register, file);
     return file;
@@ -175,7 +176,7 @@ export async function openRuleBook(
       const isNew = all(register).length === 0 && !shippedRules.has(register);
       const version = isNew ? 1 : current(register).rules.version + 1;
       return newVersion(
-        text,
+        isNew || statesVisibility(current(register).text) ? text : withoutUsualVisibility(text),
         version,
         { keeper: [keeper] },
         isNew ? page : pageFor(current(register).rules),

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { type Change, encodePass, passHash } from "@attestry/core/register";
+import { type Change, encodePass, passHash, shippedRules } from "@attestry/core/register";
 import { now, startTestServer, trustIn } from "../../../test-kit/notary.ts";
 import { answer, clientOf, hashOf, passOf, person, tokenWith } from "../../../test-kit/register.ts";
 import { adoption, countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
@@ -163,4 +163,15 @@ test("a rule file decides what is shown, and what it does not list is hidden", a
   await assert.rejects(auditor.extract("cars", "1"), { code: "POLICY_FORBIDDEN" });
   for (const wrong of [["everything"], ["step adopt"], ["record", "application"]])
     await assert.rejects(create("planes", { public: wrong }), { code: "MALFORMED_RULES" }, wrong.join());
+});
+
+test("the rules of land are logged without the usual visibility, which earlier verifiers would refuse", async (t) => {
+  const { admin } = countyAt(await startTestServer(t));
+  const logged = async (): Promise<boolean> => "visibility" in JSON.parse((await admin.rules("land")).text);
+  assert.equal(await logged(), false);
+  const file = JSON.parse(shippedRules.get("land") ?? "");
+  await admin.proposeRules("land", JSON.stringify({ ...file, days: 21 }));
+  assert.deepEqual([await logged(), JSON.parse((await admin.rules("land")).text).days], [false, 21]);
+  await admin.proposeRules("land", JSON.stringify({ ...file, visibility: { public: ["all but values"] } }));
+  assert.equal(await logged(), true);
 });
