@@ -64,7 +64,7 @@ export interface Trust extends WitnessRule {
   readonly cameraRoots?: readonly Uint8Array[] | undefined;
   /** Code that may sign recordings, as hardware measured it. With any, a recording needs evidence of one of them. */
   readonly evidence?: readonly TrustedCode[] | undefined;
-  /** What has become weak, and whose renewals make up for it. */
+  /** Which algorithms are considered weak, and whose renewals are accepted in their place. */
   readonly renewals?: readonly RenewalRule[] | undefined;
   /** Seconds. With it, `verified` needs a status proof that is no older. */
   readonly maxStatusAge?: number | undefined;

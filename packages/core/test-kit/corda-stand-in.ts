@@ -8,7 +8,7 @@ import { signedHash, transactionId } from "../src/anchor/corda/transaction.ts";
 const sample = JSON.parse(readFileSync(new URL("corda-anchors.json", import.meta.url), "utf8")).at(-1);
 const real = parseCordaAnchor(Uint8Array.fromBase64(sample.proof));
 
-/** What the checkpoint must have: these stay as the nodes wrote them. */
+/** The origin and size that a checkpoint must have, since they are fixed in the recorded transaction. */
 export const cordaLog: { readonly origin: string; readonly size: number } = { origin: real.origin, size: real.size };
 
 /** The anchor, and the ledger as a trust file names it. @param time whole seconds */

@@ -8,13 +8,13 @@ export interface CredentialParts {
   readonly signer: Issued;
   /** Further exclusions of the hash. */
   readonly exclusions?: readonly CborValue[];
-  /** What the hash leaves out besides, so that it agrees. */
+  /** Further parts excluded from the hash, so that it still matches. */
   readonly leaves?: readonly string[];
   /** Says that it was made from another file. */
   readonly isEdited?: boolean;
   /** Hashes of blocks of a thousand bytes of the video: all, or the one at the top of their tree. */
   readonly blocks?: "each" | "top";
-  /** Changes the assertions after the claim has their hashes. */
+  /** Changes the assertions after their hashes were put in the claim. */
   readonly spoil?: (assertions: Buffer[]) => Buffer[];
   /** The unprotected header, from the protected one and the signature. */
   readonly unprotected?: (protectedBytes: Uint8Array, signature: Uint8Array) => Promise<CborMap>;
@@ -135,7 +135,7 @@ export async function signedPicture(parts: CredentialParts): Promise<Buffer> {
       part(2, Buffer.concat([store.subarray(0, 8), store.subarray(600)])),
     ]);
   };
-  // a length of this size takes as many bytes as the true one
+  // a placeholder length that encodes to as many bytes as the real one
   const { length } = await build(1000);
   return Buffer.concat([start, await build(length), picture]);
 }

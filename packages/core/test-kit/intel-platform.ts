@@ -29,7 +29,7 @@ export interface CollateralOptions {
   readonly isRevoked?: boolean;
   /** Who signs TCB info and QE identity: the machine's own key does not speak for Intel. */
   readonly signer?: "tcb" | "machine";
-  /** Members of TCB info in the place of the right ones. */
+  /** Members of TCB info that replace the correct ones. */
   readonly info?: Readonly<Record<string, unknown>>;
   /** Members of the quoting enclave's identity that replace the correct ones. */
   readonly identity?: Readonly<Record<string, unknown>>;

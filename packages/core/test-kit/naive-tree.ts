@@ -7,7 +7,7 @@ export function naiveLeaves(size: number): Uint8Array[] {
   return Array.from({ length: size }, (_, at) => leafHash(Uint8Array.of(at >> 8, at & 0xff)));
 }
 
-/** A tree over `leaves` that forgets no subtree's hash. */
+/** A tree over `leaves` that caches every subtree's hash. */
 export interface NaiveTree {
   /** MTH(D[start:end]), §2.1.1 */
   root(start: number, end: number): Uint8Array;

@@ -26,7 +26,7 @@ export function numberBytes(value: number): Uint8Array {
   return bytes;
 }
 
-/** A track whose header says `look` of its picture. */
+/** A track with `look` as the content of its sample description. */
 export function track(id: number, look: number): Uint8Array {
   const media = box(
     "mdia",

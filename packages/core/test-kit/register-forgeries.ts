@@ -33,7 +33,7 @@ export interface Forgery {
   readonly change?: () => Partial<LedgerChange>;
   readonly dropsMortgage?: boolean;
   readonly withoutLog?: boolean;
-  /** The step says that there is no such title yet. */
+  /** The step claims that the title does not exist yet. */
   readonly anew?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Histories of a land register made from a list of numbers, valid and invalid ones: each move of the game looks at what is there, and asks
- * for something that may or may not be allowed. The same numbers give the same history on every engine.
+ * Generates valid and invalid histories of a land register from a list of numbers. Each move reads the current state
+ * and attempts a step that may or may not be allowed. The same numbers give the same history on every engine.
  */
 import fc from "fast-check";
 import { charges, type Decision, type RecordState } from "../src/register/index.ts";

@@ -48,7 +48,7 @@ export interface PlayedStep extends LedgerStep {
   readonly now: number;
 }
 
-/** The log whose key lets steps onto the ledger. */
+/** The log whose key authorizes steps on the ledger. */
 export const logName = "the log";
 
 /** Reasons about priority, which only the log decides. */

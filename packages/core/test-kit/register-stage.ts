@@ -39,7 +39,7 @@ const deedRules = JSON.stringify({
   steps: { record: { from: ["none"], to: "recorded", needs: ["clerk"], change: ["open"], instrument: true } },
 });
 
-/** Each office with two people; a senior officer serves at the counter too. */
+/** Gives each office two officials; a senior officer is also a clerk. */
 function staffed(text: string): string {
   const offices = Object.keys(parseRules(text).officials);
   const officials = offices.map((office) => [office, [party(office), party(`${office} 2`)]] as const);
@@ -116,7 +116,7 @@ export class Stage {
     return decision;
   }
 
-  /** Records besides its own that a step has to do with. */
+  /** The other records that a step affects. */
   private othersOf(step: Step): RecordState[] {
     const touched = new Set(recordsOf(step));
     const parcels = step.change.flatMap((one) => (one.verb === "open" ? (one.parcels ?? []) : []));
@@ -136,7 +136,7 @@ export class Stage {
     return this.lodged.length;
   }
 
-  /** Places of the applications that wait. */
+  /** Positions of the pending applications. */
   get waiting(): number[] {
     return [...this.lodged.keys()].filter((position) => this.lodged[position]?.isOpen);
   }

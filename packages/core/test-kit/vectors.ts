@@ -141,7 +141,7 @@ function statementVector(name: string, bytes: Uint8Array): StatementVector {
   return { name, statement: encodeHex(bytes), expect: readStatement(bytes) };
 }
 
-/** What this implementation makes of a statement. */
+/** This implementation's result for a statement. */
 export function readStatement(bytes: Uint8Array): StatementVector["expect"] {
   try {
     const { entry, issuer, subject, issuedAt, digest, algorithm } = parseStatement(bytes);
@@ -240,7 +240,7 @@ async function makeProofVectors(): Promise<ProofVector[]> {
   return Promise.all(cases.map(async (one) => ({ ...one, expect: await readProof(one) })));
 }
 
-/** What this implementation makes of a proof. */
+/** This implementation's result for a proof. */
 export async function readProof({
   proof,
   sha256: digest,

@@ -55,7 +55,7 @@ interface Entry {
 
 const entries: readonly Entry[] = receipts.map((receipt, at) => ({
   index: indexes[at] as number,
-  receipt: { ...receipt, signature: first.signature }, // one of the same root: a notary signs it once
+  receipt: { ...receipt, signature: first.signature }, // all have the same root, which a notary signs only once
 }));
 
 function encodeAnswer(given: readonly Entry[], checkpoints: readonly Uint8Array[] = [checkpoint]): Uint8Array {

@@ -30,7 +30,7 @@ export type News =
   | { readonly kind: "another_log" | "other_keys" }
   | { readonly kind: "failed"; readonly error: AttestryError };
 
-/** Never throws for what the notary answers. */
+/** Does not throw, whatever the notary answers. */
 export async function askLater(notary: NotaryClient, status: NotaryStatus, verified: Verified): Promise<News> {
   const { proof, report, trust } = verified;
   const indexes = entryIndexesOf(proof, report, status.origin);
@@ -68,7 +68,7 @@ async function statusReceipts({ evidence }: ProofFile): Promise<ProofFile["recei
   try {
     return parseProofFile(parseStatusProof(evidence.status).root).receipts;
   } catch (error) {
-    if (isAttestryError(error)) return []; // `verify` says what is wrong with it
+    if (isAttestryError(error)) return []; // `verify` reports the defect
     throw error;
   }
 }

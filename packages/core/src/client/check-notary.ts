@@ -31,14 +31,14 @@ export interface ReachedNotary {
   readonly status: NotaryStatus;
   /** Asked for once, however many files are verified. @throws as `NotaryClient.listIssuers` */
   issuers(): Promise<readonly EnrolledIssuer[]>;
-  /** Whether it has this entry and no later statement about it; false in doubt. See `reachNotaryForMany`. */
+  /** Whether the log has this entry and no later statement about it; false if unsure. See `reachNotaryForMany`. */
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
 }
 
 /** A notary as it was found: reached, or why not. */
 export type Reached = ReachedNotary | { readonly url: string; readonly error: AttestryError };
 
-/** Never throws for an address or an answer. */
+/** Does not throw on a bad address or a bad answer. */
 export async function reachNotary(options: NotaryClientOptions): Promise<Reached> {
   const { url } = options;
   try {
@@ -101,7 +101,7 @@ export function checkNotary(reached: Reached | undefined, pins: Pins, trust: Tru
   return { reached, isTrusted, trust: { ...emptyTrust, logs }, warnings };
 }
 
-/** Pins keys, where they can be stored. */
+/** Pins the keys, or returns a warning if they cannot be stored. */
 export function pinKeys(pins: Pins, keys: LogKeys, source: string): Warning[] {
   try {
     pins.add(keysToPin(keys), source);

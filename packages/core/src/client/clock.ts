@@ -1,4 +1,4 @@
-/** Compares this machine's clock with a notary's, before a statement claims a time that the log then keeps for good. */
+/** Compares this machine's clock with the notary's, since the time that a statement claims stays in the log forever. */
 import { AttestryError, isAttestryError } from "../errors.ts";
 import { clocksDiffer } from "../verify/not-before.ts";
 import { createStreamingSend, type HttpOptions } from "./http.ts";

@@ -10,8 +10,9 @@ import type { NotaryClient } from "./notary-client.ts";
 const mostSearched = 16;
 
 /**
- * That log's proof of it, not verified. An inherited entry has its old index. A lost one that was handed in again is
- * searched for, but only a notary that shows the proof's keys is told the hash. @throws UNAVAILABLE_*, MALFORMED_*
+ * The successor log's proof of the entry, not verified. An inherited entry has its old index. A lost one that was
+ * resubmitted is searched for by hash, but only at a notary that lists the proof's keys.
+ * @throws UNAVAILABLE_*, MALFORMED_*
  */
 export async function findInherited(
   notary: NotaryClient,

@@ -6,7 +6,7 @@ import type { EntryQuery, NotaryClient } from "./notary-client.ts";
 /** As many as a page may have. */
 const pageLength = 500;
 
-/** The newest entries, at most so many; `more` when there are others. @throws as `NotaryClient.find` */
+/** The newest entries, at most `limit`; `more` if there are others. @throws as `NotaryClient.find` */
 export async function collectEntries(
   notary: Pick<NotaryClient, "find">,
   query: EntryQuery,

@@ -15,7 +15,7 @@ export type ReadPdf = <T>(use: (pdf: Uint8Array) => T) => Promise<T | undefined>
 export interface PdfAnswer extends Answer {
   /** The verdict is about the proof that the file itself carries. */
   readonly isProofInside?: boolean | undefined;
-  /** For `altered`: so many of the file's first bytes are the registered revision, and the rest was added later. */
+  /** For `altered`: the length of the file's prefix that is the registered revision. The rest was appended later. */
   readonly revisionLength?: number | undefined;
 }
 
@@ -34,7 +34,7 @@ export function judgePdf(question: Question, context: JudgeContext, read: ReadPd
   return (isNamed ? judgeAgainstNamed : judgeAlone)(question, read, judge);
 }
 
-/** A proof or a record that the user names decides, whatever proof the file carries. */
+/** A proof or record that the user names takes precedence over a proof embedded in the file. */
 async function judgeAgainstNamed(question: Question, read: ReadPdf, judge: JudgeContent): Promise<PdfAnswer> {
   const answer = await judge(question);
   const { digest } = answer.report?.statement ?? {};
@@ -75,7 +75,7 @@ function withRevision(answer: PdfAnswer, revisions: readonly Beginning[]): PdfAn
   return found === undefined ? answer : { ...answer, revisionLength: found.length };
 }
 
-/** The revision is offered with its seal, if that is whole: then it verifies alone. */
+/** Includes the seal if it is intact, so that the extracted revision verifies by itself. */
 function sealedRevision({ state, length, end, digest }: FoundSeal & Beginning): Beginning {
   return { length: state === "extended" ? end : length, digest };
 }

@@ -97,7 +97,7 @@ export interface Answer {
 
 const nothingBeside = { others: [], withdrawn: [], warnings: [] };
 
-/** Never throws for what a file, a proof, a notary or a ledger holds. */
+/** Does not throw on bad input from a file, a proof, a notary or a ledger. */
 export async function judge(question: Question, context: JudgeContext): Promise<Answer> {
   const notary = checkNotary(await context.reach?.(), context.pins, context.trust);
   const answer =
@@ -178,7 +178,7 @@ async function judgeProof(
       ? withNothingLater(alone, about.askedForLater)
       : await verify({ proof: bytes, ...about });
   let best = bytes;
-  // The notary knows only the statement, and not which parts of a file are of a recording.
+  // Only for whole files: the notary has the statement, but cannot say which parts of a file belong to a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
     // A verifier that trusts only the successor log gets the same verdict as if the file had come without a proof.
@@ -200,7 +200,7 @@ async function judgeProof(
   return { ...nothingBeside, outcome, contact, why, report, reason, proofFrom, proof: best, ownEntry, ended, warnings };
 }
 
-/** Not for a proof that carries later statements: the notary may lack those. */
+/** False for a proof that carries later statements, since the notary may lack those. */
 function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
   if (verdict !== "untrusted" || proof?.later.length !== 0) return false;
   return !proof.receipts.some(({ claims }) => logs.some(({ origin }) => origin === claims.iss));
@@ -227,7 +227,7 @@ function tryParse(bytes: Uint8Array): ProofFile | undefined {
   try {
     return parseProofFile(bytes);
   } catch (error) {
-    if (isAttestryError(error)) return undefined; // `verify` says what is wrong with it
+    if (isAttestryError(error)) return undefined; // `verify` reports the defect
     throw error;
   }
 }
@@ -245,7 +245,7 @@ async function gatherTrust(
   { trust, warnings: told }: CheckedNotary,
 ): Promise<GatheredTrust> {
   if (proof === undefined) return { trust, newKeys: [], warnings: [] };
-  const histories = await readProofKeys(proof).catch(() => []); // `verify` says what is wrong with them
+  const histories = await readProofKeys(proof).catch(() => []); // `verify` reports the defects
   const warnings = file === undefined ? findChangedKeys(proof, pins, told, histories.reduce(followKeys, trust)) : [];
   const extended =
     file === undefined && takesKeysOfProofs ? trustProofKeys(proof, trust, histories) : { trust, keys: [] };
@@ -256,7 +256,7 @@ async function gatherTrust(
   return { trust: { ...extended.trust, ledgers }, newKeys: extended.keys, warnings };
 }
 
-/** The first check, apart from that of the content, that leaves the record unproven. */
+/** The first failed or undecided check other than the content check. */
 function openBesideContent({ checks }: Report): Check | undefined {
   return checks.find((check) => check.name !== "content" && (check.status === "fail" || isOpen(check)));
 }
@@ -297,7 +297,7 @@ function reasonOf({ verdict, checks }: Report): Check | undefined {
   return failed ?? checks.find(isOpen);
 }
 
-/** The file's own entry, where the proof is not of it. */
+/** Looks up the file's own entry, if the proof is for another file. */
 async function findOwn(
   { verdict }: Report,
   digest: Uint8Array | undefined,
@@ -309,7 +309,7 @@ async function findOwn(
     const { entries } = await reached.notary.find({ digest, limit: 1 });
     return entries[0]?.index;
   } catch (error) {
-    if (isAttestryError(error)) return undefined; // the verdict does not need it
+    if (isAttestryError(error)) return undefined; // optional: the verdict does not depend on it
     throw error;
   }
 }

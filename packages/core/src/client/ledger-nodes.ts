@@ -28,7 +28,7 @@ export interface AskedLedgers {
   readonly warnings: readonly string[];
 }
 
-/** Asks about each anchor until a node has its chain. Never throws for what the proof holds or a node answers. */
+/** Asks about each anchor until a node has its chain. Does not throw on a bad proof or a bad answer. */
 export async function askLedgers(nodes: readonly LedgerNode[], proof: ProofFile): Promise<AskedLedgers> {
   const anchors = proof.receipts.flatMap((receipt) =>
     (receipt.evidence.anchors ?? []).map((bytes) => ({ receipt, bytes })),

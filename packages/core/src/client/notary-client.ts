@@ -98,7 +98,7 @@ export interface NotaryClient {
       | { readonly issuer?: string; readonly key: PublicKey }
       | { readonly issuer?: string; readonly certificateRoot: string },
   ): Promise<EnrolledIssuer>;
-  /** @param since when its key may have been lost: what it registered before stays good; now when left out */
+  /** @param since when its key may have been compromised; earlier entries stay valid. Default: now. */
   revokeIssuer(id: string, reason: string, since?: Date): Promise<EnrolledIssuer>;
 }
 
@@ -196,7 +196,7 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
   throw new AttestryError("UNAVAILABLE_SERVER", "The notary did not finish the search.");
 }
 
-/** A notary that is behind lists them only for clients that know what it means. */
+/** A notary that is behind lists issuers only for clients that say they can handle a stale list. */
 async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
   const get = async (path: string): Promise<readonly EnrolledIssuer[]> =>
     (await getJson<{ issuers: EnrolledIssuer[] }>(send, path, ["issuers"])).issuers;

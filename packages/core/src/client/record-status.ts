@@ -39,7 +39,7 @@ export interface RecordStatus {
   readonly ended?: Withdrawal | undefined;
 }
 
-/** Asks the notary of the proof's log. Never throws for its answers. */
+/** Asks the notary of the proof's log. Does not throw on a bad answer. */
 export async function askRecordStatus(
   verified: Verified | undefined,
   { reached, isTrusted }: CheckedNotary,

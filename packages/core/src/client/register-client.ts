@@ -55,11 +55,11 @@ export interface RegisterClient {
    * registrar is required
    */
   refuse(register: string, application: number, reason: string, approval?: Approval): Promise<ApplicationState>;
-  /** The application waits until the objection is taken back, set aside, or overruled by a court. */
+  /** The application waits until the objection is withdrawn, dismissed, or overruled by a court. */
   object(register: string, application: number, objection: SignedAnswer): Promise<ApplicationState>;
   /** A registrar finds an objection groundless, or settled. */
   setAside(register: string, application: number, party: Party, reason: string): Promise<ApplicationState>;
-  /** The applicant takes the application back, or somebody their objection. */
+  /** Withdraws the application (if signed by the applicant) or an objection (if signed by the objector). */
   withdraw(register: string, application: number, withdrawal: SignedAnswer): Promise<ApplicationState>;
   /** A court's order. Sending it again is safe. */
   order(register: string, given: NewCourtOrder): Promise<CourtOrder>;

@@ -9,7 +9,7 @@ import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
 export interface UploadState {
-  /** Offset of the next byte: so many are stored durably. */
+  /** Offset of the next byte; all bytes before it are stored durably. */
   readonly offset: number;
   /** SHA-256 of the content, once it is complete. */
   readonly hash?: Uint8Array;

@@ -5,7 +5,10 @@ export type CborKey = number | string;
 export type CborMap = Map<CborKey, CborValue>;
 export type CborValue = number | string | boolean | null | Uint8Array | CborValue[] | CborMap | Tagged | Float;
 
-/** A floating-point number (RFC 8949 §3.3), which only others write. It is wrapped, so that it never passes for an integer. */
+/**
+ * A floating-point number (RFC 8949 §3.3). Only foreign formats use them. It is wrapped so that it is never mistaken
+ * for an integer.
+ */
 export class Float {
   readonly float: number;
 

@@ -175,7 +175,7 @@ class Decoder {
     return map;
   }
 
-  /** Reads the mark that ends an array or map of open length, if it is here. */
+  /** Consumes the break code that ends an indefinite-length array or map, if it comes next. */
   ends(): boolean {
     const isEnd = this.bytes[this.offset] === 0xff;
     if (isEnd) this.offset += 1;

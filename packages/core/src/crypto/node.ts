@@ -48,7 +48,7 @@ function needsNoble(key: PublicKey): boolean {
   return key.algorithm === "ML-DSA-44" && !canImport(key) && getFips() === 0;
 }
 
-// A Buffer's slice() shares memory where a Uint8Array's copies: let no Buffer out.
+// A Buffer's slice() shares memory while a Uint8Array's copies, so never return a Buffer.
 const plain = (buffer: Buffer): Uint8Array => new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 
 export const provider: CryptoProvider = strictProvider({

@@ -1,4 +1,4 @@
-/** The earlier revisions of a PDF: each update is appended, so each is a beginning of the file (ISO 32000-1 §7.5.6). */
+/** The earlier revisions of a PDF: each update is appended, so each is a prefix of the file (ISO 32000-1 §7.5.6). */
 import { findBackwards, textAt } from "./search.ts";
 
 const maxRevisions = 8;

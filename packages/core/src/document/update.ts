@@ -37,7 +37,7 @@ export function encodeUpdate(length: number, trailer: Trailer, proof: Uint8Array
   return concatBytes(...parts.map((part) => (typeof part === "string" ? encodeUtf8(part) : part)));
 }
 
-/** What a seal says of itself; nothing of it is checked yet. */
+/** What a seal declares, not verified yet. */
 export interface ParsedUpdate {
   /** Of the original. */
   readonly length: number;

@@ -6,7 +6,7 @@ import { createStateMap } from "./state-map.ts";
 import { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "./tree.ts";
 
 const hashed = (text: string) => sha256(encodeUtf8(text));
-/** Every third key shares its bucket with others, and some share 31 bytes. */
+/** Every third key shares its bucket with others, and some share their first 31 bytes. */
 function keyOf(n: number) {
   const key = hashed(`key ${n}`);
   if (n % 3 === 0) key.fill(n % 2, 0, n % 30 === 0 ? 31 : 2);

@@ -5,7 +5,7 @@
 import { bucketBits, bucketCount, bucketOf, findValue, hashBucket, pathInBucket, withValue } from "./bucket.ts";
 import { type Branch, bitAt, emptyMapRoot, hashMapNode, keyLength, type MapPath } from "./tree.ts";
 
-/** Where a map keeps its buckets. The map believes it, so a store on an untrusted disk has to check what it reads. */
+/** Storage for a map's buckets. The map trusts it, so a store on an untrusted disk must verify what it reads. */
 export interface BucketStore {
   /** Whether the bucket was ever written. */
   has(bucket: number): boolean;

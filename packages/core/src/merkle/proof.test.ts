@@ -146,7 +146,7 @@ test("a proof with a hash too many or too few is refused", () => {
   }
 });
 
-test("sizes that are not safe integers, are refused", () => {
+test("sizes that are not safe integers are refused", () => {
   const one = inclusion(0, 1);
   const grown = consistency(1, 1);
   for (const bad of [-1, 0.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {

@@ -6,7 +6,7 @@ import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import { emptyRoot, floorLog2, hashLength, nodeHash } from "./hash.ts";
 
-/** That the leaf at `index` is in the tree of `size` leaves; `path` runs from the leaf's sibling up. */
+/** Proves that the leaf at `index` is in the tree of `size` leaves; `path` runs from the leaf's sibling up. */
 export interface InclusionProof {
   readonly index: number;
   readonly size: number;
@@ -14,7 +14,7 @@ export interface InclusionProof {
   readonly path: readonly Uint8Array[];
 }
 
-/** That the tree of `size1` leaves with `root1` is the beginning of the tree of `size2` leaves with `root2`. */
+/** Proves that the tree of `size1` leaves with `root1` is a prefix of the tree of `size2` leaves with `root2`. */
 export interface ConsistencyProof {
   readonly size1: number;
   readonly root1: Uint8Array;
@@ -45,7 +45,7 @@ function startWalk(proof: InclusionProof): Walk {
   return { fn: index, sn: size - 1, level: 0 };
 }
 
-/** The parent's hash, where the walk then is. */
+/** Returns the parent's hash and moves the walk up to it. */
 function hashUp(walk: Walk, hash: Uint8Array, sibling: Uint8Array, proof: InclusionProof): Uint8Array {
   if (walk.sn === 0) throw refuseInclusion(proof, "The inclusion proof has more hashes than the tree has levels.");
   return stepUp(walk) ? nodeHash(sibling, hash) : nodeHash(hash, sibling);
@@ -79,7 +79,7 @@ interface KnownNode {
  * @throws VERIFY_INCLUSION
  */
 export function inclusionChecker(size: number, root: Uint8Array): (proof: Omit<InclusionProof, "size">) => void {
-  let known: (KnownNode | undefined)[] = []; // one a level
+  let known: (KnownNode | undefined)[] = []; // one per level
   return (given) => {
     const proof = { ...given, size };
     const { leafHash, path } = proof;
@@ -165,7 +165,7 @@ function rootsFromConsistency(
   return walk.sn === 0 ? { first, second } : undefined;
 }
 
-/** RFC 9162's fn and sn: where the walk is on its level, and where that level ends. */
+/** RFC 9162's fn and sn: the index of the current node in its level, and that of the level's last node. */
 interface Walk {
   fn: number;
   sn: number;

@@ -134,7 +134,8 @@ export function tileReader(readTile: (level: number, index: number) => Uint8Arra
     const widthNeeded = ((index % nodesInRow) + 1) * 2 ** (level % tileHeight);
     let tile = cache.get(key);
     if (tile === undefined || tile.width < widthNeeded) tile = expandTile(readTile(tileLevel, tileIndex));
-    cache.delete(key); // and set again: a Map gives its keys in the order they were set, so the first is the least used
+    // Delete and set again: a Map iterates in insertion order, so its first key is the least recently used.
+    cache.delete(key);
     cache.set(key, tile);
     if (cache.size > cacheSize) cache.delete(cache.keys().next().value as string);
     return nodeFromTile(tile, level, index);

@@ -62,7 +62,8 @@ export function proveConsistency(size1: number, size2: number, read: ReadNode): 
       start = middle;
     }
   }
-  if (start > 0) path.push(rangeRoot(start, end, read)); // else it is the first tree's root, which the checker has
+  // Otherwise it is the first tree's root, which the verifier already has.
+  if (start > 0) path.push(rangeRoot(start, end, read));
   return path.reverse();
 }
 

@@ -17,7 +17,7 @@ export interface NoteSignature {
   readonly signature: Uint8Array;
 }
 
-/** Not to be believed before `checkNote`. `text` ends with a newline. */
+/** Unverified until it passes `checkNote`. `text` ends with a newline. */
 export interface Note {
   readonly text: string;
   readonly signatures: readonly NoteSignature[];

@@ -31,7 +31,7 @@ export function createVerifierKey(name: string, key: PublicKey, type: SignatureT
   if (key.algorithm !== algorithmOf[type])
     throw refuse(`A key of type ${type} is ${algorithmOf[type]}, not ${key.algorithm}.`);
   const nameBytes = encodeUtf8(name);
-  // tlog-cosignature signs the name behind a length of one byte
+  // tlog-cosignature signs the name with a one-byte length prefix
   if (type === signatureType.mlDsaCosignature && nameBytes.length > 255)
     throw refuse("The key name has more than 255 bytes.");
   const material = concatBytes(Uint8Array.of(type), key.bytes);

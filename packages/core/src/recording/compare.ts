@@ -20,7 +20,7 @@ export async function compareRecording(recording: Recording, content: Content | 
  * Tells which channels and seconds of a redacted file are the recording's. `parts` are original; `altered` is what
  * replaces a channel; `added` are tracks that the recording lacks, numbered after its own. Without `parts` nothing can
  * be shown to be original.
- * @param content as its signer signed it: whoever changed it later could have changed anything
+ * @param content must match its own signed statement, or the result means nothing
  */
 export async function compareRedacted(recording: Recording, content: Content): Promise<SegmentsReport> {
   const { compareTracks } = await import("./redacted.ts");

@@ -46,9 +46,9 @@ export interface Differences {
 }
 
 /**
- * @param lengths of all segments, bytes
- * @param spanOf the stretch from one segment to another, both with it
- * @param channels of all segments, where tracks are signed apart
+ * @param lengths of all segments, in bytes
+ * @param spanOf the span from one segment to another, inclusive
+ * @param channels of all segments, if tracks are signed separately
  */
 export function nameDifferences(
   found: readonly Found[],

@@ -1,7 +1,7 @@
 /**
- * The marks of a recording, which are the leaves of its tree: where it starts, each segment's thumbprint, each gap, and
- * its end (docs/format/recording.md). Times are milliseconds since the start by a monotonic clock; positions are bytes
- * of the content.
+ * The marks of a recording, which are the leaves of its tree: where it starts, each segment's hash, each gap, and its
+ * end (docs/format/recording.md). Times are milliseconds since the start by a monotonic clock; positions are bytes of
+ * the content.
  */
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";

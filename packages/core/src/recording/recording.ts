@@ -32,7 +32,7 @@ export interface Recording {
   readonly others: readonly Uint8Array[];
 }
 
-/** The most marks that fit in a proof file: a day of two-second segments. */
+/** The maximum number of marks that fit in a proof file: a day of two-second segments. */
 export const maxMarks = 50_000;
 
 const code = "MALFORMED_PROOF_FILE";

@@ -36,7 +36,7 @@ import {
 
 const now = 1_790_000_100;
 
-test("original and changed channels are told apart, with their seconds", async () => {
+test("original and changed channels are distinguished, with their seconds", async () => {
   const { parts, altered, added } = await compareRedacted(kept, contentOf(good));
   assert.deepEqual(parts, [{ from: 0, to: 3, channel: 1 }]);
   assert.deepEqual(altered, [{ from: 0, to: 3, channel: 2 }]);

@@ -238,7 +238,7 @@ function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState |
   own.holders = checkHolders(own.holders);
 }
 
-/** Approvals given before such a step stay valid. */
+/** Whether the step only adds or ends stops. Approvals given before such a step stay valid. */
 function isOnlyAboutStops({ rules, rule, step }: StepContext, ended: readonly Entry[]): boolean {
   const added = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
   const isOther = step.change.some(({ verb }) => findVerb(verb)?.keepsApprovals !== true);

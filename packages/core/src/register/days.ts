@@ -2,7 +2,7 @@
 
 const day = 86_400;
 
-/** The same time of the day, so many working days after `time` (seconds of Unix time). */
+/** The same time of day, that number of working days after `time` (seconds of Unix time). */
 export function deadline(time: number, days: number, holidays: readonly string[]): number {
   let end = time;
   for (let left = days; left > 0; ) {

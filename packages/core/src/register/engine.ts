@@ -50,7 +50,7 @@ export type Decision =
       readonly reason: WaitReason;
       /** What it waits for, and what to do. */
       readonly message: string;
-      /** All approvals that are missing, also when it waits for something else first. */
+      /** All missing approvals, even if the application is also waiting for something else. */
       readonly missing: readonly Missing[];
       /** When to decide again at the latest: seconds of Unix time. */
       readonly until: number | undefined;

@@ -86,7 +86,7 @@ export interface CheckedHistory {
   readonly steps: number;
   /** What was erased on lawful orders, the earliest first. */
   readonly erasures: readonly Erasure[];
-  /** Undefined where the history does not tell it. */
+  /** Undefined if the history has no name for the party. */
   nameOf(party: Party): string | undefined;
   /** Where the record's ledger has it, and what that ledger's proof must show; undefined where the notary decides alone. */
   readonly ledger: ExpectedVersion | undefined;
@@ -118,7 +118,7 @@ export async function checkHistory(
   const proven = async (proof: Uint8Array, content: Uint8Array, subject: string, type: string): Promise<number> => {
     const entry = await prove(proof, sha256(content));
     if (!isOwn(entry)) throw broken(`Entry ${entry.index} of the log is not by the notary that issued the extract.`);
-    // The proven content names its record, so a closed register need not name it in the log.
+    // The proven content names its record, so a non-public register need not name it in the log.
     const isAbout = entry.subject === subject || (entry.subject === closedSubject && type !== rulesContentType);
     if (isAbout && entry.contentType === type) return entry.index;
     throw broken(`Entry ${entry.index} of the log is not about ${subject}.`);

@@ -40,7 +40,7 @@ export interface PassContext {
   readonly page: string | undefined;
 }
 
-/** The parties that the pass stands for. @throws POLICY_UNAUTHORISED */
+/** The parties that signed the pass. @throws POLICY_UNAUTHORISED */
 export async function checkPass(pass: string, { origin, now, page }: PassContext): Promise<Party[]> {
   const { until, approvals } = parsePass(pass);
   if (until <= now || until > now + longestPass)

@@ -32,9 +32,9 @@ export interface Replay {
  */
 export function createReplay(rules: readonly Rules[], known: Iterable<RecordState> = []): Replay {
   const records = new Map<string, RecordState>();
-  const titles = new Map<string, string>(); // by parcel: the last record that had it
+  const titles = new Map<string, string>(); // by parcel: the last record that contained it
   const numbers = new Set<number>();
-  let version = 0; // of the rules
+  let version = 0; // version of the rules
 
   function remember(record: RecordState, { held }: Pick<Rules, "held">): void {
     records.set(record.number, record);

@@ -45,7 +45,7 @@ export interface Rules {
   readonly approvals: readonly WrittenApproval[];
   readonly entries: Readonly<Record<string, EntryRule>>;
   readonly steps: Readonly<Record<string, StepRule>>;
-  /** Who sees what. A file that does not say gets closed defaults. */
+  /** Who sees what. A file without this member gets restrictive defaults. */
   readonly visibility: Visibility;
 }
 

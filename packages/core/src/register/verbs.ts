@@ -1,5 +1,5 @@
 /**
- * What there is to know about each verb of a change. A new verb needs a row here, its bytes in `step.ts`, its effect in
+ * The properties of each verb of a change. A new verb needs a row here, its bytes in `step.ts`, its effect in
  * `change.ts`, and its words in the command and the portal; the type checker asks for each. A ledger needs nothing,
  * since it compares the records before and after.
  */

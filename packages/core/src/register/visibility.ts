@@ -1,6 +1,6 @@
 /**
  * Who sees what in a register: the member `visibility` of a rule file (docs/format/register.md). Each audience has a
- * list of grants. What is not listed is closed.
+ * list of grants. What is not listed is hidden.
  */
 import { asList, asName, asNames, asObject, asTable, refuseRules } from "./rules-json.ts";
 
@@ -99,7 +99,7 @@ function parseGrants(value: unknown, jsonPath: string): Grants {
   return grants;
 }
 
-/** A misspelt name must not close something unnoticed, and an application must not show what the record hides. */
+/** A misspelt name must not hide something unnoticed, and an application must not show what the record hides. */
 export function checkVisibility(
   visibility: Visibility,
   names: { readonly states: readonly string[]; readonly steps: object; readonly officials: object },

@@ -15,7 +15,7 @@ import { asRenewalHash, maxRenewals, type RenewalHash } from "./rule.ts";
 import { hashFunctions, renewalLeaf, renewalRoot } from "./tree.ts";
 
 export interface CheckedRenewal {
-  /** The proof as it was then. */
+  /** The proof as it was at the time of the renewal. */
   readonly covered: ProofFile;
   readonly content: Uint8Array | undefined;
   readonly hash: RenewalHash;
@@ -70,7 +70,7 @@ function holds({ key, signature }: RenewalSignature, message: Uint8Array): boole
   try {
     return ml_dsa87.verify(signature, message, key);
   } catch {
-    return false; // of the wrong length
+    return false; // a key or signature of the wrong length
   }
 }
 

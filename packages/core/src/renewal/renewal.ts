@@ -1,6 +1,6 @@
 /**
- * A renewal: a proof file as it was, in a tree under a newer hash, whose root a newer key or an authority has dated. It
- * is RFC 4998's hash-tree renewal (§5.2) in CBOR (docs/format/renewal.md).
+ * A renewal: a snapshot of a proof file, in a tree built with a newer hash, whose root a newer key or a time-stamping
+ * authority has dated. It is RFC 4998's hash-tree renewal (§5.2) in CBOR (docs/format/renewal.md).
  */
 import { encodeBase64Url } from "../bytes.ts";
 import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";

@@ -1,4 +1,7 @@
-/** `renewals` in a trust file: what has become weak, since when, and whose renewal makes up for it. */
+/**
+ * `renewals` in a trust file: which algorithms are considered weak, since when, and whose renewals are accepted in
+ * their place.
+ */
 import { asObject, asTexts, asTime, attempt, refuse } from "../trust-members.ts";
 import { parsePemCertificates } from "../x509/pem.ts";
 

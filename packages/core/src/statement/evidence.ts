@@ -1,6 +1,6 @@
 /**
- * What comes with a signed statement in its unprotected header, and shows whose key signed it. The log does not keep it:
- * proof files do.
+ * Material in a signed statement's unprotected header that shows whose key signed it. Proof files store it; the log
+ * does not.
  */
 import { asArray, asBytes, asText, type CborMap } from "../cose/cbor.ts";
 import type { PublicKey } from "../crypto/index.ts";

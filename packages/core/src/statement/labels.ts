@@ -40,7 +40,7 @@ export const label = {
    * they then claim no more than before.
    */
   status: -65_630,
-  /** Beside the statement, in a notary's answer: why it cannot tell that there are no further later statements. */
+  /** In the statement's header, in a notary's answer: why the notary cannot rule out further later statements. */
   laterUnknown: -65_631,
   /**
    * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. Of COSE's
@@ -59,13 +59,19 @@ export const label = {
   /** Beside the statement of a recording: the hardware evidence that its start names. An integer for the same reason. */
   hardware: -65_602,
   /**
-   * Beside the statement of a redacted file: the proof file of the recording that it was made from. An integer, since versions that do not
-   * know it rightly verify the whole content as its signer's.
+   * In the statement's header, for a redacted file: the proof file of the source recording. The label is an integer,
+   * which older versions ignore; they correctly verify the whole content as its signer's.
    */
   source: -65_603,
-  /** Beside a receipt: the log's key changes. An integer, since versions that do not know it verify rightly with the new keys. */
+  /**
+   * In a receipt's header: the log's key changes. The label is an integer, which older versions ignore; they verify
+   * correctly given the new keys.
+   */
   keyChanges: -65_620,
-  /** Beside the statement: renewals of its evidence. An integer, since the proof holds without them while its algorithms do. */
+  /**
+   * In the statement's header: renewals of its evidence. The label is an integer, which older versions ignore; the
+   * proof is valid without renewals while its algorithms are sound.
+   */
   renewals: -65_621,
   /** Beside the statement: the signed note of the checkpoint that it quotes. */
   checkpointAfter: "c2sp.org/checkpoint-after",

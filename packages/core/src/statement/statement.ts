@@ -1,7 +1,7 @@
 /**
- * The signed statement, a file's thumbprint: a SCITT Signed Statement (RFC 9943 §6) whose payload is the file's SHA-256 hash
- * (COSE Hash Envelope, RFC 9995), with the issuer, the subject and the time as CWT claims (RFC 9597), signed by the issuer.
- * The log holds it with its unprotected header emptied: that is the entry.
+ * The signed statement about a file: a SCITT Signed Statement (RFC 9943 §6) whose payload is the file's SHA-256 hash
+ * (COSE Hash Envelope, RFC 9995), with the issuer, the subject and the time as CWT claims (RFC 9597), signed by the
+ * issuer. The log holds it with its unprotected header emptied: that is the entry.
  */
 import { encodeBase64Url } from "../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, asText, type CborMap, type CborValue, encodeCbor } from "../cose/cbor.ts";
@@ -181,7 +181,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (header.has(label.contentType)) throw new AttestryError(code, "A hash envelope has no content type (label 3).");
   const digest = asBytes(payload, "The payload", code, 32);
   const cwt = asMap(header.get(label.cwtClaims), "The CWT claims", code);
-  // RFC 8392 §3.1.4, §3.1.5: a verifier must heed them, and a proof is for decades.
+  // RFC 8392 §3.1.4, §3.1.5: a verifier must enforce these claims, but a proof has to stay valid for decades.
   if (cwt.has(claim.exp) || cwt.has(claim.nbf))
     throw new AttestryError(code, "A statement must not have exp or nbf claims: it does not expire.");
   const contentType = parseContentType(header.get(label.preimageContentType));

@@ -17,7 +17,7 @@ test("tokens of real authorities verify, however they are encoded", { skip }, as
     assert.equal(stamp.time, info.time, file);
     const other = { ...info.imprint, digest: info.imprint.digest.with(0, (info.imprint.digest[0] ?? 0) ^ 1) };
     await assert.rejects(checkTimeStamp({ token, imprint: other, roots: certificates }), { code: "VERIFY_TIME_STAMP" });
-    // the last byte of the signature, which is the last thing in it but for unsigned attributes and ends of lengths
+    // Flips the last byte of the signature; unsigned attributes may follow it in the token.
     const { signature } = parseTimeStampToken(token).signer;
     const at = Buffer.from(token).lastIndexOf(signature) + signature.length - 1;
     await assert.rejects(

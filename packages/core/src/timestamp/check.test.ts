@@ -316,7 +316,7 @@ test("certificates come in any order, with or without the root, and with other p
     await accepts({ authority: leaf, certificates }, { roots: [trusted.der], opensslToo: false }); // openssl tries one way
 });
 
-test("a certificate that nothing vouches for is refused, even if nothing needs it", async () => {
+test("a certificate with no chain to a root is refused, even if it is not needed", async () => {
   const stranger = await issue({ subject: "CN=Stranger", ca: {} });
   const adrift = await issue({ subject: "CN=Adrift", by: stranger });
   const certificates = [authority.der, adrift.der];
@@ -520,7 +520,8 @@ test("the name that an authority gives itself must be one of its certificate's",
 test("changing, removing or inserting any byte of a token, or truncating it, is detected", async () => {
   const between = await issue({ subject: "CN=Between", by: root, ca: {} });
   const leaf = await issueAuthority({ by: between });
-  const certificates = [leaf.der, between.der]; // a root that the verifier has is not needed, and could go unnoticed
+  // The verifier's own root is not needed in the token, so a change to that copy could go unnoticed.
+  const certificates = [leaf.der, between.der];
   const token = await makeToken({
     authority: leaf,
     certificates,

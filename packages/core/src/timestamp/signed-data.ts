@@ -34,7 +34,7 @@ export interface Signer {
   readonly signature: Uint8Array;
 }
 
-/** §5.1. It follows from what the data carries; some authorities write 1 where 3 belongs. */
+/** §5.1. The version depends on the content, but some authorities write 1 where 3 belongs. */
 const versions = new Set([1, 3, 4, 5]);
 const mostCertificates = 16;
 /** Names in signed attributes lie deeper than any part of a certificate. */

@@ -38,7 +38,7 @@ const maxKeys = 1024;
 export function parsePolicy(text: string): Policy {
   const draft: Draft = { logs: [], witnesses: [], urls: new Map(), names: new Map(), grouped: new Set() };
   readLines(text, (line) => {
-    // The specification has comments on lines of their own; Tessera's policies have them at a line's end too.
+    // The specification puts comments on their own lines; Tessera's policies also have trailing comments.
     const [keyword, ...items] = line
       .replace(/[ \t]#.*/s, "")
       .trimEnd()
@@ -116,7 +116,7 @@ function isSameKey(a: VerifierKey, b: VerifierKey): boolean {
   return equalBytes(a.publicKey.bytes, b.publicKey.bytes);
 }
 
-/** A policy file. Of a log or witness with keys of both kinds it names the Ed25519 ones, which every tool reads. */
+/** A policy file. For a log or witness with both kinds of key, it lists the Ed25519 ones, which every tool reads. */
 export function encodePolicy(policy: Omit<Policy, "urls">): string {
   const logs = [...Map.groupBy(policy.logs, ({ name }) => name).values()].flatMap(preferEd25519);
   // A successor has its predecessor's key, and a policy may have each key once: only the last log with that key is

@@ -10,7 +10,8 @@ import { parsePemCertificates } from "./pem.ts";
 const signedData = "1.2.840.113549.1.7.2";
 
 /**
- * The certificates of such a file, DER: in their order in PEM; PKCS #7 has them as a set, in no order that says anything.
+ * The certificates in the file, as DER. PEM order is preserved; in PKCS #7 they are a set, so their order means
+ * nothing.
  * @throws MALFORMED_CERTIFICATE
  */
 export function parseCertificateFile(bytes: Uint8Array): Uint8Array[] {

@@ -177,7 +177,8 @@ test("a chain is valid if it leads to any trusted root of that name, whether ren
   const namesake = await issue({ subject: "CN=Root", ca: {} });
   await accepts([leaf, intermediate], [expired, namesake, root]);
   await refuses([leaf, intermediate], [expired], "expired", { subject: "CN=Root" });
-  // The old root beside the chain, the new one trusted: the old one is then a CA below the new one, self-issued.
+  // The old root is in the chain and the new one is trusted, so the old one counts as a self-issued CA below the new
+  // one.
   const limited = await issue({ subject: "CN=Root", ca: { pathLength: 1 }, keys: root.keys });
   await accepts([leaf, intermediate, root], [limited]);
 });
@@ -351,7 +352,7 @@ test("a DNS name constraint applies to every way of naming a host, and crafted n
     const value = derSequence(derContext(part, ...list));
     return issue({ subject: "CN=CA", by: root, ca: {}, extensions: [extension("2.5.29.30", true, value)] });
   };
-  const ours = { opensslToo: false }; // it takes URIs for names of another kind
+  const ours = { opensslToo: false }; // OpenSSL treats URIs as another kind of name
   const [permits, excludes] = [await constrain(0, "kent.gov"), await constrain(1, "kent.gov")];
   for (const host of ["deeds.kent.gov", "deeds.kent.gov."]) {
     for (const options of [{ subject: `CN=${host}` }, uri(`https://${host}/`), dns(host)]) {

@@ -29,8 +29,9 @@ export interface CheckChainOptions {
   /** The time that the chain must have been valid at, in seconds since the epoch. */
   readonly at: number;
   /**
-   * What the first certificate is to sign. `media` allows for the purpose and the RSA keys of C2PA as well, `transactions` for that of
-   * TLS servers, which Fabric's programs ask for where there is any. Default `statements`.
+   * What the leaf certificate must be allowed to sign. `media` also accepts C2PA's key purpose and RSA keys;
+   * `transactions` also accepts the TLS server purpose, which Fabric requires if a certificate lists any purpose.
+   * Default `statements`.
    */
   readonly signs?: Signs;
 }
@@ -137,7 +138,7 @@ function checkLeaf(certificate: Certificate, signs: Signs): void {
 
 const furtherPurposes: Readonly<Partial<Record<Signs, string>>> = {
   media: "1.3.6.1.4.1.62558.2.1", // C2PA 2.2 §14.4.1
-  transactions: "1.3.6.1.5.5.7.3.1", // what Go's x509 package verifies for unless it is told otherwise
+  transactions: "1.3.6.1.5.5.7.3.1", // the default key purpose in Go's x509 package
 };
 
 // §4.2.1.12: a certificate that names purposes is good for these only.

@@ -43,7 +43,7 @@ const extension = {
   subjectAltName: "2.5.29.17",
   basicConstraints: "2.5.29.19",
   nameConstraints: "2.5.29.30",
-  certificatePolicies: "2.5.29.32", // no policy is ever asked for, so any will do (§6.1.1 c, e)
+  certificatePolicies: "2.5.29.32", // no policy is ever required, so any is accepted (§6.1.1 c, e)
   extendedKeyUsage: "2.5.29.37",
 } as const;
 
@@ -81,7 +81,9 @@ export function parseExtensions(list: DerReader | undefined): Extensions {
   };
 }
 
-/** RFC 3739 §3.2.6, ETSI EN 319 412-5: what a CA states about a certificate. None of it forbids to check a signature. */
+/**
+ * RFC 3739 §3.2.6, ETSI EN 319 412-5: qualified certificate statements. None of them restricts signature verification.
+ */
 const qualified = {
   extension: "1.3.6.1.5.5.7.1.3",
   statements: /^(?:0\.4\.0\.1862\.1\.[1-7]|0\.4\.0\.19495\.2|1\.3\.6\.1\.5\.5\.7\.11\.[12])$/,

@@ -23,7 +23,8 @@ export function checkNameConstraints(authority: Certificate, below: readonly Cer
   const { permitted, excluded } = parseConstraints(authority);
   const constraints = [...permitted, ...excluded];
   for (const [i, certificate] of below.entries()) {
-    if (i > 0 && isNamedIssuer(certificate, certificate)) continue; // §6.1.3 b: self-issued ones are exempt, the first is not
+    // §6.1.3 b: self-issued certificates are exempt, except the leaf.
+    if (i > 0 && isNamedIssuer(certificate, certificate)) continue;
     const names = [...namesOf(certificate), ...(i === 0 ? hostsOf(certificate) : [])];
     if (names.length * lengthOf(constraints) + constraints.length * lengthOf(names) > mostOctets)
       throw certificateFault("name_constraints", certificate, `${authority.subject} limits too many names to compare.`);
@@ -113,7 +114,7 @@ function isWithin(name: DerElement, constraint: DerElement, unclear: boolean): b
   if (name.tag === kind.directoryName) return isBelow(partsOf(name.value), partsOf(constraint.value));
   if (name.tag === kind.ip) return isInNetwork(name.value, constraint.value, unclear);
   const [text, limit] = [decodeAscii(name.value).toLowerCase(), decodeAscii(constraint.value).toLowerCase()];
-  if (limit === "") return true; // all names of the kind, as Go and NSS read it
+  if (limit === "") return true; // an empty constraint matches every name of its kind, as in Go and NSS
   if (name.tag === kind.dns) return `.${text.replace(/\.$/, "")}`.endsWith(limit.replace(/^\.?/, "."));
   if (name.tag === kind.email) return limit.includes("@") ? text === limit : isHost(text.split("@").at(-1), limit);
   if (name.tag === kind.uri) {
@@ -123,7 +124,7 @@ function isWithin(name: DerElement, constraint: DerElement, unclear: boolean): b
   return unclear;
 }
 
-/** With a dot before it, a limit is for all hosts below; without, for that one host. */
+/** A constraint with a leading dot matches all subdomains; without one, only that host. */
 function isHost(host = "", limit: string): boolean {
   return limit.startsWith(".") ? host.endsWith(limit) : host === limit;
 }

@@ -26,7 +26,10 @@ export type ChainFault =
 /** Certificates from the first to the root: more are refused. */
 export const longestPath = 8;
 const rsaBits = { least: 2048, most: 8192 } as const;
-/** CAs use 65537, a few 3 or 17. Windows takes 32 bits and BoringSSL, so Chrome, 33: no CA for the public has a longer one. */
+/**
+ * CAs use 65537, a few 3 or 17. Windows accepts 32 bits and BoringSSL (Chrome) 33, so no public CA has a longer
+ * exponent.
+ */
 const mostExponentBits = 33;
 
 /** §6.1.3 a 4. Byte for byte, because §4.1.2.4 has CAs repeat their subject as it is. */

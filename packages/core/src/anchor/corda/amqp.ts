@@ -68,7 +68,7 @@ export class AmqpReader {
         return this.#number(4);
       case 0x71:
         return this.#view.getInt32(this.#skip(4));
-      case 0x80: // types' numbers are larger than what is exact, and compared with nothing
+      case 0x80: // may lose precision: only type descriptors are that large, and they are never compared
         return Number(this.#view.getBigUint64(this.#skip(8)));
       case 0x81:
         return this.#long();

@@ -78,7 +78,7 @@ test("a schema that names a type's fields differently from Corda is refused, sin
   const window = transaction.groups[5] as ShownComponent;
   const field = "0080c562000000000004";
   const [before = "", from = "", rest = ""] = encodeHex(window.bytes).split(field);
-  const until = rest.slice(0, 2 * (2 + 0x24)); // a list of so many bytes
+  const until = rest.slice(0, 2 * (2 + 0x24)); // a list of this many bytes
   const swapped = [before, until, from + rest.slice(until.length)].join(field);
   const groups = transaction.groups.with(5, { ...window, bytes: Uint8Array.fromHex(swapped) });
   assert.throws(() => encodeCordaAnchor({ ...transaction, groups }), {
@@ -116,7 +116,8 @@ test("a schema longer than any real one is not read", { skip }, () => {
 
 test("an anchor with any one byte changed is refused", { skip }, async () => {
   const codes = new Set<string>();
-  const schemas = proof.length - 2700; // large, and all of one transaction hash: a sample of it will do
+  // The schemas are large and covered by one hash, so a sample of their bytes is enough.
+  const schemas = proof.length - 2700;
   for (let at = 0; at < proof.length; at += at > schemas ? 17 : 1) {
     const changed = proof.with(at, (proof[at] ?? 0) ^ (1 << (at % 8)));
     const refusal = await checkAnchor(changed, checkpoint, [ledger]).catch((error: unknown) => error);

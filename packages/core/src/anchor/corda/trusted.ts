@@ -11,7 +11,7 @@ export function parseCordaLedger(value: unknown, jsonPath: string): CordaLedger 
   );
   if (new Set(members.map(({ key }) => encodeHex(key))).size < members.length)
     refuse(`${jsonPath}.members`, "two of them share a key");
-  const { quorum = Math.floor(members.length / 2) + 1 } = ledger; // as the CorDapp's own rule has it
+  const { quorum = Math.floor(members.length / 2) + 1 } = ledger; // as in the CorDapp's contract
   if (typeof quorum !== "number" || !Number.isSafeInteger(quorum) || quorum < 1 || quorum > Math.max(members.length, 1))
     refuse(`${jsonPath}.quorum`, `it must be a whole number from 1 to the number of members, ${members.length}`);
   return {

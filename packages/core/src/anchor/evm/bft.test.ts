@@ -290,7 +290,8 @@ test("a seal's recovery bit is 0 or 1, as on the chain, even where 2 would give 
       refuses(() => checkSeals(header, [validator], "qbft"), "VERIFY_ANCHOR_HEADER");
       refused.push(seal);
     } catch (error) {
-      if (error instanceof assert.AssertionError) throw error; // else r + n is no point's coordinate
+      // Otherwise r + n is not the x coordinate of a curve point.
+      if (error instanceof assert.AssertionError) throw error;
     }
   }
 });

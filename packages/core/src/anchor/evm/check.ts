@@ -106,7 +106,7 @@ function isBlockOf(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): bool
 }
 
 function proveBlock(header: EvmHeader, hash: Uint8Array, ledger: EvmLedger): Finding<EvmLedger>["finality"] {
-  const { validators = [], blockHashes = [] } = ledger; // an empty list trusts as little as none
+  const { validators = [], blockHashes = [] } = ledger; // an empty list trusts nothing, like a missing one
   if (blockHashes.some((pinned) => equalBytes(pinned, hash))) return "pinned";
   if (validators.length > 0) {
     const kind = bftKind(header);

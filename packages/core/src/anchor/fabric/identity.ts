@@ -26,7 +26,7 @@ export function parseIdentity(bytes: Uint8Array, code: ErrorCode): FabricIdentit
 }
 
 /**
- * Why the identity is not one of that organization's, in good standing at that time; undefined when it is.
+ * Why the identity is not a valid member of that organization at that time; undefined if it is.
  * @param at seconds since the epoch
  */
 export async function findFault(

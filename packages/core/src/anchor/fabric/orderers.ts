@@ -52,7 +52,7 @@ export async function checkOrderers(
 
 /**
  * The block with only the signatures of that BFT configuration's orderers; undefined unless they are a quorum. The
- * configuration may be much older than the block: its orderers vouch for whatever enough of them have signed.
+ * configuration may be much older than the block: any block signed by a quorum of its orderers counts.
  */
 export async function signedByQuorum(
   block: FabricBlock,

@@ -84,7 +84,8 @@ function readVarint(
   refuse: (what: string) => never,
 ): { readonly value: bigint; readonly end: number } {
   const first = bytes[start];
-  if (first !== undefined && first < 0x80) return { value: BigInt(first), end: start + 1 }; // most are that short
+  // Fast path: most values take one byte.
+  if (first !== undefined && first < 0x80) return { value: BigInt(first), end: start + 1 };
   let value = 0n;
   for (let at = start; at < start + 10; at++) {
     const byte = bytes[at] ?? refuse("it ends too early");

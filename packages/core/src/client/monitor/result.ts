@@ -25,7 +25,7 @@ export interface WatchedIssuer {
 }
 
 export interface MonitorFinding {
-  /** `alarm`: the log broke a promise. `unknown`: a check could not be made. `notice`: a change that is in order. */
+  /** `alarm`: the log misbehaved. `unknown`: a check could not be made. `notice`: a legitimate change. */
   readonly level: "alarm" | "unknown" | "notice";
   readonly kind:
     | "unreachable"
@@ -82,9 +82,9 @@ export interface Observed {
   size?: number | undefined;
   /** The size of the earlier checkpoint that it was shown to extend. */
   extends?: number | undefined;
-  /** The entries with `from` ≤ index < `to` were read, and so many have a good signature. */
+  /** The entries with `from` ≤ index < `to` were read; counts those with a valid signature. */
   read?: { readonly from: number; to: number; signatures: number } | undefined;
-  /** The map of current state was built up to that size, and so many stated roots were compared in this pass. */
+  /** The map of current state was built up to that size; counts the published roots compared in this pass. */
   map?: { readonly size: number; readonly roots: number } | undefined;
   /** For each witness, the largest tree that it cosigned. */
   readonly cosigned: { readonly witness: string; readonly size: number }[];

@@ -5,7 +5,7 @@ import { type Claims, readClaims } from "./claims.ts";
 const named = (prefix: string, value: unknown, ...names: readonly string[]): Claims =>
   Object.fromEntries(names.map((name) => [prefix + name, value]));
 
-/** By attestation type: the claims that show a machine open to its host, and the others. */
+/** By attestation type: the flags that reveal that the host can read the machine, and the other claims. */
 const types: Readonly<Record<string, readonly [flags: Claims, others: Claims]>> = {
   sevsnpvm: [
     named("x-ms-sevsnpvm-", false, "is-debuggable", "migration-allowed"),

@@ -59,7 +59,10 @@ export function readMessage(unit: Uint8Array, header: number): Message | undefin
   };
 }
 
-/** A version, three bytes of the program's, a flag, one time or from version 2 on two, the group's number, the count, and two hashes. */
+/**
+ * Layout: a version, three bytes of software version, a flag, one time (two from version 2 on), the group's number, the
+ * count, and two hashes.
+ */
 function readGeneral(field: Uint8Array | undefined): GroupFacts | undefined {
   const at = 5 + (field?.[0] === 1 ? 8 : 16);
   if (field === undefined || field.length !== at + 6 + 2 * hashLength) return undefined;

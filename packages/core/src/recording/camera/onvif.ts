@@ -123,7 +123,7 @@ interface Comparison {
   readonly left: Open[];
 }
 
-/** Takes what a message lists out of `open`, in its order. */
+/** Finds each hash that a message lists in `open`, in order, and removes it. */
 function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: WorkBudget): Comparison {
   if (effort.left <= 0) return { found: [], missing: hashes.length, left: [...open] };
   const found: Open[] = [];

@@ -1,7 +1,7 @@
 /**
- * What a register says of a record as a credential for its holder's wallet: an SD-JWT VC (RFC 9901, draft-ietf-oauth-sd-jwt-vc). The holder
- * shows the parts that somebody needs to know and keeps the others; what is hidden stays a salted hash. The log has the SHA-256 of the part
- * that the notary signed, which is the same whatever is shown.
+ * A register's statement about a record, as a credential for the holder's wallet: an SD-JWT VC (RFC 9901,
+ * draft-ietf-oauth-sd-jwt-vc). The holder discloses only the claims that a verifier needs; the others stay salted
+ * hashes. The log has the SHA-256 of the notary-signed part, which is the same for every disclosure.
  */
 import { SDJwtInstance } from "@sd-jwt/core";
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";

@@ -1,13 +1,13 @@
 /**
  * Who sees what in the shipped registers. A rule file without the member `visibility` gets the same, so registers from
- * before that member existed are closed without a vote.
+ * before that member existed are restricted without a vote.
  */
 import { hidesLink, type Rules } from "../rules.ts";
 
 const staff = { officers: ["all"], auditors: ["all"], applicationParties: ["field", "names"] };
 const withoutValues = ["all but values"];
 
-/** Buyers and lenders must see what is held, charged and applied for. Names and other values are closed. */
+/** Buyers and lenders must see what is held, charged and applied for. Names and other values are hidden. */
 export const landVisibility: object = {
   public: [...withoutValues, "field place", "field address", "field outline", "field geometry"],
   ...staff,

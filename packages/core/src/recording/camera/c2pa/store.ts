@@ -38,7 +38,7 @@ export async function isOwnBox(content: Content, { type, from, header, to }: Box
 async function inMp4(content: Content): Promise<Store | undefined> {
   const found: Store[] = [];
   for await (const extent of walkBoxRanges(content, 0, content.size)) {
-    if (extent.type === "mdat" || extent.type === "moof") break; // §A.5.3: it comes before these
+    if (extent.type === "mdat" || extent.type === "moof") break; // §A.5.3: the manifest box precedes the media data
     if (!(await isOwnBox(content, extent))) continue;
     const { from, to } = extent;
     const start = from + extent.header + 20; // after the identifier, version and flags
@@ -46,7 +46,7 @@ async function inMp4(content: Content): Promise<Store | undefined> {
     const purpose = String.fromCharCode(...words.subarray(0, Math.max(0, words.indexOf(0))));
     if (purpose === "merkle") continue;
     if (purpose !== "manifest") throw malformed(`They are in a part "${purpose}", which is not read here.`);
-    // then eight bytes: where the first part for hashes is
+    // skips the eight-byte offset of the first Merkle box
     const store = openStore(await readPart(content, start + purpose.length + 9, to));
     found.push({ store, format: "MP4", from, to });
   }
