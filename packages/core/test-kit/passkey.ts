@@ -11,7 +11,10 @@ export interface Said {
   readonly flags?: number;
 }
 
-/** @param page where the register's passkeys sign @param hash of a step */
+/**
+ * @param page where the register's passkeys sign
+ * @param hash of a step
+ */
 export function assertion(phone: TestSigner, page: string, hash: Hash, said: Said = {}): Assertion {
   const { client = {}, host = new URL(page).hostname, flags = 0x1d } = said;
   const challenge = Buffer.from(hash, "hex").toString("base64url");

@@ -28,7 +28,8 @@ export function laterAnchorKind(bytes: Uint8Array): string | undefined {
 
 /**
  * Checks an anchor against the trusted ledgers. An anchor on any other ledger must be consistent in itself, and is
- * `unproven`. @throws MALFORMED_ANCHOR, VERIFY_ANCHOR_*
+ * `unproven`.
+ * @throws MALFORMED_ANCHOR, VERIFY_ANCHOR_*
  */
 export async function checkAnchor(
   bytes: Uint8Array,
@@ -42,8 +43,8 @@ export async function checkAnchor(
 }
 
 /**
- * Reads an anchor and checks that it is consistent: its checkpoint, ledger and block. No trust is involved. @throws as
- * `checkAnchor`
+ * Reads an anchor and checks that it is consistent: its checkpoint, ledger and block. No trust is involved.
+ * @throws as `checkAnchor`
  */
 export async function readAnchor(
   bytes: Uint8Array,

@@ -21,7 +21,7 @@ export function parseTrustedLedger(value: unknown, jsonPath: string): TrustedLed
 }
 
 /**
- * A trust file's entry for a ledger in a notary's status. Undefined where the status does not show who vouches for the
+ * A trust file's entry for a ledger in a notary's status. Undefined if the status does not show who vouches for the
  * ledger's blocks.
  */
 export function trustEntryFromStatus(

@@ -114,8 +114,8 @@ export function entryIndexesOf({ receipts }: ProofFile, report: Report, origin?:
 
 /**
  * The notary's current proof of the same entry; undefined when it has the entry at none of these indexes. The notary is
- * then sent the proof's checkpoint, which shows it that its copy of the log lacks entries. @throws UNAVAILABLE_*,
- * MALFORMED_*
+ * then sent the proof's checkpoint, which shows it that its copy of the log lacks entries.
+ * @throws UNAVAILABLE_*, MALFORMED_*
  */
 export async function findProof(
   notary: NotaryClient,

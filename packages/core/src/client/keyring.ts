@@ -20,7 +20,8 @@ export interface Keyring {
 }
 
 /**
- * Keys are fetched again at most once in so many milliseconds, so that wrong answers cannot cause a flood of requests.
+ * Keys are fetched again at most once in this many milliseconds, so that wrong answers cannot cause a flood of
+ * requests.
  */
 const pause = 60_000;
 

@@ -59,8 +59,8 @@ export interface NotaryClient {
    */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /**
-   * Sends the notary an earlier checkpoint of its log. @returns whether its log is consistent with it. If not, the
-   * notary stops registering; an older version may not.
+   * Sends the notary an earlier checkpoint of its log.
+   * @returns whether its log is consistent with it. If not, the notary stops registering; an older version may not.
    */
   compareCheckpoint(note: Uint8Array): Promise<boolean>;
   /**
@@ -243,7 +243,8 @@ function encodeQuery(query: EntryQuery): string {
 const notOfANotary = "The server's answer is not a notary's. Check the address.";
 
 /**
- * Requests a JSON object with these members. @throws as `Send`; UNAVAILABLE_SERVER when the answer is something else
+ * Requests a JSON object with these members.
+ * @throws as `Send`; UNAVAILABLE_SERVER when the answer is something else
  */
 export async function getJson<T>(send: Send, path: string, members: readonly string[]): Promise<T> {
   return readJson<T>(await send({ path }), members);

@@ -84,7 +84,10 @@ export interface RegisterClient {
   /** Subscribes a webhook to news of each application. The address must first echo a challenge. */
   follow(register: string, url: string, record?: string): Promise<NewFollow>;
   unfollow(register: string, follow: NewFollow): Promise<void>;
-  /** @param file SHA-256 of the extract @throws NOT_FOUND when this notary has not issued it */
+  /**
+   * @param file SHA-256 of the extract
+   * @throws NOT_FOUND when this notary has not issued it
+   */
   extractStatus(file: Hash): Promise<ExtractStatus>;
   /** For the QR code of an extract. @throws NOT_FOUND for a version that is unknown, or not shown to the caller */
   versionStatus(register: string, number: string, version: number): Promise<VersionStatus>;

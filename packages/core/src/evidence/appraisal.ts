@@ -27,7 +27,7 @@ export interface Appraisal {
   readonly isDebug: boolean;
   /** Set by the code: `evidenceData`. */
   readonly reportData: Uint8Array;
-  /** Undefined where the manufacturer ranks no levels. */
+  /** Undefined if the manufacturer ranks no levels. */
   readonly level?: Level | undefined;
   /** Versions of the firmware's components, where the manufacturer ranks no levels. */
   readonly firmware?: readonly number[] | undefined;

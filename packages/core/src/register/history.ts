@@ -88,7 +88,9 @@ export interface CheckedHistory {
   readonly erasures: readonly Erasure[];
   /** Undefined if the history has no name for the party. */
   nameOf(party: Party): string | undefined;
-  /** Where the record's ledger has it, and what that ledger's proof must show; undefined where the notary decides alone. */
+  /**
+   * Where the record's ledger has it, and what that ledger's proof must show; undefined if the notary decides alone.
+   */
   readonly ledger: ExpectedVersion | undefined;
 }
 

@@ -24,8 +24,10 @@ export function isByName(party: Party): boolean {
 }
 
 /**
- * A party of an older register: eight zeros, and the first 28 bytes of the name's salted hash (`fieldDigest` of "party").
- * @param salt 16 random bytes, one for each person: the same name and salt are the same party @throws MALFORMED_STEP
+ * A party of an older register: eight zeros, and the first 28 bytes of the name's salted hash (`fieldDigest` of
+ * "party").
+ * @param salt 16 random bytes, one for each person: the same name and salt are the same party
+ * @throws MALFORMED_STEP
  */
 export function partyByName(salt: Uint8Array, name: string): Party {
   return byName + fieldDigest(salt, "party", name).slice(0, 56);

@@ -64,7 +64,8 @@ export interface CheckedStep {
  * Reads the step and checks every signature on it and on its orders.
  * @param page where passkeys approve (`Rules.page`)
  * @param parsed the step, where it was read before
- * @param record as it was before the step @throws MALFORMED_STEP, VERIFY_SIGNATURE, VERIFY_REGISTER
+ * @param record as it was before the step
+ * @throws MALFORMED_STEP, VERIFY_SIGNATURE, VERIFY_REGISTER
  */
 export async function checkRegisteredStep(
   { step, approvals, orders, entered }: RegisteredStep,

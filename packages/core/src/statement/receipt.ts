@@ -67,7 +67,7 @@ export interface TreeEvidence {
 
 export interface Receipt {
   readonly algorithm: Exclude<Algorithm, "ML-DSA-44">;
-  /** The claims that the log made; each is undefined where another's receipt leaves it out. */
+  /** The claims that the log made; each is undefined if another's receipt leaves it out. */
   readonly claims: { readonly iss?: string; readonly sub?: string; readonly iat?: number; readonly kid?: Uint8Array };
   readonly size: number;
   readonly index: number;

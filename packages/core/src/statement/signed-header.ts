@@ -44,7 +44,10 @@ export function parseSignedChain(header: CborMap): Uint8Array[] | undefined {
   return items.every((item) => item instanceof Uint8Array) ? items : [];
 }
 
-/** @param leaf the first certificate of the signed header. @throws MALFORMED_STATEMENT */
+/**
+ * @param leaf the first certificate of the signed header.
+ * @throws MALFORMED_STATEMENT
+ */
 export function parseKeyName(header: CborMap, leaf: Uint8Array | undefined): KeyName {
   const [kid, x5t] = [header.get(label.kid), header.get(label.x5t)];
   if (leaf === undefined && (kid === undefined) === (x5t === undefined))

@@ -14,7 +14,7 @@ import type { Trust } from "../trust.ts";
 import { readLines, refuse } from "./lines.ts";
 
 export interface Policy extends WitnessRule {
-  /** One signature of any is enough. A key's name is its log's origin. Empty where the logs are known otherwise. */
+  /** One signature of any is enough. A key's name is its log's origin. Empty if the logs are known otherwise. */
   readonly logs: readonly VerifierKey[];
   /** The addresses that the file gives, by the key's text. */
   readonly urls: ReadonlyMap<string, string>;

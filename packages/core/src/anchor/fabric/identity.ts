@@ -66,7 +66,7 @@ const halfOrders = {
 /**
  * Whether the certificate's key made that signature, the way that Fabric's programs make them (`msp/identities.go`):
  * Ed25519, or ECDSA in DER with SHA-256 on either curve.
- * @throws VERIFY_ANCHOR_CONFIGURATION where this runtime cannot check it
+ * @throws VERIFY_ANCHOR_CONFIGURATION if this runtime cannot check it
  */
 export async function isSignedByMember(
   { subjectKey }: Certificate,

@@ -122,8 +122,9 @@ function parseTime(value: Uint8Array): number {
 const mostEndorsements = 100;
 
 /**
- * Checks that a member of the channel sent the call, and that the peers of more than half of its organizations signed the
- * result: Fabric's own default. @returns those organizations, by their MSP IDs
+ * Checks that a member of the channel sent the call, and that the peers of more than half of its organizations signed
+ * the result: Fabric's own default.
+ * @returns those organizations, by their MSP IDs
  * @throws VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_ENDORSEMENTS
  */
 export async function checkEndorsements(

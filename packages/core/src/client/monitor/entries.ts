@@ -85,7 +85,7 @@ export function createEntryReader(log: ServedLog, trust: Trust, observed: Observ
   };
 }
 
-/** False where the name is another key's thumbprint, or the trust file names other keys for it. */
+/** False if the name is another key's thumbprint, or the trust file names other keys for it. */
 function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
   if (issuer.startsWith(thumbprintUri(new Uint8Array()))) return issuer === key;
   const named = issuers.filter((one) => one.issuer === issuer);

@@ -89,7 +89,8 @@ export async function readSignedHead(note: string, keys: LogKeys): Promise<Signe
 
 /**
  * What two checkpoints show by themselves, so that a notary cannot hide it by withholding tiles.
- * @param whose begins a sentence about the other checkpoint @throws Alarm
+ * @param whose begins a sentence about the other checkpoint
+ * @throws Alarm
  */
 export function compareHeads(head: SignedHead, other: SignedHead, whose: string): void {
   if (other.size > head.size) {

@@ -9,7 +9,10 @@ import type { Entry, RecordState } from "../record.ts";
 import type { Rules } from "../rules.ts";
 import { share } from "../share.ts";
 
-/** @param before as the ledger has them, the step's own first @param after the same after the step, and those that it opens */
+/**
+ * @param before as the ledger has them, the step's own first
+ * @param after the same after the step, and those that it opens
+ */
 export function ledgerOutcome(
   rules: Rules,
   before: readonly LedgerRecord[],

@@ -13,7 +13,10 @@ export const longestWait: number = 365 * 86_400;
 
 type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
-/** @param old undefined: the step opens the record @param keeps as `LedgerChange.keeps` */
+/**
+ * @param old undefined: the step opens the record
+ * @param keeps as `LedgerChange.keeps`
+ */
 export function nextVersion(old: Version | undefined, step: Hash, keeps: boolean): Version {
   const { version, made, steps } = old ?? { version: 0, made: nobody, steps: nobody };
   return {

@@ -17,7 +17,10 @@ const mostBlocks = 1_000_000;
 /** Bytes of a `mdat` that belong to the hash of the whole file, however long its header is (§A.5.6). */
 export const mdatStart = 16;
 
-/** @param rows one for each `mdat`, in their order. @throws MALFORMED_EVIDENCE */
+/**
+ * @param rows one for each `mdat`, in their order.
+ * @throws MALFORMED_EVIDENCE
+ */
 export async function areBlocksSame(
   content: Content,
   roots: readonly BoxRange[],

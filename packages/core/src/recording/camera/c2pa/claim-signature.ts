@@ -47,7 +47,10 @@ const schemes = new Map<unknown, SignatureScheme>([
   [-8, { name: "Ed25519" }],
 ]);
 
-/** @param stampRoots certificates of time stamp authorities that are trusted, DER. @throws MALFORMED_EVIDENCE */
+/**
+ * @param stampRoots certificates of time stamp authorities that are trusted, DER.
+ * @throws MALFORMED_EVIDENCE
+ */
 export async function checkClaimSignature(
   claim: Uint8Array,
   bytes: Uint8Array,

@@ -29,7 +29,10 @@ interface Exclusion {
 const code = "MALFORMED_EVIDENCE";
 const mostExclusions = 100;
 
-/** @param roots the boxes at the top of the file. @throws MALFORMED_EVIDENCE */
+/**
+ * @param roots the boxes at the top of the file.
+ * @throws MALFORMED_EVIDENCE
+ */
 export async function findGaps(
   content: Content,
   roots: readonly BoxRange[],

@@ -16,7 +16,10 @@ export interface Superbox {
 const mostBoxes = 10_000;
 const ownTypes = "00110010800000aa00389b71";
 
-/** @param body of a box `jumb`, which it must fill exactly. @throws MALFORMED_EVIDENCE */
+/**
+ * @param body of a box `jumb`, which it must fill exactly.
+ * @throws MALFORMED_EVIDENCE
+ */
 export function openSuperbox(body: Uint8Array): Superbox {
   const [description, ...boxes] = allBoxes(body);
   if (description?.type !== "jumd" || description.body.length < 17) throw malformed("A box has no description.");
