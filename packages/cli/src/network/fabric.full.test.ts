@@ -28,7 +28,9 @@ import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
 import { ask, findClients } from "../../../network/src/fabric/client.ts";
 import { openFabric } from "../../../network/src/fabric/folder.ts";
 import { openCard } from "../../../network/src/fabric/members.ts";
+import { findAnchoringProblem } from "../../../network/src/fabric/running.ts";
 import { readChannel } from "../../../network/src/fabric/vote.ts";
+import { findPlanned } from "../../../network/src/plan.ts";
 import { stopProcess } from "../../../network/src/process.ts";
 import { standInForFabric } from "../../../network/test-kit/fabric/distribution.ts";
 import { notarize } from "../../test-kit/anchors.ts";
@@ -101,6 +103,9 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.match((await startNetwork(at("court"))).next ?? "", /yet to accept/);
     const first = await acceptMember(at("county"), request);
     assert.deepEqual(counts(first), ["the orderer court-1: 1/2"]);
+    const newcomer = await openFolder(at("court"));
+    const problem = await findAnchoringProblem(newcomer, findPlanned(newcomer.plan, "court-1"));
+    assert.match(problem ?? "", /its member has not approved the chaincode/);
     await eventually(
       () => startNetwork(at("court")),
       ({ next }) => next === undefined,

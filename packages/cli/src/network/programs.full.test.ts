@@ -9,7 +9,10 @@ import { run, temporaryHome } from "../../test-kit/program.ts";
 
 test("network up names the command that installs its program, and then uses that program", async (t) => {
   const home = temporaryHome(t);
-  const options = { home, env: { XDG_CACHE_HOME: join(home, "cache"), ATTESTRY_BESU_HOME: "" } };
+  const options = {
+    home,
+    env: { XDG_CACHE_HOME: join(home, "cache"), ATTESTRY_BESU_HOME: "", ATTESTRY_FABRIC_HOME: "" },
+  };
   const programs = join(home, "cache/attestry/programs");
   await run(["network", "new", "n", "--kind", "quorum", "--members", "county"], options);
   const up = async (): Promise<string> => (await run(["network", "up", "n"], options)).stderr;
@@ -34,6 +37,11 @@ test("network up names the command that installs its program, and then uses that
   const installed = await run(["install", "besu", "--from", home], options);
   assert.match(installed.stderr, /matches the SHA-256 beside it \(Attestry has none of its own for it\)/);
   assert.ok((await up()).includes(`Java is in ${join(programs, java.name)}`));
+
+  await run(["network", "new", "f", "--kind", "fabric", "--members", "county"], options);
+  assert.match((await run(["network", "up", "f"], options)).stderr, /run attestry install fabric-nodes/);
+  mkdirSync(join(programs, "fabric-3.1.5"));
+  assert.match((await run(["network", "up", "f"], options)).stderr, /fabric-3\.1\.5 has no bin\/orderer/);
 
   const missing = await run(["install", "geth", "--from", home], options);
   assert.ok(missing.stderr.includes(`${basename(geth(checkPlatform()).url)}.sha256. It must have`), missing.stderr);

@@ -22,6 +22,8 @@ import {
   transactions,
 } from "@attestry/ledger/fabric-messages";
 import { pathsOf } from "../folder.ts";
+import { curedBy } from "../install/install.ts";
+import { runsElsewhere } from "../plan.ts";
 import { nameOf, usualPorts } from "./addresses.ts";
 import { type Administrator, type Call, openAdministrator, propose, signed } from "./administrator.ts";
 import { hasSameKey, issueCertificate } from "./certificates.ts";
@@ -67,10 +69,10 @@ export async function openClients(network: FabricNetwork): Promise<Client[]> {
   const clients = await findClients(network);
   if (clients.length > 0) return clients;
   const message =
-    "Fabric's programs do not come with Attestry. For a trial, name the folder of its distribution in $ATTESTRY_FABRIC_HOME and run attestry network up. " +
+    "Fabric's programs do not come with Attestry. For a trial, run attestry install fabric-nodes, and then attestry network up. " +
     `For real machines, write what runs them (attestry network files), and add to your nodes in ${pathsOf(network.path).plan} ` +
     "where this machine reaches their peers, such as rpc: https://localhost:7051.";
-  throw new AttestryError("USAGE", message);
+  throw new AttestryError("USAGE", message, runsElsewhere(network.plan) ? {} : curedBy("fabric-nodes"));
 }
 
 /** Timeout for read-only calls. */

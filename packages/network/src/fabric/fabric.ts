@@ -45,6 +45,7 @@ export const fabric: NetworkKind = {
   },
   start: async (...args) => (await running()).start(...args),
   observe: async (...args) => (await running()).observe(...args),
+  findAnchoringProblem: async (folder, node) => (await running()).findAnchoringProblem(folder, node),
   openMember: async (...args) => (await running()).openMember(...args),
   invite: async (...args) => (await membership()).invite(...args),
   join: async (...args) => (await membership()).join(...args),

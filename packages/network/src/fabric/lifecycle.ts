@@ -52,6 +52,13 @@ export async function approveChaincode(
   return undefined;
 }
 
+/** Why this peer endorses no anchors, and who must act, as part of a sentence; undefined if it does. */
+export async function findMissingApproval(client: Client): Promise<string | undefined> {
+  const committed = await readDefinition(client);
+  if (committed === undefined) return "the chaincode is not committed. More than half of the members run";
+  return (await hasApproved(client, committed)) ? undefined : "its member has not approved the chaincode. Run";
+}
+
 /** The chaincode definition that the members committed, through this module or by hand. */
 async function readDefinition(client: Client): Promise<Definition | undefined> {
   const answer = await ask(client, client.channel, call("QueryChaincodeDefinitions"));

@@ -22,15 +22,15 @@ import {
   readPeers,
 } from "./client.ts";
 import { type FabricNetwork, type FabricNode, findNode, latestFile, openFabric, readBlock } from "./folder.ts";
-import { approveChaincode, installChaincode } from "./lifecycle.ts";
+import { approveChaincode, findMissingApproval, installChaincode } from "./lifecycle.ts";
 import { hasKeys, keyPath } from "./members.ts";
-import { homeVariable, startTrial } from "./trial.ts";
+import { fabricHome, startTrial } from "./trial.ts";
 
 export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const [given, chaincode] = [await openFabric(folder), await readChaincode()];
   const mayBeTrial = !runsElsewhere(given.plan) && given.members.every(({ name }) => hasKeys(given.path, name));
   const network =
-    given.isTrial || (mayBeTrial && process.env[homeVariable]) ? await startTrial(given, chaincode) : given;
+    given.isTrial || (mayBeTrial && fabricHome() !== undefined) ? await startTrial(given, chaincode) : given;
   const clients = await openClients(network);
   const latest = existsSync(latestFile(network)) ? await readBlock(latestFile(network)) : network.firstBlock;
   for (const client of clients) {
@@ -84,6 +84,18 @@ export async function observe(folder: NetworkFolder, { name }: MemberNode): Prom
         .filter(Boolean)
         .join(" "),
     };
+  }
+}
+
+/** `NetworkKind.findAnchoringProblem` */
+export async function findAnchoringProblem(folder: NetworkFolder, { name }: MemberNode): Promise<string | undefined> {
+  const client = (await findClients(await openFabric(folder))).find(({ node }) => node.name === name);
+  try {
+    const missing = client && (await findMissingApproval(client));
+    return missing && `It follows the channel, but ${missing}: attestry network up ${folder.path}`;
+  } catch (error) {
+    if (isAttestryError(error)) return error.message;
+    throw error;
   }
 }
 

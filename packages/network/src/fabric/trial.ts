@@ -15,11 +15,14 @@ import { blockFile, type FabricNetwork, openFabric, ownNodes, writeBlock } from 
 import { type FabricCard, saveCard } from "./members.ts";
 import { programsOf } from "./programs.ts";
 
-export const homeVariable = "ATTESTRY_FABRIC_HOME";
+const homeVariable = "ATTESTRY_FABRIC_HOME";
+
+/** The folder of Fabric's distribution, if this machine has one. */
+export const fabricHome = (): string | undefined => process.env[homeVariable] || installedFabric();
 
 /** @throws UNAVAILABLE_LEDGER */
 async function findHome(): Promise<string> {
-  const named = process.env[homeVariable] || installedFabric();
+  const named = fabricHome();
   const cure = `Run attestry install fabric-nodes, or unpack Fabric's distribution and name its folder in $${homeVariable}.`;
   if (named === undefined)
     throw new AttestryError(

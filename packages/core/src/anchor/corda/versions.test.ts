@@ -6,7 +6,8 @@ import { assertOutcomes, withChangedByte } from "../../../test-kit/outcome.ts";
 import { positions } from "../../../test-kit/runs.ts";
 import { equalBytes } from "../../bytes.ts";
 import { asMap, decodeCbor } from "../../cose/cbor.ts";
-import { checkAnchor, parseTrustFile } from "../../index.ts";
+import { checkAnchor, parseTrustFile, type Receipt, type Trust } from "../../index.ts";
+import { examineAnchors } from "../../verify/anchors.ts";
 import { encodeCordaAnchor, parseCordaAnchor } from "./anchor.ts";
 import { checkCordaAnchor } from "./check.ts";
 import type { TornTransaction, TransactionSignature } from "./transaction.ts";
@@ -27,6 +28,12 @@ for (const { version, kind, trusted, proof } of samples) {
     assert.deepEqual(encodeCordaAnchor(transaction), bytes);
     const code = "MALFORMED_ANCHOR";
     assert.equal(asMap(decodeCbor(bytes, { code }), "The anchor", code).get("kind"), kind);
+  });
+
+  test(`the verdict gives the time of an anchor of version ${version} as an upper bound`, async () => {
+    const receipt = { claims: { iss: origin }, size, evidence: { anchors: [bytes] } } as unknown as Receipt;
+    const { checks } = await examineAnchors(receipt, rootHash, { ledgers } as Trust);
+    assert.match(checks[0]?.detail ?? "", /^Anchored on Corda, .*, no later than 20/);
   });
 
   test(`an anchor of version ${version} needs its checkpoint, its notary and a quorum of members, each signing once`, async () => {
