@@ -13,6 +13,7 @@ const pictures = {
   "vault-video-desktop": "vault",
   "admin-audit-fails": "audit",
   "register-record": "register",
+  tour: "tour",
 };
 const tests = [
   "../office",
@@ -22,10 +23,11 @@ const tests = [
   "admin/admin",
   "registers/registers",
 ].map((name) => join(root, `packages/portal/src/pages/${name}.full.test.ts`));
+const tour = join(root, "packages/cli/src/demo.full.test.ts");
 
 const env = { ...process.env, ATTESTRY_TEST_SCREENSHOTS: "1" };
 const runner = join(root, "scripts/test/main.ts");
-const { status } = spawnSync(process.execPath, [runner, ...tests], { env, stdio: "inherit" });
+const { status } = spawnSync(process.execPath, [runner, ...tests, tour], { env, stdio: "inherit" });
 if (status !== 0) process.exit(status ?? 1);
 mkdirSync(join(root, "docs/pictures"), { recursive: true });
 for (const [taken, name] of Object.entries(pictures))

@@ -57,7 +57,11 @@ if (args[0] === "demo" || file === undefined)
   spawnSync(pinnedNode(), [join(root, "packages/demo/build.ts")], { stdio: ["ignore", "ignore", "inherit"] });
 if (file === undefined) process.exit(0);
 // Options, cache and imports as in packages/cli/bin/attestry.
-const options = isNotary ? readFileSync(join(root, "packages/cli/bin/up.options"), "utf8").trim().split(" ") : [];
+const options = isNotary
+  ? readFileSync(join(root, `packages/cli/bin/${args[0]}.options`), "utf8")
+      .trim()
+      .split(" ")
+  : [];
 // The IPC channel closes when this process ends, however it ends, and lets a server detect that.
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
 const env = isNotary

@@ -62,7 +62,8 @@ async function build(folder: string): Promise<void> {
   for (const name of globSync("types/**/*.{js,json}", { cwd: folder })) rmSync(join(folder, name));
   writeLibraryTypes(join(folder, "types/library"));
   cpSync(join(cli, "installed"), folder, { recursive: true });
-  for (const name of ["up.options", "record.options"]) cpSync(join(cli, "bin", name), join(folder, name));
+  for (const name of ["up.options", "record.options", "demo.options"])
+    cpSync(join(cli, "bin", name), join(folder, name));
   writeRuntime(join(folder, "runtime"));
   const portal = JSON.parse(readFileSync(join(root, "packages/portal/package.json"), "utf8")) as {
     dependencies: object;

@@ -60,7 +60,7 @@ try {
   const codec = `-c:v libx264 -profile:v baseline -pix_fmt yuv420p -crf 31 -g ${rate} -sc_threshold 0`;
   const fragments = "-movflags frag_keyframe+empty_moov+default_base_moof+skip_trailer";
   ffmpeg(["-framerate", String(rate), "-i", join(folder, "%d.svg")], `${codec} ${fragments}`, "body-camera.mp4");
-  const strip = `-vf fps=1/2,crop=400:300:150:50,scale=128:96,tile=${seconds / 2}x1 -frames:v 1 -q:v 4`;
+  const strip = `-vf select=eq(mod(n\\,${2 * rate})\\,${1.5 * rate}),crop=360:270:200:90,scale=128:96,tile=${seconds / 2}x1 -frames:v 1 -q:v 4`;
   ffmpeg(["-i", join(import.meta.dirname, "body-camera.mp4")], strip, "../public/strip.jpg");
 } finally {
   rmSync(folder, { recursive: true });

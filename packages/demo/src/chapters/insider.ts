@@ -31,7 +31,7 @@ export const insider: Chapter<InsiderView> = {
       using db = new DatabaseSync(path(database), { timeout: 5000 });
       return `Rows changed: ${db.prepare(update).run().changes}`;
     });
-    using db = new DatabaseSync(path(database), { timeout: 5000 });
+    using db = new DatabaseSync(path(database), { readOnly: true, timeout: 5000 });
     const party = String(db.prepare(`SELECT state ->> ${ownerPath} AS party FROM records ${row}`).get()?.["party"]);
     const stored = { party, name: [owner, thief].find((one) => one.party === party)?.name };
     const show = attestry("register", "show", "land", number);

@@ -7,8 +7,8 @@ export const offline: Chapter = {
   name: "offline",
   async read({ attestry, notary, start, stop }) {
     const running = notary.running();
-    const node = running?.notary.status.anchoring.places[0]?.about["url"];
-    const chain = typeof node === "string" ? ["--ledger", node] : [];
+    const node = await notary.chain();
+    const chain = node === undefined ? [] : ["--ledger", node];
     const steps = {
       follow: running !== undefined && [
         attestry("proof", "refresh", file),

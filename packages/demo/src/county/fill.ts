@@ -29,7 +29,7 @@ export async function fillCounty(stage: Stage): Promise<void> {
     await must("register", "appoint", register, ...appointed);
   }
   await fillLand(stage);
-  await must("notarize", "files/deed.txt", "deeds", "--store", "--key", keyFile("recorder"));
+  await must("notarize", "--list", "deeds.csv", "--store", "--key", keyFile("recorder"));
   await createRegisterClient(stage.connection()).importRecords("births", { records: births() });
   await makeCourtOrders(stage);
   writeFileSync(stage.path("files/bus-9.gpx"), busTrack());

@@ -23,7 +23,8 @@ interface Office {
   readonly rules: string;
   readonly registrar: Person;
   readonly bank: Person;
-  deeds: number;
+  /** The rows of `deeds.csv`. */
+  readonly deeds: string[];
 }
 
 interface Title {
@@ -37,7 +38,7 @@ export function firstOwner(parcel: Parcel): string {
   return parcel === eleanorsHouse ? cast.eleanor : nameOf(parcels.indexOf(parcel));
 }
 
-/** Writes the deeds of some sales into `deeds/`, and Maria's into `files/`. */
+/** Writes the deeds of some sales into `deeds/`, and Maria's into `files/`; `deeds.csv` lists them. */
 export async function fillLand(stage: Stage): Promise<void> {
   const client = createRegisterClient(stage.connection());
   const [registrar, bank] = [await castMember(stage, "registrar"), await castMember(stage, "bank")];
@@ -49,15 +50,16 @@ export async function fillLand(stage: Stage): Promise<void> {
     records: titles.map((title, at) => oldRecord(title, chance(at, 2) > 0.8 ? bank : undefined)),
   });
   if (refused.length > 0) throw new Error(`A parcel was refused: ${refused[0]?.why}`);
-  const office: Office = { stage, client, rules: (await client.rules("land")).hash, registrar, bank, deeds: 0 };
+  const office: Office = { stage, client, rules: (await client.rules("land")).hash, registrar, bank, deeds: [] };
   // Many at once share the log's batches and the disk's syncs.
   const queue = titles.entries();
   const clerks = Array.from({ length: 48 }, async () => {
     for (const [at, title] of queue)
-      if (title.parcel === mariasHouse) await sell(office, title, maria, 285_000, "files/deed.txt");
+      if (title.parcel === mariasHouse) await buyAndPayOff(office, title, maria);
       else if (title.parcel !== eleanorsHouse) await makeHistory(office, title, at);
   });
   await Promise.all(clerks);
+  writeFileSync(stage.path("deeds.csv"), ["file,record", ...office.deeds, ""].join("\n"));
 }
 
 /** @param lender has a mortgage from before the import */
@@ -83,14 +85,26 @@ async function makeHistory(office: Office, title: Title, at: number): Promise<vo
   if (fate < 0.17) await sell(office, title, buyer(1), price);
   if (fate < 0.13 || fate > 0.21) return;
   const mortgage = await borrow(office, title, price * 0.7);
-  if (fate > 0.19) await take(office, title, "discharge", [office.bank], [{ verb: "end", entry: mortgage }]);
+  if (fate > 0.19) await payOff(office, title, mortgage);
+}
+
+async function buyAndPayOff(office: Office, title: Title, buyer: Person): Promise<void> {
+  await sell(office, title, buyer, 285_000, "files/deed.txt");
+  await payOff(office, title, await borrow(office, title, 200_000));
+}
+
+async function payOff(office: Office, title: Title, mortgage: string): Promise<void> {
+  await take(office, title, "discharge", [office.bank], [{ verb: "end", entry: mortgage }]);
 }
 
 async function sell(office: Office, title: Title, buyer: Person, price: number, file?: string): Promise<void> {
   const { owner: seller, parcel } = title;
   const deed = deedText(parcel, seller.name, buyer.name, price);
-  const name = file ?? (office.deeds++ < storedDeeds ? `deeds/${parcel.number}.txt` : undefined);
-  if (name !== undefined) writeFileSync(office.stage.path(name), deed);
+  const name = file ?? (office.deeds.length < storedDeeds ? `deeds/${parcel.number}.txt` : undefined);
+  if (name !== undefined) {
+    writeFileSync(office.stage.path(name), deed);
+    office.deeds.push(`${name},deed-${parcel.number}`);
+  }
   const { value, digest } = salted(nameFieldOf(buyer.party), buyer.name);
   const change: Change[] = [
     { verb: "move", from: { party: seller.party }, to: { party: buyer.party }, share: [1, 1] },

@@ -1,8 +1,9 @@
 /** Passes a request on to the notary. Its pages come back with the demo's banner; nothing else is changed. */
-import { type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
+import { Agent, type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
+import { notaryStopped } from "../stage/stage.ts";
 
 /** The style sheet shows the part in the page's language. */
 const banner = `<aside class="demo-banner" aria-label="Demo">
@@ -10,14 +11,15 @@ const banner = `<aside class="demo-banner" aria-label="Demo">
 <p lang="es"><strong>Demo</strong> Un condado inventado, solo en este equipo. <a href="/tour">Volver al recorrido</a></p>
 </aside>`;
 const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';
+/** Not the global one, which may use a proxy. */
+const agent = new Agent({ keepAlive: true });
 
-/** @throws when the notary does not answer, or the connection ends early */
+/** @throws UNAVAILABLE_SERVER when the notary stops before it answers */
 export async function forward(request: IncomingMessage, response: ServerResponse, notary: string): Promise<void> {
   const { method, url: path = "/", headers } = request;
-  // An agent of its own: the global one may use a proxy, and would keep connections to a stopped notary.
-  const sent = requestOf(notary, { method, path, headers, agent: false });
+  const sent = requestOf(notary, { method, path, headers, agent });
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-    sent.on("response", resolve).on("error", reject);
+    sent.on("response", resolve).on("error", () => reject(notaryStopped()));
     response.on("close", () => sent.destroy());
     request.pipe(sent);
   });

@@ -1,7 +1,7 @@
 /** The county's map, coloured by what the land register says now, and the record of the chosen parcel. */
 import type { RegisterRecord } from "@attestry/core/client";
-import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import type { RefObject, VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { CountyMap, ParcelMark } from "../county/map.ts";
 import type { Point } from "../county/survey.ts";
 import { Refusal, useRemote, useTour } from "./parts/api.ts";
@@ -13,13 +13,14 @@ const en = {
   choose: "Choose a parcel, here or on the map",
   park: "Town Park",
   marks: {
-    imported: "No change",
+    imported: "Same owner",
     sold: "Sold",
     mortgaged: "Mortgaged",
     pending: "Sale pending",
     frozen: "Frozen by a court",
   },
   owner: "Owner",
+  mortgage: (amount: string, lender: string) => `Mortgage of ${amount}, for ${lender}`,
   history: (record: string) => `History of title ${record}`,
   steps: {
     "take-over": "Entered from the old books",
@@ -32,7 +33,7 @@ const en = {
   waiting: "waits for signatures",
   mismatch: "Refused: this record differs from the log. Repair it in chapter 3.",
   stopped: "The register does not answer while the notary is stopped.",
-  uncoloured: "No colours now: the notary is stopped, or a record needs repair.",
+  uncoloured: "No colors now: the notary is stopped, or a record needs repair.",
   portal: "Open it in the portal",
 };
 const es: typeof en = {
@@ -41,13 +42,14 @@ const es: typeof en = {
   choose: "Elija una parcela, aquí o en el mapa",
   park: "Parque",
   marks: {
-    imported: "Sin cambios",
+    imported: "Mismo titular",
     sold: "Vendida",
     mortgaged: "Hipotecada",
     pending: "Venta pendiente",
     frozen: "Bloqueo judicial",
   },
   owner: "Titular",
+  mortgage: (amount, lender) => `Hipoteca de ${amount}, a favor de ${lender}`,
   history: (record) => `Historial del título ${record}`,
   steps: {
     "take-over": "Trasladada de los libros antiguos",
@@ -56,9 +58,9 @@ const es: typeof en = {
     discharge: "Hipoteca cancelada",
     freeze: "Bloqueo judicial",
   },
-  entry: (index) => `asiento ${index} del registro`,
+  entry: (index) => `asiento ${index} de la bitácora`,
   waiting: "espera firmas",
-  mismatch: "Rechazado: esta inscripción difiere del registro. Repárela en el capítulo 3.",
+  mismatch: "Rechazado: esta inscripción difiere de la bitácora. Repárela en el capítulo 3.",
   stopped: "El registro no responde mientras el servicio está detenido.",
   uncoloured: "Ahora no hay colores: el servicio está detenido, o hay que reparar una inscripción.",
   portal: "Abrirla en el portal",
@@ -68,12 +70,14 @@ const pathOf = (points: readonly Point[]): string => `M${points.join("L")}`;
 
 export function County(): VNode {
   const words = useWords({ en, es });
-  const { value: map } = useRemote<CountyMap>("map", useTour().changes);
+  const section = useRef<HTMLElement>(null);
+  const changes = useChangesInSight(section);
+  const { value: map } = useRemote<CountyMap>("map", changes);
   const [chosen, choose] = useState<string>();
-  if (map === undefined) return <div class="card county county--loading" />;
+  if (map === undefined) return <section ref={section} class="card county county--loading" />;
   const number = chosen ?? map.featured;
   return (
-    <section class="card county" aria-label={words.heading}>
+    <section ref={section} class="card county" aria-label={words.heading}>
       <div class="county__map">
         <Drawing map={map} chosen={number} choose={choose} />
         {map.marks === undefined ? (
@@ -99,10 +103,22 @@ export function County(): VNode {
             ))}
           </select>
         </label>
-        <History number={number} />
+        <History number={number} changes={changes} />
       </div>
     </section>
   );
+}
+
+/** The colours take an export of the whole register, so they are read again only when they can be seen. */
+function useChangesInSight(element: RefObject<HTMLElement | null>): number {
+  const { changes } = useTour();
+  const [seen, setSeen] = useState(changes);
+  useEffect(() => {
+    const observer = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && setSeen(changes));
+    if (element.current) observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [element, changes]);
+  return seen;
 }
 
 interface DrawingProps {
@@ -156,9 +172,9 @@ function Drawing({ map, chosen, choose }: DrawingProps): VNode {
   );
 }
 
-function History({ number }: { readonly number: string }): VNode | null {
+function History({ number, changes }: { readonly number: string; readonly changes: number }): VNode | null {
   const words = useWords({ en, es });
-  const { value: record, error } = useRemote<RegisterRecord>(`parcels/${number}`, useTour().changes);
+  const { value: record, error } = useRemote<RegisterRecord>(`parcels/${number}`, changes);
   if (error !== undefined)
     return (
       <p class="county__refused">
@@ -171,6 +187,14 @@ function History({ number }: { readonly number: string }): VNode | null {
     <div aria-live="polite">
       <p class="label">{words.owner}</p>
       <p class="county__owner">{record.holders.map(({ name }) => name).join(", ")}</p>
+      {record.entries.map(
+        ({ id, kind, amount = 0, name = "" }) =>
+          kind === "mortgage" && (
+            <p key={id} class="label">
+              {words.mortgage(`$${(amount / 100).toLocaleString("en-US")}`, name)}
+            </p>
+          ),
+      )}
       <p class="label">{words.history(record.number)}</p>
       <ol class="history">
         {record.applications.map(({ application }) => (

@@ -16,7 +16,7 @@ const en = {
   language: "Language",
   title: "Try to cheat Larkspur County",
   intro:
-    "Its people are invented. Its notary is real, and runs on your computer. Each button runs the command below it, and shows what came out.",
+    "Attestry keeps public records so that nobody can change them unnoticed. This county is invented, but its notary is real and runs on your computer. Each button runs the commands below it.",
   chapters: "Chapters",
   done: "done",
   stopped: "The notary is stopped.",
@@ -31,7 +31,7 @@ const es: typeof en = {
   language: "Idioma",
   title: "Intente engañar al condado de Larkspur",
   intro:
-    "Su gente es inventada. Su servicio notarial es real y funciona en su equipo. Cada botón ejecuta la orden que tiene debajo y muestra el resultado.",
+    "Attestry guarda los documentos públicos de modo que nadie pueda cambiarlos sin que se note. El condado es inventado, pero su servicio notarial es real y funciona en su equipo. Cada botón ejecuta las órdenes que tiene debajo.",
   chapters: "Capítulos",
   done: "hecho",
   stopped: "El servicio está detenido.",

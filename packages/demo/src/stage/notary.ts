@@ -1,11 +1,20 @@
 /** The county's notary, with a witness and the local chain. The tour stops and starts it. */
 import { join } from "node:path";
-import { createNotary, localLedger, type RunningServer, startServer, startWitness } from "@attestry/server";
+import {
+  createNotary,
+  type LedgerConfig,
+  localLedger,
+  type RunningServer,
+  startServer,
+  startWitness,
+} from "@attestry/server";
 import type { DemoFolder } from "./folder.ts";
 
 export interface DemoNotary extends AsyncDisposable {
   /** Undefined while it is stopped. */
   running(): RunningServer | undefined;
+  /** The address of the chain's node, once that runs; undefined if it cannot, or is stopped. */
+  chain(): Promise<string | undefined>;
   /** Starts witness, notary and chain, unless they run. Calls of `start` and `stop` must not overlap. */
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -27,6 +36,7 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
   const logs = bare.verifierKeys;
   await bare.close();
   let server: RunningServer | undefined;
+  let chain: Promise<string | undefined> | undefined;
   let parts: AsyncDisposableStack | undefined;
 
   async function start(): Promise<void> {
@@ -35,6 +45,7 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
     const name = "state-archive.example/witness";
     const { url, witness, close } = await startWitness({ data: join(folder.path, "witness"), logs, name, port: 0 });
     starting.defer(close);
+    const { ledger, node } = localChain(folder);
     server = await startServer({
       ...log,
       isDemo: true,
@@ -43,19 +54,35 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
       portal,
       agency: { name: "Larkspur County" },
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
-      anchoring: [localLedger({ folder: join(folder.path, "ledger"), everyMs: anchorEvery })],
+      anchoring: [ledger],
       endPendingApplications: true, // the next start may get another port
       stopTimeout: 1000,
     });
     starting.defer(server.close);
+    chain = server.notary.status.anchoring.problem === undefined ? node : undefined;
     parts = starting.move();
   }
 
   async function stop(): Promise<void> {
-    server = undefined;
+    [server, chain] = [undefined, undefined];
     await parts?.disposeAsync();
   }
 
   await start();
-  return { running: () => server, start, stop, [Symbol.asyncDispose]: stop };
+  return { running: () => server, chain: async () => chain, start, stop, [Symbol.asyncDispose]: stop };
+}
+
+/** The notary opens the chain in the background. Without a program for this platform it runs without anchors. */
+function localChain({ path }: DemoFolder): { ledger: LedgerConfig; node: Promise<string | undefined> } {
+  const local = localLedger({ folder: join(path, "ledger"), everyMs: anchorEvery });
+  const { promise, resolve } = Promise.withResolvers<string | undefined>();
+  const open: LedgerConfig["open"] = (...given) => {
+    const opening = local.open(...given);
+    opening.then(
+      ({ about }) => resolve(String(about["url"])),
+      () => resolve(undefined),
+    );
+    return opening;
+  };
+  return { ledger: { ...local, open }, node: promise };
 }

@@ -48,7 +48,12 @@ export function createStage(folder: string, notary: DemoNotary, run: (args: read
       if (code !== 0) throw new Error(`The county cannot be made: attestry ${commandLine(args)} says: ${printed}`);
     },
     stop: line("./notary stop", () => notary.stop().then(() => "Notary, witness and chain are stopped.")),
-    start: line("./notary start", () => notary.start().then(() => "Notary, witness and chain are running.")),
+    start: line("./notary start", () =>
+      notary
+        .start()
+        .then(notary.chain)
+        .then(() => "Notary, witness and chain are running."),
+    ),
   };
 }
 

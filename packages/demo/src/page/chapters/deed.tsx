@@ -16,7 +16,7 @@ const en = {
   change: { title: "Change its price", button: "Forge and verify" },
   price: "New price in dollars",
   verified: "This is exactly what the county’s recorder signed.",
-  altered: "This is not what the recorder signed: its fingerprint is another.",
+  altered: "This is not what the recorder signed: its fingerprint differs.",
   fingerprints: { verify: "Fingerprint of the deed", change: "Fingerprint of your copy" },
   own: "With your own hands: download",
   file: "the deed",

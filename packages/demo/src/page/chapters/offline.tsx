@@ -56,7 +56,7 @@ const es: typeof en = {
   links: {
     content: "La escritura",
     signature: "Su firma",
-    inclusion: "El registro del condado",
+    inclusion: "La bitácora del condado",
     witnesses: "El testigo",
     anchors: "El bloque",
   },
@@ -144,7 +144,7 @@ function Chain({ report }: { readonly report: Verification | undefined }): VNode
     ),
     signature: report?.statement && (
       <>
-        {words.signature} <code>{report.statement.issuer}</code>
+        {words.signature} <code>{report.statement.issuer.replace("https://", "")}</code>
       </>
     ),
     inclusion: report?.entry && words.entry(report.entry.index, report.entry.treeSize),

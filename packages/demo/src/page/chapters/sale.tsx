@@ -43,7 +43,7 @@ const es: typeof en = {
   waiting: (application) => `La solicitud ${application} está en espera`,
   missing: (names) => `Falta la firma de: ${names}.`,
   registered: "Inscrita",
-  sold: (name) => `La casa es ahora de ${name}. La venta queda en el registro para siempre.`,
+  sold: (name) => `La casa es ahora de ${name}. La venta queda en la bitácora para siempre.`,
   version: (record, version) => `Título ${record}, versión ${version}`,
   owner: "Titular",
   roles: { apply: "Vende", accept: "Compra", register: "Registra" },

@@ -68,6 +68,7 @@ function Body(): VNode {
     <Scene picture={picture}>
       <Step chapter={chapter} name="verify" {...words.verify} outcome={outcome} onTake={() => setShown("verify")} />
       <Step chapter={chapter} name="cut" {...words.cut} outcome={outcome} onTake={() => setShown("cut")}>
+        <Strip missing={missingIn(cut)} chosen={chosen} seconds={seconds} />
         <label class="field field--range">
           {words.from} {describe(chosen)}
           <input
@@ -104,10 +105,6 @@ function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode
     player.current.currentTime = Math.max(0, missing[0].from - 2);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) player.current.play().catch(() => {});
   };
-  const place = ({ from, to }: Span): { left: string; width: string } => ({
-    left: `${(100 * from) / seconds}%`,
-    width: `${(100 * (to - from)) / seconds}%`,
-  });
   return (
     <figure class="player">
       <div class="player__screen">
@@ -126,7 +123,27 @@ function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode
           </p>
         )}
       </div>
-      <div class="strip" aria-hidden="true">
+      <Strip missing={missing} chosen={chosen} seconds={seconds} time={time} />
+      <figcaption class="aside">
+        <strong>{cut === undefined ? words.original : words.copy}.</strong>{" "}
+        {cut === undefined ? words.shows : words.inCut}
+      </figcaption>
+    </figure>
+  );
+}
+
+type StripProps = Pick<PlayerProps, "missing" | "chosen" | "seconds"> & { readonly time?: number };
+
+/** Small pictures of the original. It repeats what the slider and the verdict say. */
+function Strip({ missing, chosen, seconds, time }: StripProps): VNode {
+  const words = useWords({ en, es });
+  const place = ({ from, to }: Span): { left: string; width: string } => ({
+    left: `${(100 * from) / seconds}%`,
+    width: `${(100 * (to - from)) / seconds}%`,
+  });
+  return (
+    <div class="timeline" aria-hidden="true">
+      <div class="strip">
         <img src="/tour/strip.jpg" alt="" />
         <span class="strip__chosen" style={place(chosen)} />
         {missing.map((span) => (
@@ -134,18 +151,16 @@ function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode
             {words.missing}
           </span>
         ))}
-        <span class="strip__now" style={{ left: place({ from: Math.min(time, seconds), to: seconds }).left }} />
+        {time !== undefined && (
+          <span class="strip__now" style={{ left: place({ from: Math.min(time, seconds), to: seconds }).left }} />
+        )}
       </div>
-      <div class="strip__times" aria-hidden="true">
+      <div class="strip__times">
         {[0, 1, 2, 3, 4, 5].map((fifth) => (
           <span key={fifth}>{clock((fifth * seconds) / 5)}</span>
         ))}
       </div>
-      <figcaption class="aside">
-        <strong>{cut === undefined ? words.original : words.copy}.</strong>{" "}
-        {cut === undefined ? words.shows : words.inCut}
-      </figcaption>
-    </figure>
+    </div>
   );
 }
 

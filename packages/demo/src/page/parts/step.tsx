@@ -73,7 +73,7 @@ export function Step({ chapter, name, title, button, hint, isClosed, onTake, out
   const planned = isClosed ? undefined : chapter.commands[name];
   const commands = planned ?? lines?.map(({ command }) => command);
   const isRunning = chapter.running === name;
-  const isPossible = planned !== undefined && chapter.running === undefined;
+  const isPossible = planned !== undefined && !chapter.isBusy;
   const error = chapter.failure?.step === name ? chapter.failure.error : undefined;
   const take = (event: Event): void => {
     event.preventDefault();

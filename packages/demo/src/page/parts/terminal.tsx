@@ -37,9 +37,9 @@ export function Terminal({ commands, lines }: TerminalProps): VNode {
         </button>
       </div>
       <pre class="terminal__commands" translate={false}>
-        <span class="terminal__enter">{`${enter}\n`}</span>
+        <Command text={enter} />
         {commands.map((command) => (
-          <span key={command}>{`${command}\n`}</span>
+          <Command key={command} text={command} />
         ))}
       </pre>
       {lines && (
@@ -49,5 +49,16 @@ export function Terminal({ commands, lines }: TerminalProps): VNode {
         </details>
       )}
     </div>
+  );
+}
+
+/** Wraps between words, not at the hyphens of options and file names. */
+function Command({ text }: { readonly text: string }): VNode {
+  const words = text.split(/( )/).map((word) => (word.includes("-") && word.length < 36 ? <span>{word}</span> : word));
+  return (
+    <span class="terminal__command">
+      {words}
+      {"\n"}
+    </span>
   );
 }

@@ -6,6 +6,8 @@ import { ask, useRemote, useTour } from "./api.ts";
 export interface ChapterControl<View = unknown> extends ChapterState<View> {
   readonly results: Readonly<Record<string, readonly RanLine[]>>;
   readonly running: string | undefined;
+  /** No step can be taken until the last one has ended, and its effect is known. */
+  readonly isBusy: boolean;
   readonly failure: { readonly step: string; readonly error: unknown } | undefined;
   take(step: string): Promise<void>;
   /** Forgets the results of these steps. */
@@ -19,6 +21,10 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
   const [results, setResults] = useState<ChapterControl["results"]>({});
   const [running, setRunning] = useState<string>();
   const [failure, setFailure] = useState<ChapterControl["failure"]>();
+  // Between a step and the next answer, the commands are those from before it.
+  const [outdated, setOutdated] = useState<object>();
+  const latest = useRef(value);
+  latest.current = value;
   // The picture stays while the notary is stopped.
   const view = useRef<View | undefined>(undefined);
   view.current = value?.view ?? view.current;
@@ -33,6 +39,7 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
       setFailure({ step, error });
     }
     setRunning(undefined);
+    setOutdated(latest.current);
     changed();
   }
 
@@ -44,6 +51,7 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
     commands,
     results,
     running,
+    isBusy: running !== undefined || value === outdated,
     failure,
     take,
     forget,

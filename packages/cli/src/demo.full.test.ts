@@ -1,0 +1,122 @@
+/** The demo's tour in a browser, its commands in a shell, and starts after a crash. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { Locator, Page } from "playwright-core";
+import { buildIfNeeded } from "../../portal/build.ts";
+import { checkNoSideways, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
+import { startDemo, type TestDemo } from "../test-kit/demo.ts";
+import { start, temporaryHome } from "../test-kit/program.ts";
+
+test("the demo", async (t) => {
+  await buildIfNeeded();
+  const home = join(temporaryHome(t), "it's my home");
+  const options = { home: join(home, ".."), env: { HOME: home, ATTESTRY_DATABASE: "not the demo's" } };
+  const stray = join(home, ".attestry-demo/half-written");
+
+  const killed = start(["demo", "--port", "0"], options);
+  await once(killed.stderr ?? killed, "data"); // it says that it makes the county
+  killed.kill("SIGKILL");
+  await once(killed, "exit");
+  writeFileSync(stray, "");
+  const first = await startDemo(t, options);
+  await t.test("makes the county anew if it was killed while making it", () => assert.ok(!existsSync(stray)));
+
+  await t.test("lets a visitor do all five things", (t) => takeTour(t, first));
+
+  await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
+    const { view } = await first.ask("chapters/sale");
+    await first.end("SIGKILL");
+    const demo = await startDemo(t, options);
+    assert.deepEqual((await demo.ask("chapters/sale")).view, view);
+    async function paste(chapter: string, step: string): Promise<string> {
+      const lines = [(await demo.ask("demo")).enter, ...(await demo.ask(`chapters/${chapter}`)).commands[step]];
+      const env = { ...process.env, ...options.env, ATTESTRY_TOKEN: "of-a-real-notary" };
+      const { stdout, stderr } = spawnSync("sh", ["-c", lines.join("\n")], { env, encoding: "utf8" });
+      return stdout + stderr;
+    }
+    assert.match(await paste("deed", "change"), /changed\.txt: ALTERED/);
+    assert.match(readFileSync(join(demo.data, "files/changed.txt"), "utf8"), /^Price: \$85,000$/m);
+    assert.match(await paste("sale", "apply"), /waiting/);
+    assert.match(await paste("insider", "edit"), /Rows changed: 1/);
+    assert.equal((await demo.ask("chapters/insider")).view.isEdited, true);
+    assert.match(await paste("video", "cut"), /Missing: 0:08 to 0:12/);
+    assert.match(await paste("offline", "stop"), /are stopped.*deed\.txt: verified.*notary is stopped/s);
+  });
+});
+
+async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> {
+  const page = await openPage(t, tour);
+  if (page === undefined) return;
+  const take = (step: string, outcome: RegExp): Promise<void> => takeStep(page, step, outcome);
+  await page.locator(".county__owner").waitFor();
+  await screenshot(page, "tour", { fullPage: false });
+  await page.locator('.map__parcel[data-mark="frozen"]').first().click();
+  await page.locator(".history").getByText("Frozen by a court").waitFor();
+
+  await take("deed/verify", /^Verified/);
+  await page.getByLabel("New price").fill("1");
+  await take("deed/change", /^Altered/);
+
+  await take("sale/apply", /Still to sign: Sam Okafor, Ruth Chen/);
+  await take("sale/accept", /Still to sign: Ruth Chen/);
+  await take("sale/register", /^Registered/);
+  await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
+  await page.getByRole("button", { name: "Sell it back" }).click();
+  await page.getByText("You are Sam Okafor, the seller").waitFor();
+
+  await take("insider/edit", /The database took it/);
+  await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
+  await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
+
+  await take("video/verify", /^Verified/);
+  await page.getByRole("slider").fill("7");
+  await take("video/cut", /Missing: 0:07 to 0:11/);
+  await playThroughGap(page.locator(".player"));
+
+  await take("offline/follow", /^Verified/);
+  assert.equal(await page.locator('.chain [data-status="pass"]').count(), 5);
+  await take("offline/stop", /^Verified/);
+  assert.equal((await fetch(`${url}/v1/status`)).status, 503);
+  await page.locator('.contents [href="#offline"][data-done="true"]').waitFor();
+  assert.equal(await page.locator('.contents [data-done="true"]').count(), 5);
+  await look(page, "tour-desktop");
+
+  await page.setViewportSize(widths.phone);
+  await page.getByRole("button", { name: "Español" }).click();
+  await take("offline/start", /vuelve a estar en marcha/);
+  await checkNoSideways(page);
+  await screenshot(page, "tour-phone");
+
+  await page.getByRole("button", { name: "Un nacimiento" }).click();
+  await page.getByText("Larkspur County Hospital").waitFor(); // for staff alone
+  assert.match(await page.locator(".demo-banner").innerText(), /^DEMO Un condado inventado[^\n]*$/);
+}
+
+async function takeStep(page: Page, name: string, outcome: RegExp): Promise<void> {
+  const [chapter, step] = name.split("/");
+  const item = page.locator(`#${chapter} [data-step="${step}"]`);
+  await item.locator('button[type="submit"]').click();
+  assert.match((await item.locator(".outcome").textContent()) ?? "", outcome, name);
+  assert.match((await item.locator(".terminal__commands").textContent()) ?? "", /\n\.\/(attestry|sql|notary) /);
+}
+
+/** The cut copy plays, shows where its gap is, and has pictures again after it. */
+async function playThroughGap(player: Locator): Promise<void> {
+  const video = player.locator("video");
+  await player.page().waitForFunction(() => document.querySelector("video")?.currentTime === 5); // two seconds before
+  await video.evaluate((element: HTMLVideoElement) => {
+    element.playbackRate = 2;
+    return element.play();
+  });
+  await player.locator(".player__gap").waitFor();
+  await player.page().waitForFunction(() => (document.querySelector("video")?.currentTime ?? 0) > 11.5);
+  const { width, error } = await video.evaluate((element: HTMLVideoElement) => {
+    element.pause();
+    return { width: element.videoWidth, error: element.error };
+  });
+  assert.deepEqual([width, error], [640, null]);
+}
