@@ -66,10 +66,14 @@ function addImport(command: Command): void {
       "holders of one record. Existing records are not imported again.",
   );
   made.argument("<file>", "the table");
-  made.option("--dry-run", "change nothing; show how the file is read, and every row that cannot be imported");
+  made.option(
+    "--dry-run",
+    "change nothing; show the records that it would make, and every row that cannot be imported",
+  );
   made.option("--mapping <file>", "the column mapping, as --dry-run proposes it (JSON)");
   made.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
   made.option("--decimal <mark>", 'the decimal mark, "." or ",", if the table is ambiguous');
+  made.option("--grid <unit>", "m or ft: the unit of outlines that are not in degrees");
   made.option("--separator <character>", 'the cell separator: ";", "|", tab (default: detected)');
   addAdministratorOptions(made);
   action<ImportOptions>(made, ({ output }, options, register, file) =>

@@ -1,5 +1,5 @@
 /**
- * Dates as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes, the month's position is inferred from
+ * Dates as offices write them: 2008-11-10, 10.11.2008, 11/10/2008. With slashes or dashes, the month's position is inferred from
  * the whole column, or else set in the mapping.
  */
 
@@ -20,17 +20,25 @@ export function areDays(texts: Iterable<string>): boolean {
   return isAny;
 }
 
-/** Undefined if every date is ambiguous. */
+/** A few cells such as "unknown" do not make a column of dates into text. */
+export function areMostlyDays(texts: readonly string[]): boolean {
+  const filled = texts.filter((text) => text !== "");
+  return filled.length > 0 && filled.filter((text) => areDays([text])).length * 2 >= filled.length;
+}
+
+/** Undefined if every date is ambiguous, or the column has both orders. */
 export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
+  const shown = new Set<DayOrder>();
   let isUnclear = false;
   for (const text of texts) {
     const [, first = "", mark, second = ""] = written.exec(text) ?? [];
-    if (mark !== "/" || first.length === 4 || first === second) continue;
-    if (Number(first) > 12) return "day-month-year";
-    if (Number(second) > 12) return "month-day-year";
-    isUnclear = true;
+    if (mark === "." || first.length === 4 || Number(first) === Number(second) || !areDays([text])) continue;
+    if (Number(first) > 12) shown.add("day-month-year");
+    else if (Number(second) > 12) shown.add("month-day-year");
+    else isUnclear = true;
   }
-  return isUnclear ? undefined : "day-month-year";
+  const [order = "day-month-year"] = shown;
+  return isUnclear && shown.size !== 1 ? undefined : order;
 }
 
 /** Returns the form 2008-11-10; undefined for an invalid date or a two-digit year, whose century is unknown. */
@@ -39,7 +47,7 @@ export function parseDay(text: string, order: DayOrder): string | undefined {
   const [year, month, day] =
     first.length === 4
       ? [first, second, third]
-      : order === "month-day-year" && mark === "/"
+      : order === "month-day-year" && mark !== "."
         ? [third, first, second]
         : [third, second, first];
   if (year.length !== 4) return undefined;

@@ -8,9 +8,12 @@ import { readBytes, readText, serverUrl } from "../settings/settings.ts";
 import { isSameName, readTable, type Table } from "../table/table.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
-import { columnsOf, fieldsOf, type Mapping, mappingJson, parseMapping, proposeMapping, usual } from "./mapping.ts";
+import { columnsOf, type Mapping, mappingJson, parseMapping, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
+import type { GridUnit } from "./outlines.ts";
 import { ownMapping } from "./own-table.ts";
+import { printRecords } from "./preview.ts";
+import { proposeMapping, usualMapping } from "./propose-mapping.ts";
 import { type GatheredRecord, gatherRecords, type RefusedRow } from "./records.ts";
 
 export interface ImportOptions {
@@ -19,6 +22,7 @@ export interface ImportOptions {
   readonly encoding?: string;
   readonly separator?: string;
   readonly decimal?: string;
+  readonly grid?: string;
   readonly server?: string;
   readonly data?: string;
   readonly tokenFile?: string;
@@ -63,7 +67,11 @@ export async function importTable(
   const client = createRegisterClient({ url: serverUrl(options.server), token, timeout: 120_000 });
   const hasHolders = parseRules((await client.rules(register)).text).held.length > 0;
   const { mapping, isProposed } = mappingFor(table, named, [register, path], { ...options, hasHolders });
-  const { records, refused } = gatherRecords(table, mapping, { hasHolders, decimal: decimalMark(options.decimal) });
+  const { records, refused } = gatherRecords(table, mapping, {
+    hasHolders,
+    decimal: decimalMark(options.decimal),
+    grid: gridUnit(options.grid),
+  });
   const done: Done = { imported: 0, unchanged: 0, refused: [...refused] };
   await send(
     client,
@@ -75,9 +83,17 @@ export async function importTable(
   done.refused.sort((a, b) => a.row - b.row);
   const taken = columnsOf(mapping);
   const leftOut = table.columns.filter((column) => column !== "" && !taken.some((name) => isSameName(name, column)));
-  const seen = options.dryRun ? { dryRun: true, table: describe(table), mapping: mappingJson(mapping) } : {};
+  const refusedRows = new Set(done.refused.map(({ row }) => row));
+  const accepted = options.dryRun ? records.filter(({ rows }) => !rows.some((row) => refusedRows.has(row))) : [];
+  const seen = options.dryRun && {
+    dryRun: true,
+    table: describe(table),
+    mapping: mappingJson(mapping),
+    records: accepted,
+  };
   output.value({ ...done, ...(leftOut.length > 0 && { leftOut }), ...seen });
   if (options.dryRun) printTable(table, mapping, isProposed, output);
+  printRecords(accepted, output);
   print(done, options.dryRun === true, output);
   if (leftOut.length > 0) output.note(plain(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
   return done.refused.length === 0 ? 0 : 1;
@@ -86,6 +102,11 @@ export async function importTable(
 function decimalMark(given: string | undefined): DecimalMark | undefined {
   if (given === undefined || given === "." || given === ",") return given;
   throw new AttestryError("USAGE", `--decimal takes "." or ",", not "${given}".`);
+}
+
+function gridUnit(given: string | undefined): GridUnit | undefined {
+  if (given === undefined || given === "m" || given === "ft") return given;
+  throw new AttestryError("USAGE", `--grid takes m or ft, not "${given}".`);
 }
 
 /** @throws USAGE when the columns have no mapping */
@@ -102,23 +123,6 @@ function mappingFor(
   const wanted = hasHolders ? "not number, holder and share" : "and none called number";
   const message = `The table has the columns ${columns}, ${wanted}. For a proposed mapping, run: attestry register import ${register} ${quoted(path)} --dry-run`;
   throw new AttestryError("USAGE", message);
-}
-
-/**
- * For titles, also maps parcel columns with the usual names. In a register without holders, each row is a record and
- * all columns are kept.
- */
-function usualMapping(table: Table, hasHolders: boolean): Mapping | undefined {
-  const has = (name: string): boolean => table.columns.some((column) => isSameName(column, name));
-  if (hasHolders) {
-    if (!columnsOf(usual).every(has)) return undefined;
-    const land = Object.fromEntries((["parcel", "area"] as const).filter(has).map((name) => [name, [name]]));
-    const outline = table.separator === undefined && { fields: { outline: ["geometry"] } }; // GeoJSON: for the map
-    return { ...usual, ...land, ...outline };
-  }
-  if (!has("number")) return undefined;
-  const others = table.columns.filter((column) => column !== "" && !isSameName(column, "number"));
-  return { number: ["number"], fields: fieldsOf(table, others, hasHolders) };
 }
 
 async function send(
@@ -159,6 +163,8 @@ function printTable(table: Table, mapping: Mapping, isProposed: boolean, output:
   }
   output.line();
   if (!isProposed) return;
+  if (mapping.jointHolders !== undefined)
+    output.line("Holders in one row are taken as joint holders. If they have separate shares, give each a row.");
   output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
   output.line(plain(JSON.stringify(mappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
   output.line();

@@ -5,9 +5,9 @@ import { isAttestryError } from "@attestry/core";
 import { readTable } from "../table/table.ts";
 import { decodeCell, encodeCell } from "./cell.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
-import { proposeMapping } from "./mapping.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
-import { type Gathered, gatherRecords } from "./records.ts";
+import { proposeMapping, usualMapping } from "./propose-mapping.ts";
+import { type Gathered, type GatherOptions, gatherRecords } from "./records.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 
@@ -124,4 +124,84 @@ test("no cell runs as a formula, and each comes back as it was", () => {
     const [, read = ""] = tableOf(`a,b\nx,${cell}\n`).rows[0]?.cells ?? [];
     assert.equal(decodeCell(read), text);
   }
+});
+
+/** The records and the reasons of refusals, by the mapping that a dry run would use. */
+function gather(text: string, options: GatherOptions = {}) {
+  const [table, hasHolders] = [tableOf(text), options.hasHolders ?? true];
+  const mapping = usualMapping(table, hasHolders) ?? proposeMapping(table, hasHolders);
+  const { records, refused } = gatherRecords(table, mapping, options);
+  return { records: records.map(({ record }) => record), whys: refused.map(({ row, why }) => `${row}: ${why}`) };
+}
+
+test("what a title's rows repeat counts once", () => {
+  const rows = ["Ben,1/2,P1,Kent Bank", "Cleo,1/2,P1,Kent Bank", "Ben,1/2,P1,Old Bank", "Cleo,1/2,P1,Old Bank"];
+  const both = [...rows, ...rows.map((row) => row.replace("P1", "P2"))];
+  const { records } = gather(
+    `number,holder,share,parcel,mortgagee,amount\n${both.map((row) => `1,${row},9 EUR\n`).join("")}`,
+  );
+  assert.deepEqual(records, [
+    {
+      number: "1",
+      holders: ["Ben", "Cleo"].map((name) => ({ name, share: [1, 2] })),
+      parcels: [{ number: "P1" }, { number: "P2" }],
+      entries: ["Kent Bank", "Old Bank"].map((name) => ({ kind: "mortgage", name, amount: 900, currency: "EUR" })),
+    },
+  ]);
+});
+
+test("further holders in a row hold jointly, and so do those with the same text under joint", () => {
+  const holders = (text: string) =>
+    gather(text).records[0]?.holders.map(({ name, share, joint }) => [name, share.join("/"), joint !== undefined]);
+  const expected = [["Ana", "1/2", true], ["Ben", "1/2", true]]; // biome-ignore format: one line
+  assert.deepEqual(holders("Title Number,Proprietor Name (1),Proprietor Name (2)\nZ1,Ana,Ben\n"), expected);
+  assert.deepEqual(holders("number,holder,share,joint\n1,Ana,1/2,a\n1,Ben,1/2,a\n"), expected);
+});
+
+test("a row that could be misread is refused with its cause", () => {
+  const cases: [string, RegExp, GatherOptions?][] = [
+    ["number,share,holder\n1,1,Ana\n2,1,Eva\n3,1,Brook, Ben", /^4: it has more cells/],
+    ["number,holder,share,place\n1,Ana,1,\n2,Eva,1,\n3,Brook, Ben,1,", /^4: it has more cells/],
+    ["number,holder,share,Co-holder\n1,Ana,1,Ben", /^2: "Co-holder" names a further holder/],
+    ["number,holder,share,parcel,area\n1,Al,1/2,P,500\n1,Cy,1/2,P,5000", /"500" in row 2, and "5000" in row 3/],
+    ["number,holder,share,address\n1,Al,1/2,Mill Lane\n1,Cy,1/2,High St", /its address is "Mill Lane" in row 2/],
+    [
+      "number,holder,share,lender\n1,Al,1/3,Bank\n1,Bo,1/3,Bank\n1,Cy,1/3,",
+      /the same mortgage, which may be one or two/,
+    ],
+    ["number,holder,share,entry,amount\n1,Al,1,,9 EUR", /but not its kind/],
+    ['number,holder,share,outline\n1,Al,1,"POLYGON ((2745000 275000, 1 1))"', /not in degrees.*--grid ft/],
+    ["number,name\nY1,Al\nTotal,1", /^3: it is a row of totals/, { hasHolders: false }],
+    ["number,dob\n1,25/03/2020\n2,unknown\n3,43894", /^3: its dob "unknown" is not a date/, { hasHolders: false }],
+    ["number,entered\n1,25.03.2020\n2,unknown", /^3: its entered "unknown" is not a date/, { hasHolders: false }],
+  ];
+  for (const [text, why, options] of cases) assert.match(gather(text, options).whys[0] ?? "imported", why, text);
+  assert.throws(() => gather("number,holder,share,holder\n1,Ana,1,Ben"), /two columns "holder"/);
+  assert.deepEqual(
+    [
+      ["04-03-2020", "03-25-2020"],
+      ["4/3/2020", "3/25/2020", "25/3/2020"],
+    ].map(dayOrderOf),
+    ["month-day-year", undefined],
+  );
+});
+
+test("outlines are stored in degrees or meters, and those of one title together", () => {
+  const polygon = (x: number): string => `"POLYGON ((${x} 0, ${x} 100,1100 0))"`;
+  const text = `number,holder,share,parcel,outline\n1,Al,1,P1,${polygon(1000)}\n1,Al,1,P2,${polygon(2000)}`;
+  assert.deepEqual(JSON.parse(gather(text, { grid: "ft" }).records[0]?.fields?.["outline"] ?? ""), {
+    type: "MultiPolygon",
+    coordinates: [304.8, 609.6].map((x) => [[[x, 0], [x, 30.48], [335.28, 0]]]), // biome-ignore format: one line
+  });
+  const geometry = { type: "Polygon", coordinates: [[[2_600_000, 1_200_000]]] };
+  const features = [{ properties: { number: 1, holder: "Al", share: 1 }, geometry }];
+  const imported = (code: number): number =>
+    gather(
+      JSON.stringify({
+        type: "FeatureCollection",
+        crs: { properties: { name: `urn:ogc:def:crs:EPSG::${code}` } },
+        features,
+      }),
+    ).records.length;
+  assert.deepEqual([2056, 2272].map(imported), [1, 0]);
 });

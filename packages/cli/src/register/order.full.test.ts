@@ -11,7 +11,7 @@ import { signerOf, startTestServer, temporaryFolder } from "../../../server/test
 import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
 import { runJson, temporaryHome } from "../../test-kit/program.ts";
 
-test("one command freezes a title on a ledger, which reads no orders", async (t) => {
+test("one command freezes a title on a ledger, which reads no orders; a release ends only the freeze that it names", async (t) => {
   const [data, home] = [temporaryFolder(t), temporaryHome(t)];
   const anchoring = [localLedger({ folder: join(data, "ledger") })];
   const { url, token } = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"] });
@@ -32,4 +32,21 @@ test("one command freezes a title on a ledger, which reads no orders", async (t)
     () => registrar.record("land", "1"),
     ({ entries }) => entries[0]?.kind === "freeze",
   );
+
+  const run = (...args: string[]) =>
+    runJson(["register", "order", "land", ...args, ...order.slice(4), "--server", url], { home });
+  const frozen = (count: number) =>
+    eventually(
+      () => registrar.record("land", "1"),
+      ({ entries }) => entries.length === count,
+    );
+  await run("19/26", "--freeze", "1");
+  await frozen(2);
+  const [first, second] = (await registrar.record("land", "1")).entries;
+  const unclear = await run("20/26", "--release", "1");
+  assert.deepEqual([unclear.code, /Say which to release/.test(unclear.stdout + unclear.stderr)], [2, true]);
+  assert.deepEqual([first?.order, second?.order], ["17/26", "19/26"]);
+  await run("20/26", "--release", "1", "--of", "17/26");
+  await frozen(1);
+  assert.equal((await registrar.record("land", "1")).entries[0]?.id, second?.id);
 });

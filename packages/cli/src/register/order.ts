@@ -31,6 +31,7 @@ import { endOfOrder } from "./until.ts";
 interface Options extends SigningOptions {
   readonly freeze?: readonly string[];
   readonly release?: readonly string[];
+  readonly of?: readonly string[];
   readonly end?: string;
   readonly until?: string;
   readonly instrument?: readonly string[];
@@ -43,7 +44,11 @@ export function addOrder(command: Command): void {
       "shows the order, and the records that depend on one that is no longer in force.",
   );
   order.option("--freeze <record...>", "freezes these records");
-  order.option("--release <record...>", "ends every freeze on these records");
+  order.option("--release <record...>", "ends the freeze on these records");
+  order.option(
+    "--of <order...>",
+    "with --release, where a record has several: the orders or entries whose freezes end",
+  );
   order.option("--end <reason>", "ends the order; it authorizes no further steps");
   order.option("--until <day>", "the last day of the order");
   order.option("--instrument <file...>", "the order's text; its thumbprint is logged");
@@ -72,7 +77,8 @@ async function run([register, number]: readonly [string, string], options: Optio
   const client = await readerForSigner(register, options, output);
   const changes = new Map<string, readonly [name: string, change: readonly Change[]]>();
   for (const record of freeze) changes.set(record, ["freeze", [{ verb: "add", kind: "freeze" }]]);
-  for (const record of release) changes.set(record, ["unfreeze", await endFreezes(client, register, record)]);
+  for (const record of release)
+    changes.set(record, ["unfreeze", await endFreezes(client, [register, record], options.of)]);
   const instruments: string[] = [];
   for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
   if (instruments.length === 0) throw new AttestryError("USAGE", "Give the order's text: --instrument FILE.");
@@ -119,11 +125,24 @@ async function isToBeSigned(
   return isAsAsked(stored, { rules, record, others: [], draft });
 }
 
-async function endFreezes(client: RegisterClient, register: string, record: string): Promise<Change[]> {
+/** @param of the orders that made them, or their ids; needed where there are several */
+async function endFreezes(
+  client: RegisterClient,
+  [register, record]: readonly [string, string],
+  of: readonly string[] | undefined,
+): Promise<Change[]> {
   const { entries } = await client.record(register, record);
   const freezes = entries.filter(({ kind }) => kind === "freeze");
   if (freezes.length === 0) throw new AttestryError("USAGE", `${record} is not frozen.`);
-  return freezes.map(({ id }): Change => ({ verb: "end", entry: id }));
+  const meant = freezes.filter(({ id, order = id }) =>
+    of === undefined ? freezes.length === 1 : of.includes(order) || of.includes(id),
+  );
+  if (meant.length > 0) return meant.map(({ id }): Change => ({ verb: "end", entry: id }));
+  const all = freezes.map(({ id, order }) => (order === undefined ? `entry ${id}` : `order ${order} (entry ${id})`));
+  throw new AttestryError(
+    "USAGE",
+    `${record} is frozen by ${all.join(" and ")}. Say which to release: --of ORDER, or --of ENTRY.`,
+  );
 }
 
 async function endOrder(

@@ -1,14 +1,16 @@
 /** Builds records from a table's rows: rows with the same number are the holders of one record. */
 import { tidyText } from "@attestry/core";
-import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import type { OldEntry, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
-import type { Table } from "../table/table.ts";
-import { areaUnitOf, isPercentHead, withOwnUnit } from "./column-units.ts";
-import { asDays, type Mapping, readerOf, type Source, Unreadable } from "./mapping.ts";
+import { surplusOf, type Table } from "../table/table.ts";
+import { areaUnitOf, withOwnUnit } from "./column-units.ts";
+import { holdersReader } from "./holder-columns.ts";
+import { asDays, headOf, type Mapping, type Read, readerOf, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { mergeRows, type ReadRow } from "./merge-rows.ts";
 import { moneyProblems } from "./money.ts";
 import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
-import { parseShare } from "./share.ts";
+import { type GridUnit, gridUnitOf, isOutlineField, readOutline } from "./outlines.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {
@@ -28,26 +30,15 @@ export interface Gathered {
 }
 
 /** The notary's length limits, in characters. */
-const longest = { number: 128, holder: 512, field: 65_536 };
-
-interface ReadRow {
-  readonly row: number;
-  readonly number: string;
-  readonly state: string;
-  /** Undefined if the row has none. */
-  readonly holder: OldHolder | undefined;
-  /** Whether the table says what the holder's share is. */
-  readonly hasShare: boolean;
-  readonly parcel: { readonly number: string; readonly area?: number } | undefined;
-  readonly entry: OldEntry | undefined;
-  readonly fields: Readonly<Record<string, string>>;
-}
+const longest = { number: 128, field: 65_536 };
 
 export interface GatherOptions {
   /** Whether records of the register have holders. */
   readonly hasHolders?: boolean | undefined;
   /** The decimal mark. Default: inferred from the table. */
   readonly decimal?: DecimalMark | undefined;
+  /** Default: that of the file's coordinate system. */
+  readonly grid?: GridUnit | undefined;
 }
 
 /** @throws USAGE for a column that the table does not have */
@@ -72,21 +63,28 @@ export function gatherRecords(table: Table, mapping: Mapping, options: GatherOpt
   for (const [number, rows] of byNumber) {
     const other = broken.get(number);
     const why = other === undefined ? undefined : `row ${other} belongs to the same record and cannot be imported`;
-    const record = why ?? toRecord(number, rows, mapping.isOwn === true, options.hasHolders !== false);
-    if (typeof record === "string") refused.push(...rows.map(({ row }) => ({ row, number, why: record })));
-    else records.push({ rows: rows.map(({ row }) => row), record });
+    const record = why ?? mergeRows(rows, mapping.isOwn === true, options.hasHolders !== false);
+    const checked = typeof record === "string" ? record : (findLarge(record) ?? record);
+    if (typeof checked === "string") refused.push(...rows.map(({ row }) => ({ row, number, why: checked })));
+    else records.push({ rows: rows.map(({ row }) => row), record: checked });
   }
   return { records, refused };
 }
 
+function findLarge({ fields = {} }: OldRecord): string | undefined {
+  const [name] = Object.entries(fields).find(([, value]) => value.length > longest.field) ?? [];
+  return name && `its ${name} is longer than ${longest.field} characters`;
+}
+
 const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
 
-type Read = (cells: readonly string[]) => string;
+const total =
+  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$/i;
 
 function rowReader(
   table: Table,
   mapping: Mapping,
-  { hasHolders = true, decimal }: GatherOptions,
+  { hasHolders = true, decimal, grid = gridUnitOf(table.crs) }: GatherOptions,
 ): (row: Row) => ReadRow | RefusedRow {
   const text = (source: Source | undefined): Read => {
     const read = readerOf(table, source);
@@ -95,13 +93,18 @@ function rowReader(
   const number = text(mapping.number);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = text(mapping.state);
-  const holder = holderReader(table, text, mapping, hasHolders);
+  const holders = holdersReader(table, text, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
   const entry = entryReader(text, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
-  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]) => [name, text(source)] as const);
+  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => {
+    const read = text(name === "date-of-birth" ? asDays(table, source, true) : source);
+    return [name, isOutlineField(name) && !mapping.isOwn ? (cells) => readOutline(read(cells), grid) : read];
+  });
+  const surplus = surplusOf(table);
   return ({ row, cells }) => {
     const named = number(cells);
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
+    if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
         row,
@@ -109,14 +112,14 @@ function rowReader(
       };
     if (named.length > longest.number) return { row, why: `its number is longer than ${longest.number} characters` };
     try {
+      const extra = surplus(cells);
+      if (extra !== undefined) throw new Unreadable(extra);
       const values = fields.map(([name, get]) => [name, get(cells)] as const);
-      const large = values.find(([, value]) => value.length > longest.field);
-      if (large !== undefined) throw new Unreadable(`its ${large[0]} is longer than ${longest.field} characters`);
       return {
         row,
         number: named,
         state: state(cells),
-        holder: holder(cells),
+        holders: holders(cells),
         hasShare: mapping.share !== undefined,
         parcel: parcel(cells, named),
         entry: entry(cells),
@@ -133,56 +136,6 @@ function rowReader(
 function withoutControls(text: string): string {
   if (!/[\u0000-\u001f\u007f]/.test(text)) return text;
   return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
-}
-
-type TextOf = (source: Source | undefined) => Read;
-
-/** The name of the source's column; empty if it has several, or none. */
-function headOf(source: Source | undefined): string {
-  return Array.isArray(source) && source.length === 1 ? source[0] : "";
-}
-
-function holderReader(
-  table: Table,
-  text: TextOf,
-  mapping: Mapping,
-  hasHolders: boolean,
-): (cells: readonly string[]) => OldHolder | undefined {
-  const [name, share, joint, key] = [mapping.holder, mapping.share, mapping.joint, mapping.key].map(text) as [
-    Read,
-    Read,
-    Read,
-    Read,
-  ];
-  // In a "%" column, spreadsheets may also store a half as 0.5.
-  const isAboveOne = ({ cells }: Row): boolean => Number(share(cells).replace(",", ".")) > 1;
-  const unit = isPercentHead(headOf(mapping.share)) && table.rows.some(isAboveOne) ? "%" : undefined;
-  const groups = new Map<string, number>();
-  return (cells) => {
-    const [person, thumbprint] = [name(cells).replace(/\s+/g, " "), key(cells)];
-    if (person === "" && thumbprint === "") {
-      if (mapping.isOwn || !hasHolders) return undefined;
-      throw new Unreadable(
-        mapping.holder === undefined
-          ? 'no column is mapped to the holder; map one, or set "holder": {"text": "…"} for all rows'
-          : "it has no holder",
-      );
-    }
-    if (person.length > longest.holder) throw new Unreadable(`its holder is longer than ${longest.holder} characters`);
-    if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
-      throw new Unreadable(`"${thumbprint}" is not a key thumbprint: 64 hexadecimal digits`);
-    const part = mapping.share === undefined ? ([1, 1] as const) : parseShare(withOwnUnit(share(cells), unit));
-    if (typeof part === "string") throw new Unreadable(part);
-    const group = joint(cells);
-    if (group !== "" && !groups.has(group))
-      groups.set(group, /^\d{1,9}$/.test(group) ? Number(group) : groups.size + 1);
-    return {
-      ...(person !== "" && { name: person }),
-      ...(thumbprint !== "" && { key: thumbprint }),
-      share: part,
-      ...(group !== "" && { joint: groups.get(group) as number }),
-    };
-  };
 }
 
 function parcelReader(
@@ -219,6 +172,8 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     const [what, sum] = [kind(cells), amount(cells)];
     const isNone = sum === "" && Object.values(about).every((one) => one === "");
     // A constant kind does not apply to rows without such an entry.
+    if (what === "" && !isNone)
+      throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
     const said = Object.entries(about).filter(([, one]) => one !== "");
     return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
@@ -232,40 +187,4 @@ function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: n
   const money = parseMoney(sum, currency);
   if (typeof money === "object") return money;
   throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`);
-}
-
-/** One record, or why its rows do not make one. */
-function toRecord(number: string, all: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | string {
-  const held = all.filter(({ holder }) => holder !== undefined);
-  const rows = isOwn ? held : holdersOf(held);
-  if (rows.length === 0 && hasHolders) return "it has no holder";
-  if (rows.length > 1 && rows.some(({ hasShare }) => !hasShare))
-    return `${rows.length} rows have the number ${number}, and no column is mapped to their shares`;
-  const parcels = new Map(
-    all.flatMap(({ parcel }) => (parcel === undefined ? [] : [[parcel.number, parcel] as const])),
-  );
-  const entries = all.flatMap(({ entry }) => entry ?? []);
-  const fields = Object.assign({}, ...all.map((row) => row.fields).toReversed()) as Record<string, string>;
-  if (!hasHolders && !isOwn && all.length > 1) return `${all.length} rows have the number ${number}`;
-  const state = all.find((row) => row.state !== "")?.state;
-  return {
-    number,
-    ...(state !== undefined && { state }),
-    holders: rows.flatMap(({ holder }) => holder ?? []),
-    ...(parcels.size > 0 && { parcels: [...parcels.values()] }),
-    ...(entries.length > 0 && { entries }),
-    ...(Object.keys(fields).length > 0 && { fields }),
-  };
-}
-
-/** A title with several parcels often has a row per parcel and holder. The rows of one parcel then give the holders. */
-function holdersOf(rows: readonly ReadRow[]): readonly ReadRow[] {
-  const byParcel = [...Map.groupBy(rows, ({ parcel }) => parcel?.number).values()];
-  const [first, ...others] = byParcel.map((group) =>
-    group
-      .map(({ holder }) => `${holder?.share} ${holder?.name}`)
-      .sort()
-      .join("\n"),
-  );
-  return others.length > 0 && others.every((other) => other === first) ? (byParcel[0] ?? rows) : rows;
 }

@@ -94,8 +94,8 @@ test("without a token a record is shown without names, and nothing is imported",
 test("another table is mapped by what the dry run proposes", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "gb.csv"), "Blatt;Eigentümer;Anteil;Lage\n8201;Ä. Müller;1/1;Am Bach 3\n");
-  writeFileSync(join(home, "more.csv"), "number,holder,share,place,parcel,area\n8202,C,1/1,Am Bach 4,P82,660\n");
-  assert.deepEqual((await register(home, "import", "land", "more.csv")).leftOut, ["place"]);
+  writeFileSync(join(home, "more.csv"), "number,holder,share,remark,parcel,area\n8202,C,1/1,Am Bach 4,P82,660\n");
+  assert.deepEqual((await register(home, "import", "land", "more.csv")).leftOut, ["remark"]);
   assert.deepEqual((await register(home, "show", "land", "8202")).parcels, [{ number: "P82", area: 660 }]);
   const plain = await register(home, "import", "land", "gb.csv");
   assert.equal(plain.error.code, "USAGE");

@@ -12,26 +12,31 @@ interface Feature {
 }
 
 /** @throws USAGE_FILE */
-export function readFeatures(text: string): { columns: string[]; rows: Row[] } {
-  const features = parse(text);
+export function readFeatures(text: string): { columns: string[]; rows: Row[]; crs: string | undefined } {
+  const { features, crs } = parse(text);
   const names = new Set(features.flatMap(({ properties }) => Object.keys(properties ?? {})));
   const columns = [...names, "geometry"];
   const rows = features.map(({ properties, geometry }, at) => ({
     row: at + 1,
     cells: [...[...names].map((name) => asText(properties?.[name])), asText(geometry)],
   }));
-  return { columns, rows };
+  return { columns, rows, crs };
 }
 
-function parse(text: string): readonly Feature[] {
+function parse(text: string): { readonly features: readonly Feature[]; readonly crs: string | undefined } {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", "The file looks like GeoJSON but is truncated or damaged.", { cause });
   }
-  const { type, features } = value as { readonly type?: unknown; readonly features?: unknown };
-  if (type === "FeatureCollection" && Array.isArray(features) && features.every(isObject)) return features;
+  const { type, features, crs } = value as {
+    readonly type?: unknown;
+    readonly features?: unknown;
+    readonly crs?: Feature;
+  };
+  if (type === "FeatureCollection" && Array.isArray(features) && features.every(isObject))
+    return { features, crs: asText(crs?.properties?.["name"]) || undefined };
   throw new AttestryError(
     "USAGE_FILE",
     "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.",

@@ -13,6 +13,8 @@ export interface Table {
   readonly encoding: string;
   /** Undefined for GeoJSON. */
   readonly separator?: string | undefined;
+  /** The name of the coordinate system, if a GeoJSON file has one. */
+  readonly crs?: string | undefined;
 }
 
 export interface ReadOptions {
@@ -142,6 +144,17 @@ function headOf(lines: readonly Row[], wanted: readonly string[]): number {
     0,
     lines.findIndex(({ cells }) => cells.length === width && cells.every((cell) => cell.trim() !== "")),
   );
+}
+
+/** Returns a function that says why a row has more cells than the header, which shifts those after an unquoted separator. */
+export function surplusOf({ columns, rows, separator }: Table): (cells: readonly string[]) => string | undefined {
+  const named = columns.findLastIndex((column) => column !== "") + 1;
+  // Some programs end every row but the header with a separator.
+  const width = Math.max(columns.length, usualWidth(rows).width);
+  return (cells) =>
+    cells.length > width || cells.slice(named).some((cell) => cell.trim() !== "")
+      ? `it has more cells than the header has names; put a cell with "${separator}" in quotation marks, or name the column`
+      : undefined;
 }
 
 export function isSameName(a: string, b: string): boolean {

@@ -10,6 +10,18 @@ export interface ExtractWords {
   readonly intro: string;
   readonly holds: { readonly heading: string; readonly text: (time: string) => string };
   readonly closed: { readonly heading: string; readonly text: (time: string) => string };
+  readonly provisional: {
+    /** By the states of the shipped rules. */
+    readonly states: Readonly<Record<string, string>>;
+    readonly heading: (state: string) => string;
+    readonly text: (time: string) => string;
+  };
+  readonly pending: {
+    readonly heading: string;
+    readonly none: string;
+    readonly warning: (count: number) => string;
+    readonly one: (application: number, lodged: string) => string;
+  };
   readonly notExamined: { readonly heading: string; readonly text: (date: string) => string };
   readonly checkHere: string;
   readonly qrAlt: (url: string) => string;
@@ -59,6 +71,18 @@ const en: ExtractWords = {
     heading: "Not in force",
     text: (time) => `The record was no longer in force on ${time}. It is shown as it was last.`,
   },
+  provisional: {
+    states: { notified: "notified, not registered", declared: "declared, not registered", made: "made, not sealed" },
+    heading: (state) => `Provisional: ${state}`,
+    text: (time) => `So the register read on ${time}. Ask the office before you rely on this record.`,
+  },
+  pending: {
+    heading: "Pending applications",
+    none: "There are none.",
+    warning: (count) =>
+      `${count === 1 ? "One application" : `${count} applications`} may still change this record. See the list below.`,
+    one: (application, lodged) => `application ${application} of ${lodged}`,
+  },
   notExamined: {
     heading: "Taken over from an older register",
     text: (date) =>
@@ -79,7 +103,7 @@ const en: ExtractWords = {
   history: {
     heading: "History",
     step: ({ name, application, lodged, registered, entry }) =>
-      `${name}: application ${application} of ${lodged}, registered ${registered}, entry ${entry} of the log`,
+      `${name}: application ${application} of ${lodged}, recorded ${registered}, entry ${entry} of the log`,
   },
   rests: {
     heading: "Who decided",
@@ -118,6 +142,24 @@ const es: ExtractWords = {
   closed: {
     heading: "No vigente",
     text: (time) => `La inscripción ya no estaba vigente el ${time}. Se muestra como constaba por última vez.`,
+  },
+  provisional: {
+    states: {
+      notified: "comunicada, no inscrita",
+      declared: "declarada, no inscrita",
+      made: "dictada, no sellada",
+      stayed: "suspendida",
+    },
+    heading: (state) => `Provisional: ${state}`,
+    text: (time) =>
+      `Así constaba en el registro el ${time}. Consulte a la oficina antes de confiar en esta inscripción.`,
+  },
+  pending: {
+    heading: "Solicitudes pendientes",
+    none: "No hay ninguna.",
+    warning: (count) =>
+      `${count === 1 ? "Una solicitud puede" : `${count} solicitudes pueden`} cambiar aún esta inscripción. Vea la lista más abajo.`,
+    one: (application, lodged) => `solicitud ${application} del ${lodged}`,
   },
   notExamined: {
     heading: "Trasladada de un registro anterior",

@@ -1,5 +1,5 @@
 /** The pages of an extract from a register: the record's content, its history, and how to verify it. */
-import type { RegisterRecord } from "@attestry/core/client";
+import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
 import { formatMoney, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
 import { printable } from "./certificate.ts";
@@ -8,13 +8,17 @@ import type { Opening } from "./opening.ts";
 import { createSheet, type Row, type Section } from "./sheet.ts";
 import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
 
+/** `provisional`: such as a birth that is only declared, or an order that is stayed. */
+export type Force = "full" | "provisional" | "none";
+
 export interface ExtractOptions {
   /** The record, with only the names that the extract's reader may see. */
   readonly record: RegisterRecord;
   /** The register's title, as its rule file has it. */
   readonly title: string;
-  /** Whether the record's state is one in which it is valid. */
-  readonly isInForce: boolean;
+  readonly force: Force;
+  /** Applications on the record; undefined where they are not public. */
+  readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
   /** The log's origin. */
   readonly origin: string;
   readonly language: CertificateLanguage;
@@ -62,6 +66,11 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     sheet.section(words.fields.heading, (section) =>
       section.rows(record.fields.map((one) => row(one.name, one.value ?? words.fields.kept))),
     );
+  const pending = options.pending?.map(({ application, name, lodgedAt }) =>
+    row(name, words.pending.one(application, text.date(lodgedAt))),
+  );
+  if (pending !== undefined)
+    sheet.section(words.pending.heading, (section) => fill(section, pending, words.pending.none));
   sheet.section(words.history.heading, (section) => section.rows(historyRows(record, text)));
   sheet.section(words.rests.heading, (section) =>
     section.paragraph(record.ledger === undefined ? words.rests.text : words.rests.onLedger),
@@ -70,12 +79,22 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
   return sheet.finish(printable(words.footer(origin, name, spellTime(now, language))), words.page);
 }
 
-function openingOf({ record, isInForce, now, language }: ExtractOptions, { words, date }: Text, link: string): Opening {
+function openingOf(
+  { record, force, pending = [], now, language }: ExtractOptions,
+  { words, date }: Text,
+  link: string,
+): Opening {
   const at = spellTime(now, language);
-  const said = isInForce ? words.holds : words.closed;
-  const boxes: Opening["boxes"][number][] = [
-    { tone: isInForce ? "good" : "bad", heading: said.heading, text: said.text(at) },
-  ];
+  const { holds, closed, provisional } = words;
+  const state = printable(provisional.states[record.state] ?? record.state);
+  const verdicts = {
+    full: { tone: "good", heading: holds.heading, text: holds.text(at) },
+    provisional: { tone: "warn", heading: provisional.heading(state), text: provisional.text(at) },
+    none: { tone: "bad", heading: closed.heading, text: closed.text(at) },
+  } as const;
+  const boxes: Opening["boxes"][number][] = [verdicts[force]];
+  if (pending.length > 0)
+    boxes.push({ tone: "warn", heading: words.pending.heading, text: words.pending.warning(pending.length) });
   const [first] = record.steps;
   if (first?.name === "take-over") {
     const { heading, text } = words.notExamined;

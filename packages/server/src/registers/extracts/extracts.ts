@@ -17,10 +17,12 @@ import {
 import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
 import { extractKind } from "@attestry/core/map";
 import {
+  courtRegister,
   encodeHistory,
   type History,
   hashesIn,
   headOf,
+  isPublicRegister,
   ledgerRecord,
   type RecordState,
   type Rules,
@@ -28,6 +30,7 @@ import {
   type Step,
   versionStatus,
 } from "@attestry/core/register";
+import type { Force } from "../../documents/extract.ts";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
@@ -105,17 +108,25 @@ export async function hasExtract(
   return false;
 }
 
-function print(
-  { rules, now }: ReadContext,
+async function print(
+  { reader, rules, now }: ReadContext,
   record: RegisterRecord,
   { notary, language, base }: IssueExtractOptions,
 ): Promise<Uint8Array> {
   const current = rules.current(record.register).rules;
   const { title } = current;
+  // An extract is shown to others, who may not know what is applied for in a register that is not public.
+  const waiting = isPublicRegister(current) ? await reader.listWaiting(record.register, [record.number]) : undefined;
+  const pending = waiting?.map(({ number, step, time }) => ({
+    application: number,
+    name: step.name,
+    lodgedAt: isoTime(time),
+  }));
   return notary.extract({
     record,
     title,
-    isInForce: isInForce(current, record),
+    force: forceOf(current, record.state),
+    pending,
     origin: notary.origin,
     language,
     base,
@@ -123,20 +134,21 @@ function print(
   });
 }
 
-function isInForce({ held, revoked, states }: Rules, { state }: Pick<RegisterRecord, "state">): boolean {
-  return held.length > 0 ? held.includes(state) : !revoked.includes(state) && state !== states.at(-1);
-}
-
-/** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended */
+/** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended, and for a birth that is not registered yet */
 export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecord, "number" | "state">): void {
-  if (isInForce(rules, { state })) return;
+  const force = forceOf(rules, state);
+  // An order takes effect when it is made, and its credential has its state.
+  if (force === "full" || (force === "provisional" && rules.register === courtRegister)) return;
   throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
 }
 
-/**
- * An extract has two entries: one of its pages, whose proof it carries, and one of the sealed file, for programs that
- * hash the whole file and read the proof beside it. A later step supersedes both.
- */
+/** A record has its full force in the states with holders, or else in the one that imported records have. */
+function forceOf({ held, revoked, states, steps }: Rules, state: string): Force {
+  if (held.length > 0) return held.includes(state) ? "full" : "none";
+  if (revoked.includes(state) || state === states.at(-1)) return "none";
+  return state === (steps["take-over"]?.to ?? state) ? "full" : "provisional";
+}
+
 async function registerPages(
   tx: Transaction,
   record: RecordState,

@@ -1,0 +1,112 @@
+/** Makes one record of the rows with its number. What they repeat counts once, and what they contradict is refused. */
+import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+
+import { mergeOutlines } from "./outlines.ts";
+
+type Parcel = NonNullable<OldRecord["parcels"]>[number];
+
+export interface ReadRow {
+  readonly row: number;
+  readonly number: string;
+  readonly state: string;
+  readonly holders: readonly OldHolder[];
+  /** Whether the table says what the holder's share is. */
+  readonly hasShare: boolean;
+  readonly parcel: Parcel | undefined;
+  readonly entry: OldEntry | undefined;
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+class Contradiction extends Error {}
+
+/**
+ * One record, or why its rows do not make one.
+ * @param isOwn `export` wrote the table, which repeats nothing
+ */
+export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | string {
+  const number = rows[0]?.number ?? "";
+  if (!hasHolders && !isOwn && rows.length > 1) return `${rows.length} rows have the number ${number}`;
+  const all = rows.filter(({ holders }) => holders.length > 0);
+  const held = isOwn || all.length === 1 ? all : withoutRepeats(all);
+  if (held.length === 0 && hasHolders) return "it has no holder";
+  if (held.length > 1 && held.some(({ hasShare }) => !hasShare))
+    return `${held.length} rows have the number ${number}, and no column is mapped to their shares`;
+  try {
+    const state = agreed(rows, "its state", (row) => row.state || undefined);
+    const [parcels, fields] = [parcelsOf(rows), fieldsOf(rows)];
+    const entries = isOwn || rows.length === 1 ? rows.flatMap(({ entry }) => entry ?? []) : entriesOf(rows);
+    return {
+      number,
+      ...(state !== undefined && { state }),
+      holders: held.flatMap(({ holders }) => holders),
+      ...(parcels.length > 0 && { parcels }),
+      ...(entries.length > 0 && { entries }),
+      ...(Object.keys(fields).length > 0 && { fields }),
+    };
+  } catch (error) {
+    if (error instanceof Contradiction) return error.message;
+    throw error;
+  }
+}
+
+/** The value of the rows that have one. @throws Contradiction */
+function agreed<T>(rows: readonly ReadRow[], what: string, read: (row: ReadRow) => T | undefined): T | undefined {
+  const [first, ...others] = rows.filter((row) => read(row) !== undefined);
+  if (first === undefined) return undefined;
+  const other = others.find((row) => read(row) !== read(first));
+  if (other === undefined) return read(first);
+  const [a, b] = [first, other].map((row) => `"${String(read(row)).slice(0, 60)}" in row ${row.row}`);
+  throw new Contradiction(`${what} is ${a}, and ${b}; correct one, or leave the column out of the mapping`);
+}
+
+function parcelsOf(rows: readonly ReadRow[]): Parcel[] {
+  return [...Map.groupBy(rows, ({ parcel }) => parcel?.number)].flatMap(([number, own]) => {
+    if (number === undefined) return [];
+    const area = agreed(own, `the area of parcel ${number} in m²`, ({ parcel }) => parcel?.area);
+    return { number, ...(area !== undefined && { area }) };
+  });
+}
+
+function fieldsOf(rows: readonly ReadRow[]): Readonly<Record<string, string>> {
+  if (rows.length === 1) return rows[0]?.fields ?? {};
+  const names = new Set(rows.flatMap(({ fields }) => Object.keys(fields)));
+  const merged = (name: string): string | undefined =>
+    mergeOutlines(
+      name,
+      rows.flatMap(({ fields }) => fields[name] ?? []),
+    ) ?? agreed(rows, `its ${name}`, ({ fields }) => fields[name]);
+  return Object.fromEntries([...names].map((name) => [name, merged(name) ?? ""]));
+}
+
+const namesOf = ({ holders }: ReadRow): string => holders.map(({ name, key }) => `${name} ${key}`).join();
+
+/** Tables repeat a title's mortgage on the row of each holder and parcel. */
+function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
+  const everybody = new Set(rows.map(namesOf));
+  const charged = rows.filter(({ entry }) => entry !== undefined);
+  return [...Map.groupBy(charged, ({ entry }) => JSON.stringify(entry)).values()].map(([first, ...others]) => {
+    const { entry, row } = first as ReadRow;
+    const same = [first as ReadRow, ...others];
+    const isRepeated = new Set(same.map(namesOf)).size === everybody.size;
+    const isTwice = new Set(same.map((one) => `${namesOf(one)} ${one.parcel?.number}`)).size < same.length;
+    if (others[0] === undefined || (isRepeated && !isTwice)) return entry as OldEntry;
+    throw new Contradiction(
+      `rows ${row} and ${others[0].row} have the same ${entry?.kind}, which may be one or two; write it once, or tell them apart by their text`,
+    );
+  });
+}
+
+/** A title often has its holders once for each parcel, or for each entry. The rows of one of those then give them. */
+function withoutRepeats(rows: readonly ReadRow[]): readonly ReadRow[] {
+  const keys = [({ parcel }: ReadRow) => parcel?.number, ({ entry }: ReadRow) => JSON.stringify(entry)];
+  return keys.reduce((left, key) => {
+    const groups = [...Map.groupBy(left, key).values()];
+    const holdings = groups.map((group) =>
+      group
+        .map((row) => `${row.holders.map(({ share }) => share)} ${namesOf(row)}`)
+        .sort()
+        .join("\n"),
+    );
+    return new Set(holdings).size === 1 ? (groups[0] ?? left) : left;
+  }, rows);
+}

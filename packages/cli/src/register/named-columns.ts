@@ -1,0 +1,29 @@
+/** Columns that mean the same in every table of titles, and so need no mapping. */
+import { isSameName, type Table } from "../table/table.ts";
+
+export function plainName(text: string): string {
+  const german = text.toLowerCase().replace(/ä/g, "ae").replace(/ö/g, "oe").replace(/ü/g, "ue").replace(/ß/g, "ss");
+  return german.normalize("NFKD").replace(/[^a-z0-9]/g, "");
+}
+
+/** "Proprietor Name (2)" beside "Proprietor Name (1)", "OWNER2" or "Co-owner" beside "OWNER". */
+export function furtherHolderColumns({ columns }: Table, holder: readonly string[]): string[] {
+  const stem = (column: string): string => plainName(column).replace(/\d+|^(co|second|third|joint|mit)/g, "");
+  const stems = holder.map(stem).filter((one) => one !== "");
+  return columns.filter((column) => stems.includes(stem(column)) && !holder.some((one) => isSameName(one, column)));
+}
+
+type Named = Readonly<Record<string, readonly string[] | { readonly text: string }>>;
+
+/** Members of a mapping. Those of an entry apply only beside the column `entry`, or a lender's. */
+export function namedColumns(columns: readonly string[]): Named {
+  const find = (member: string, ...names: string[]): Named => {
+    const column = columns.find((one) => [member.toLowerCase(), ...names].includes(plainName(one)));
+    return column === undefined ? {} : { [member]: [column] };
+  };
+  const lender = find("entryHolder", "mortgagee", "lender");
+  const isMortgage = columns.some((one) => ["mortgagee", "lender"].includes(plainName(one)));
+  const entry = { ...(isMortgage && { entry: { text: "mortgage" } }), ...find("entry") };
+  const particulars = { ...lender, ...find("amount"), ...find("currency"), ...find("until"), ...find("text") };
+  return { ...find("joint"), ...entry, ...("entry" in entry && particulars) };
+}
