@@ -3,6 +3,7 @@ import { after, before, test } from "node:test";
 import fc from "fast-check";
 import { extension, type Issued, issue, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
 import { noOpenssl, opensslFolder } from "../../test-kit/openssl.ts";
+import { assertUnsupported, disableWebCrypto } from "../../test-kit/outcome.ts";
 import { positions, runs } from "../../test-kit/runs.ts";
 import {
   attributeType,
@@ -591,4 +592,10 @@ test("bytes that are not a token, and malformed roots, are each refused with the
   const token = await makeToken({ authority });
   const checking = checkTimeStamp({ token, imprint, roots: [Uint8Array.of(1)] });
   await assert.rejects(checking, (error) => isAttestryError(error) && error.code === "MALFORMED_CERTIFICATE");
+});
+
+test("an RSA authority's token is reported as unsupported without WebCrypto", async (t) => {
+  const token = await makeToken({ authority: await issueAuthority({ by: root, kind: "RSA 2048" }) });
+  disableWebCrypto(t);
+  await assertUnsupported(checkTimeStamp({ token, imprint, roots: [root.der] }), /authority's key/);
 });

@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
+import { KeyObject } from "node:crypto";
 import { test } from "node:test";
-import { pem } from "../../test-kit/certificates.ts";
+import { issue, pem } from "../../test-kit/certificates.ts";
 import { type TestPlatform, testPlatform } from "../../test-kit/intel-platform.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
+import { disableWebCrypto } from "../../test-kit/outcome.ts";
 import { noise, testRecording } from "../../test-kit/recording.ts";
+import { tpmQuote } from "../../test-kit/tpm.ts";
 import { encodeEvidenceBundle, evidenceData, nameEvidence } from "../evidence/bundle.ts";
 import { collateralParts } from "../evidence/intel/parts.ts";
 import {
@@ -18,6 +21,7 @@ import {
   verify,
   withTreeEvidence,
 } from "../index.ts";
+import { parseCertificate } from "../x509/certificate.ts";
 
 const now = Date.parse("2026-06-10") / 1000;
 const content = noise(1000);
@@ -30,6 +34,8 @@ interface Case {
   readonly isDebug?: boolean;
   /** `lost`: the recording names evidence that the proof file lacks. */
   readonly hardware?: "none" | "lost";
+  /** Evidence to carry instead of the platform's quote. */
+  readonly bundle?: Uint8Array;
 }
 
 /** Verifies a recording signed inside an enclave of that platform against `trustFile.evidence`. */
@@ -39,7 +45,7 @@ async function judge(platform: TestPlatform, evidence: object[] | undefined, one
   const data = evidenceData((one.key ?? signer).publicKey, after.rootHash);
   const quote = platform.quote({ code, data, isDebug: one.isDebug === true });
   const parts = new Map([["quote", quote], ...collateralParts(await platform.collateral())]);
-  const hardware = encodeEvidenceBundle({ kind: "sgx", parts });
+  const hardware = one.bundle ?? encodeEvidenceBundle({ kind: "sgx", parts });
   const start = { after, evidence: one.hardware === "none" ? "none" : nameEvidence(hardware) };
   const { recording, head } = testRecording(content, 100, "bytes", start);
   const claims = { issuer: "https://police.example.gov", subject: "cam-7", issuedAt: now, digest: sha256(content) };
@@ -76,4 +82,18 @@ test("the trust file lists the code that may sign, and the verdict names the cod
   ];
   for (const [evidence, one, expected] of others)
     assert.deepEqual(found(await judge(platform, evidence, one)), expected);
+});
+
+test("evidence that cannot be checked without WebCrypto makes the verdict incomplete, not untrusted", async (t) => {
+  const platform = await testPlatform("sgx", now - 86_400);
+  const tpm = await issue({ subject: "CN=tpm", kind: "RSA 2048" });
+  const { quote, signature, pcrs } = tpmQuote(KeyObject.from(tpm.keys.privateKey), code);
+  const key = parseCertificate(tpm.der).subjectKey.spki;
+  const parts = new Map(Object.entries({ "tpm-quote": quote, "tpm-signature": signature, pcrs, key }));
+  const bundle = encodeEvidenceBundle({ kind: "tpm", parts });
+  const camera = { name: "Camera", platform: "tpm", code: [encodeHex(code)], roots: [pem(tpm.der)] };
+  disableWebCrypto(t);
+  const report = await judge(platform, [camera], { bundle });
+  assert.deepEqual(found(report), ["incomplete", "unknown", undefined]);
+  assert.match(report.checks.find(({ name }) => name === "evidence")?.detail ?? "", /cannot be checked here/);
 });

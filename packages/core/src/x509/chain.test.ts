@@ -17,6 +17,7 @@ import {
   noon,
   pem,
 } from "../../test-kit/certificates.ts";
+import { disableWebCrypto } from "../../test-kit/outcome.ts";
 import { positions } from "../../test-kit/runs.ts";
 import { encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
@@ -449,3 +450,10 @@ for (const kind of ["P-256", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"] as c
     await fc.assert(fc.asyncProperty(place, ({ which, position, mask }) => attempt(which, position, mask)));
   });
 }
+
+test("a chain under an RSA root is reported as unsupported without WebCrypto", async (t) => {
+  const rsaRoot = await issue({ subject: "CN=RSA Root", kind: "RSA 2048", ca: {} });
+  const issued = await issue({ subject: "CN=Registrar", by: rsaRoot });
+  disableWebCrypto(t);
+  await refuses([issued], [rsaRoot], "unsupported_algorithm", { subject: "CN=RSA Root", opensslToo: false });
+});

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { issue } from "../../test-kit/certificates.ts";
 import { revocationList } from "../../test-kit/intel-platform.ts";
-import { codeOf, withChangedByte } from "../../test-kit/outcome.ts";
+import { assertUnsupported, codeOf, disableWebCrypto, withChangedByte } from "../../test-kit/outcome.ts";
 import { parseCertificate } from "./certificate.ts";
+import { derOid, derSequence } from "./der-writer.ts";
 import { checkRevocationList, parseRevocationList } from "./revocation-list.ts";
 
 const from = Date.parse("2026-06-01") / 1000;
@@ -32,4 +33,18 @@ test("a revocation list counts while it is valid, when its issuer signed it and 
       checkRevocationList(parseRevocationList(withChangedByte(der, offset)), parseCertificate(ca.der), from + 1);
     assert.notEqual(await codeOf(changed()), "accepted", `${offset}`);
   }
+});
+
+test("a revocation list with an unknown or weak algorithm, or one that cannot be checked here, is unsupported", async (t) => {
+  const ca = await issue({ subject: "CN=CA", ca: {}, usage: 0x60 });
+  const list = parseRevocationList(await revocationList(ca, from));
+  const check = (algorithm: string): Promise<void> => {
+    const raw = { ...list.raw, signatureAlgorithm: derSequence(derOid(algorithm)) };
+    return checkRevocationList({ ...list, raw }, parseCertificate(ca.der), from + 1);
+  };
+  const [ecdsaWithSha1, ecdsaWithSha384] = ["1.2.840.10045.4.1", "1.2.840.10045.4.3.3"];
+  await assertUnsupported(check("1.2.3"), /weak or unsupported/);
+  await assertUnsupported(check(ecdsaWithSha1), /weak or unsupported/);
+  disableWebCrypto(t);
+  await assertUnsupported(check(ecdsaWithSha384), /cannot be used here/);
 });

@@ -2,20 +2,25 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { extendedKeyUsage, type Issued, issue } from "../../../test-kit/certificates.ts";
 import {
+  type Consensus,
   callTransaction,
   configurationBlock,
   createTestMember,
+  signAsMember,
   signBlock,
   testFabric,
 } from "../../../test-kit/fabric.ts";
 import { revocationList } from "../../../test-kit/intel-platform.ts";
+import { assertUnsupported, disableWebCrypto } from "../../../test-kit/outcome.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
+import { parseCertificate } from "../../x509/certificate.ts";
 import type { AnchorFinding } from "../ledger.ts";
 import { encodeFabricAnchor, type FabricAnchor, parseFabricAnchor } from "./anchor.ts";
 import { type FabricBlock, fabricBlockHash } from "./block.ts";
 import { checkFabricAnchor } from "./check.ts";
 import { parseConfiguration } from "./configuration.ts";
+import { isSignedByMember } from "./identity.ts";
 import type { FabricLedger } from "./ledger.ts";
 import { quorumOf } from "./orderers.ts";
 
@@ -217,4 +222,19 @@ test("orderers and peers may have Ed25519 or P-384 keys, as Fabric 3 allows", as
   assert.deepEqual((await check({ configurations, block }, ledger)).signers, { orderers: all, endorsers: all });
   const other = { ...block, previousHash: sha256(Uint8Array.of(9)) };
   await refuses(check({ configurations, block: other }, ledger), "VERIFY_ANCHOR_HEADER");
+});
+
+test("an unknown consensus type is reported as unsupported", async () => {
+  const configurations = [configurationBlock({ ...options, consensus: "kafka" as Consensus })];
+  const ledger = { ...trusted, configurations: configurations.map(fabricBlockHash) };
+  await assertUnsupported(check({ configurations }, ledger), /consensus type: "kafka"/);
+});
+
+test("a member's signature that needs WebCrypto is reported as unsupported without it", async (t) => {
+  const peer = await issue({ subject: "CN=Peer", kind: "P-384" });
+  const signature = await signAsMember(peer, checkpoint.rootHash);
+  const verify = () => isSignedByMember(parseCertificate(peer.der), checkpoint.rootHash, signature);
+  assert.equal(await verify(), true);
+  disableWebCrypto(t);
+  await assertUnsupported(verify(), /P-384 key/);
 });

@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
 import { type Issued, issue, pem } from "../../../test-kit/certificates.ts";
-import { assertOutcomes, codeOf, withChangedByte } from "../../../test-kit/outcome.ts";
+import {
+  assertOutcomes,
+  assertUnsupported,
+  codeOf,
+  disableWebCrypto,
+  withChangedByte,
+} from "../../../test-kit/outcome.ts";
 import { rootsOf } from "../../../test-kit/roots.ts";
 import { lacksEvidence, tokenSample } from "../../../test-kit/shared-evidence.ts";
 import { encodeBase64Url, encodeUtf8 } from "../../index.ts";
@@ -103,4 +109,16 @@ test("a token counts only under the trusted service's signature, and only while 
     "no end": ["MALFORMED_EVIDENCE", () => withClaims({ exp: undefined })],
     "no issuer": ["MALFORMED_EVIDENCE", () => withClaims({ iss: undefined })],
   });
+});
+
+test("a token is reported as unsupported without WebCrypto", async (t) => {
+  const root = await issue({ subject: "CN=Root", ca: {} });
+  const service = await issue({ subject: "CN=https://attest.example", by: root, kind: "RSA 2048" });
+  const evidence = {
+    token: tokenOf(service, {}),
+    certificates: encodeUtf8(pem(service.der, root.der)),
+    vbsReport: undefined,
+  };
+  disableWebCrypto(t);
+  await assertUnsupported(appraiseToken(evidence, { at, roots: rootsOf(root.der) }), /Azure Attestation token/);
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { test } from "node:test";
 import { type Issued, issue, noon, pem } from "../../../test-kit/certificates.ts";
-import { assertOutcomes, withChangedByte } from "../../../test-kit/outcome.ts";
+import { assertOutcomes, assertUnsupported, disableWebCrypto, withChangedByte } from "../../../test-kit/outcome.ts";
 import { rootsOf } from "../../../test-kit/roots.ts";
 import { tpmQuote } from "../../../test-kit/tpm.ts";
 import { encodeUtf8 } from "../../bytes.ts";
@@ -37,3 +37,10 @@ for (const kind of ["P-256", "RSA 2048"] as const)
       "a key that nobody certifies": ["VERIFY_CERTIFICATE", appraise({ ...quoteBy(stranger), key: chain(stranger) })],
     });
   });
+
+test("an RSA quote is reported as unsupported without WebCrypto", async (t) => {
+  const tpm = await issue({ subject: "CN=tpm", by: root, kind: "RSA 2048" });
+  const evidence = { ...quoteBy(tpm), key: { spki: parseCertificate(tpm.der).subjectKey.spki } };
+  disableWebCrypto(t);
+  await assertUnsupported(appraiseTpmQuote(evidence, { at: noon("2026-06-01"), roots: rootsOf(tpm.der) }), /TPM quote/);
+});
