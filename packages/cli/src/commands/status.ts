@@ -109,6 +109,7 @@ function whyNot({ healthy, code = "" }: WitnessSummary): string {
 
 function describe({
   name,
+  about,
   submitted,
   included,
   final,
@@ -118,7 +119,7 @@ function describe({
   problem,
 }: AnchorTargetSummary): string {
   // On Corda the time is the end of a window, which may still be in the future.
-  const when = `${Date.parse(finalTime ?? "") > Date.now() ? "no later than" : "as of"} ${finalTime}`;
+  const when = `${"bridge" in (about ?? {}) ? "no later than" : "as of"} ${finalTime}`;
   const covered = finalTime === undefined ? "nothing final yet" : `anchored up to size ${count(finalSize)} ${when}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];
   return `${name}: ${covered} (${states.join(", ")})${problem === undefined ? "" : `. ${problem}`}`;
