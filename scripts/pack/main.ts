@@ -71,7 +71,8 @@ async function build(folder: string): Promise<void> {
   const inPortal = Object.keys(portal.dependencies)
     .filter((name) => !name.startsWith("@attestry/"))
     .map((name) => join(root, "node_modules", name, "package.json"));
-  writeFileSync(join(folder, "LICENCES.txt"), licencesOf([...modules, ...inPortal]));
+  const font = join(root, "node_modules/@expo-google-fonts/noto-sans/package.json"); // a file of it is packed
+  writeFileSync(join(folder, "LICENCES.txt"), licencesOf([...modules, ...inPortal, font]));
 }
 
 const work = join(root, ".tmp", `dist-${process.pid}`);

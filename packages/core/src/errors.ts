@@ -112,6 +112,7 @@ export type ErrorCode =
   | "UNAVAILABLE_SIGN_IN"
   | "UNAVAILABLE_KEYS"
   | "UNAVAILABLE_EVIDENCE"
+  | "UNAVAILABLE_FONT"
   | "PUSHBACK"
   | "USAGE"
   | "USAGE_FILE"
@@ -264,6 +265,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     true,
     "The vault's key service cannot be reached, or lacks the required key. Nothing was lost.",
   ),
+  UNAVAILABLE_FONT: cannotTell(501, false, "The notary has no font for a name on the document, and issues none."),
   UNAVAILABLE_EVIDENCE: cannotTell(
     503,
     true,

@@ -1,6 +1,9 @@
 /** Checks the certificates that the notary creates: archivable and accessible, according to veraPDF. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createExtract } from "../src/documents/extract.ts";
+import { findAddOn } from "../src/system/add-ons.ts";
+import { builtInNames, extractOf, furtherNames } from "../test-kit/names.ts";
 import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
 import type { Scene } from "./scene.ts";
@@ -14,15 +17,17 @@ export async function checkCertificates(report: Report, java: Toolset, { notary,
     if (!response.ok) throw new Error(`the certificate cannot be fetched: ${response.status}`);
     files.set(language, Buffer.from(await response.bytes()));
   }
+  const names = [...builtInNames, ...(findAddOn("fonts", "harfbuzzjs") === undefined ? [] : furtherNames)];
+  files.set("extract", Buffer.from(await createExtract(extractOf(names))));
   const write = (name: string, pdf: Buffer): string => {
     const file = join(work, `certificate-${name}.pdf`);
     writeFileSync(file, pdf);
     return file;
   };
-  await report.check(verapdf, "certificates are PDF/A-2a and PDF/UA-1", java, async (commandOf) => {
+  await report.check(verapdf, "certificates and extracts are PDF/A-2a and PDF/UA-1", java, async (commandOf) => {
     const paths = [...files].map(([language, pdf]) => write(language, pdf));
     printed(await run([...commandOf("ValidatePdf"), ...paths]));
-    return `${paths.length} certificates, in English and Spanish`;
+    return `certificates in English and Spanish, and an extract with ${names.length} names`;
   });
   await report.check(verapdf, "refuses one that does not say that it is tagged", java, async (commandOf) => {
     const whole = files.get("en")?.toString("latin1") ?? "";

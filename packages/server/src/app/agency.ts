@@ -1,4 +1,4 @@
-/** `DIR/agency.json`: the name, seal and contact that the portal shows (docs/portal.md). */
+/** `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/portal.md). */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";

@@ -33,7 +33,7 @@ import { addOperationMetrics } from "./operation-metrics.ts";
 import { routeLimits } from "./routes/limits.ts";
 
 export interface ServerOptions
-  extends NotaryOptions,
+  extends Omit<NotaryOptions, "agency">,
     Omit<
       AppOptions,
       | "notary"
@@ -114,7 +114,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
   await adjustReserve(folder.folder);
-  const notary = opening.adopt(await createNotary(options), (one) => one.close());
+  const notary = opening.adopt(await createNotary({ ...options, agency }), (one) => one.close());
   const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });
   opening.defer(notices.close);
   const { mismatches } = notary.state;

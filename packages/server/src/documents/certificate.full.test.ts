@@ -41,8 +41,9 @@ import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { issueAuthority, makeToken, stampedAt } from "../../../core/test-kit/time-stamps.ts";
 import { bytesOf, refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
 import { createCertificateSealer } from "../notary/certificate-sealer.ts";
-import { createCertificate, printable } from "./certificate.ts";
+import { createCertificate } from "./certificate.ts";
 import { createPrinter } from "./printer.ts";
+import { ownCharacters } from "./type/typesetter.ts";
 
 const time = stampedAt; // 2026-06-01, 12:00:00 UTC
 const digest = sha256(encodeUtf8("deed 4711"));
@@ -294,13 +295,13 @@ test("the longest claims in any script fit on a certificate", { skip: noPoppler 
   const log = testLog("log.example.gov/1", time);
   const index = await registered(log, {
     subject: "W".repeat(512),
-    issuer: "字".repeat(512),
+    issuer: "Ж😀".repeat(170),
     contentType: "é".repeat(512),
   });
   const pdf = await certify(await log.proof(index), log.trust);
   assert.match(run("pdfinfo", pdf), /Pages:\s+[23]\n/);
   const text = textOf(pdf).replaceAll(" ", "");
-  assert.ok(text.includes("[U+5B57]".repeat(100)));
+  assert.ok(text.includes("Ж[U+1F600]".repeat(100)));
   assert.ok(text.includes("W".repeat(60)) && text.includes("é".repeat(60)));
 });
 
@@ -315,16 +316,10 @@ test("every printed character has a glyph in its font", () => {
       fileURLToPath(import.meta.resolve(`@uswds/uswds/fonts/public-sans/PublicSans-${face}.ttf`)),
     );
     for (let code = 0x20; code < 0x2100; code++) {
-      const printed = printable(String.fromCodePoint(code)) === String.fromCodePoint(code);
+      const printed = ownCharacters.test(String.fromCodePoint(code));
       if (printed) assert.ok(font.hasGlyphForCodePoint(code), `U+${code.toString(16)} in ${face}`);
     }
   }
-});
-
-test("a character that the fonts do not have is printed as its code point", () => {
-  assert.equal(printable("Añó Žižek – “x”"), "Añó Žižek – “x”");
-  assert.equal(printable("a\u0301"), "á");
-  assert.equal(printable("Жa😀"), "[U+0416]a[U+1F600]");
 });
 
 test("over HTTP an entry's certificate is a PDF with a link to the public address", async (t) => {

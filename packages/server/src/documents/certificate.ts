@@ -5,7 +5,7 @@
 import { encodeHex, type LaterStatement, type QuotedCheckpoint, type Trust, thumbprintUri } from "@attestry/core";
 import { encode } from "uqr";
 import { type CertificateFacts, gatherFacts } from "./facts.ts";
-import type { Opening } from "./opening.ts";
+import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
 import { type CertificateLanguage, type CertificateWords, certificateWords, spellDate, spellTime } from "./words.ts";
 
@@ -21,9 +21,10 @@ export interface CertificateOptions {
   readonly base: string;
   /** Whole seconds of Unix time. */
   readonly now: number;
+  readonly agency?: Letterhead | undefined;
 }
 
-/** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify */
+/** @throws FATAL_CORRUPT when the proof is not valid: then there is nothing to certify; UNAVAILABLE_FONT */
 export async function createCertificate(options: CertificateOptions): Promise<Uint8Array> {
   const { language, base, now } = options;
   const facts = await gatherFacts(options.proof, options.trust, options.registeredAt);
@@ -32,20 +33,26 @@ export async function createCertificate(options: CertificateOptions): Promise<Ui
   const entry = `${base}/entry/${facts.index}${language === "en" ? "" : `?lang=${language}`}`;
   const title = words.documentTitle(facts.index);
   const at = new Date(now * 1000);
-  const sheet = createSheet({ title, language, subject: encodeHex(facts.statement.digest), author: "Attestry", at });
+  const sheet = await createSheet({
+    title,
+    language,
+    subject: encodeHex(facts.statement.digest),
+    agency: options.agency,
+    at,
+  });
   sheet.banner(words.title, words.subtitle, words.entry(facts.index));
   sheet.opening(openingOf(facts, text, entry, now));
   writeFacts(sheet, facts, text);
   sheet.section(words.steps.heading, (section) => {
     const proof = `${base}/v1/entries/${facts.index}/proof`;
-    section.list(words.steps.list({ proof, entry }).map(printable), true);
+    section.list(words.steps.list({ proof, entry }), true);
     section.rows([
-      { label: words.steps.verifierKey, value: printable(facts.verifierKey), mono: true },
+      { label: words.steps.verifierKey, value: facts.verifierKey, mono: true },
       { label: words.steps.receiptKey, value: facts.receiptKey, mono: true },
     ]);
   });
   sheet.section(words.limits.heading, (section) => section.list(words.limits.list(text.time(now)), false));
-  return sheet.finish(printable(words.footer(facts.origin, facts.index, text.time(now))), words.page);
+  return sheet.finish(words.footer(facts.origin, facts.index, text.time(now)), words.page);
 }
 
 interface Text {
@@ -64,7 +71,7 @@ function openingOf(facts: CertificateFacts, { words, time }: Text, link: string,
       return {
         tone,
         heading: said.heading,
-        text: printable(said.text(shortened(issuer), time(issuedAt), index, reason)),
+        text: said.text(shortened(issuer), time(issuedAt), index, reason),
       };
     },
   );
@@ -76,11 +83,11 @@ function openingOf(facts: CertificateFacts, { words, time }: Text, link: string,
     boxes.unshift({
       tone: relation.kind === "revokes" ? "bad" : "warn",
       heading: said.heading,
-      text: printable(about),
+      text: about,
     });
   }
   const qr = encode(link, { ecc: "M", border: 0 }).data;
-  return { intro: words.intro, boxes, qr, qrAlt: words.qrAlt(link), caption: words.checkHere, link: printable(link) };
+  return { intro: words.intro, boxes, qr, qrAlt: words.qrAlt(link), caption: words.checkHere, link };
 }
 
 function writeFacts(sheet: Sheet, facts: CertificateFacts, text: Text): void {
@@ -102,9 +109,9 @@ function writeFacts(sheet: Sheet, facts: CertificateFacts, text: Text): void {
 function recordRows({ statement }: CertificateFacts, { words: { record } }: Text): Row[] {
   const unnamed = statement.subject.startsWith("ni:///"); // RFC 6920: this subject only repeats the hash
   return [
-    { label: record.subject, value: unnamed ? record.noSubject : printable(statement.subject) },
+    { label: record.subject, value: unnamed ? record.noSubject : statement.subject },
     { label: record.hash, value: encodeHex(statement.digest), mono: true },
-    { label: record.mediaType, value: printable(statement.contentType ?? record.notStated) },
+    { label: record.mediaType, value: statement.contentType ?? record.notStated },
   ];
 }
 
@@ -119,21 +126,21 @@ function signerRows({ statement, certificate }: CertificateFacts, { words: { sig
   const { key, issuer, algorithm } = statement;
   const shown = key.kind === "kid" ? thumbprintUri(key.thumbprint) : `x5t sha-256 ${encodeHex(key.thumbprint)}`;
   const rows: Row[] = [
-    { label: signer.issuer, value: printable(shortened(issuer)), mono: shown === issuer },
+    { label: signer.issuer, value: shortened(issuer), mono: shown === issuer },
     ...(shown === issuer ? [] : [{ label: signer.key, value: shown, mono: true }]),
     { label: signer.algorithm, value: algorithms[algorithm] },
   ];
   if (certificate === undefined) return [...rows, { label: signer.knownBy, value: signer.byKey }];
   const { subject, notBefore, notAfter } = certificate;
-  const value = printable(signer.certified(subject, certificate.issuer, date(notBefore), date(notAfter)));
+  const value = signer.certified(subject, certificate.issuer, date(notBefore), date(notAfter));
   return [...rows, { label: signer.certificate, value }, { label: signer.knownBy, value: signer.byCertificate }];
 }
 
-const quoted = ({ origin, size }: QuotedCheckpoint) => ({ origin: printable(origin), size });
+const quoted = ({ origin, size }: QuotedCheckpoint) => ({ origin, size });
 
 function timeRows(facts: CertificateFacts, { words: { time: said }, time }: Text): Row[] {
   const { statement, registeredAt, notAfter, notBefore } = facts;
-  const basis = notAfter.source === "log" ? said.byLog : said.byWitnesses(printable(notAfter.names.join(", ")));
+  const basis = notAfter.source === "log" ? said.byLog : said.byWitnesses(notAfter.names.join(", "));
   return [
     ...(statement.issuedAt === undefined
       ? []
@@ -149,13 +156,13 @@ function timeRows(facts: CertificateFacts, { words: { time: said }, time }: Text
 function logRows(facts: CertificateFacts, { words: { log }, time }: Text): Row[] {
   const witnesses = facts.cosignatures.map((one) => log.witness(one.name, time(one.time))).join("\n");
   return [
-    { label: log.origin, value: printable(facts.origin) },
+    { label: log.origin, value: facts.origin },
     { label: log.index, value: String(facts.index) },
     { label: log.leafHash, value: encodeHex(facts.leafHash), mono: true },
     { label: log.treeSize, value: log.entries(facts.treeSize) },
     { label: log.rootHash, value: encodeHex(facts.rootHash), mono: true },
     { label: log.signedBy, value: log.signedByLog },
-    { label: log.witnesses, value: witnesses === "" ? log.noWitness : printable(witnesses) },
+    { label: log.witnesses, value: witnesses === "" ? log.noWitness : witnesses },
   ];
 }
 
@@ -163,7 +170,7 @@ function anchorRows({ anchors, timeStamps }: CertificateFacts, { words: { anchor
   return [
     ...anchors.map(({ facts, blockHash, time: at }) => ({
       label: said.ledger,
-      value: printable(said.anchor(facts, time(at))),
+      value: said.anchor(facts, time(at)),
       note:
         facts["transaction"] === undefined
           ? said.blockHash(`0x${encodeHex(blockHash)}`)
@@ -171,24 +178,12 @@ function anchorRows({ anchors, timeStamps }: CertificateFacts, { words: { anchor
     })),
     ...timeStamps.map(({ authority, time: at }) => ({
       label: said.stampedBy,
-      value: said.timeStamp(printable(authority), time(at)),
+      value: said.timeStamp(authority, time(at)),
     })),
   ];
-}
-
-/** The characters in the embedded fonts: those of Western and Central European languages. */
-const known = /[\n\u0020-\u007e\u00a0-\u0131\u0134-\u0148\u014a-\u017e–—‘’“”…•]/u;
-
-/** Replaces every other character by its code point, since an archived page must not show empty boxes. */
-export function printable(text: string): string {
-  return [...text.normalize("NFC")].map((one) => (known.test(one) ? one : codePoint(one))).join("");
 }
 
 /** An issuer's name may be longer than a page. */
 function shortened(name: string): string {
   return name.length <= 512 ? name : `${name.slice(0, 384)}…${name.slice(-127)}`;
-}
-
-function codePoint(character: string): string {
-  return `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}]`;
 }

@@ -39,7 +39,13 @@ export interface ExtractWords {
     readonly until: (time: string) => string;
   };
   readonly parcels: { readonly heading: string; readonly area: (area: number) => string };
-  readonly fields: { readonly heading: string; readonly kept: string };
+  readonly fields: {
+    readonly heading: string;
+    readonly kept: string;
+    readonly labels: Readonly<Record<string, string>>;
+  };
+  /** The headings of registers whose records have no holders, by the register's name. */
+  readonly layouts: Readonly<Record<string, { readonly fields: string; readonly entries: string }>>;
   readonly history: { readonly heading: string; readonly step: (about: StepWords) => string };
   readonly rests: { readonly heading: string; readonly text: string; readonly onLedger: string };
   readonly steps: { readonly heading: string; readonly list: (link: string) => readonly string[] };
@@ -61,7 +67,7 @@ const en: ExtractWords = {
   subtitle: (number) => `Record ${number}`,
   version: (version) => `Version ${version}`,
   intro:
-    "This is what the register says of the record. The proof file that belongs to this extract shows that each step since the first registration is in the public log and obeyed the rules that were in force that day.",
+    "This is what the register says of the record. The proof inside this PDF shows that each step since the first registration is in the public log and obeyed the rules that were in force that day.",
   holds: {
     heading: "In force",
     text: (time) =>
@@ -99,7 +105,28 @@ const en: ExtractWords = {
     until: (time) => `until ${time}`,
   },
   parcels: { heading: "Parcels", area: (area) => `${area.toLocaleString("en-US")} m²` },
-  fields: { heading: "Particulars", kept: "Not shown here" },
+  fields: {
+    heading: "Particulars",
+    kept: "Not shown here",
+    labels: {
+      name: "Name",
+      sex: "Sex",
+      "date-of-birth": "Date of birth",
+      "place-of-birth": "Place of birth",
+      mother: "Mother",
+      father: "Father",
+      parent: "Parent",
+      place: "Place",
+      address: "Address",
+      text: "Text",
+      effect: "Effect",
+      note: "Note",
+    },
+  },
+  layouts: {
+    births: { fields: "The birth", entries: "Entitled persons and notices" },
+    "court-orders": { fields: "The order", entries: "Parties, service and stays" },
+  },
   history: {
     heading: "History",
     step: ({ name, application, lodged, registered, entry }) =>
@@ -114,7 +141,7 @@ const en: ExtractWords = {
   steps: {
     heading: "How to check it yourself",
     list: (link) => [
-      "Keep this file unchanged, with its proof file beside it.",
+      "Keep this file unchanged, and hand it on as it is: it carries its own proof.",
       "With no network at all: attestry verify FILE.pdf --offline. It checks this file, and every step of the record back to the first registration.",
       `For what has been registered since, open ${link}`,
     ],
@@ -133,7 +160,7 @@ const es: ExtractWords = {
   subtitle: (number) => `Inscripción ${number}`,
   version: (version) => `Versión ${version}`,
   intro:
-    "Esto es lo que el registro dice de la inscripción. El archivo de prueba que acompaña a este extracto muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
+    "Esto es lo que el registro dice de la inscripción. La prueba que contiene este PDF muestra que cada paso desde la primera inscripción está en la bitácora pública y cumplió las reglas vigentes ese día.",
   holds: {
     heading: "Vigente",
     text: (time) =>
@@ -182,7 +209,28 @@ const es: ExtractWords = {
     until: (time) => `hasta el ${time}`,
   },
   parcels: { heading: "Parcelas", area: (area) => `${area.toLocaleString("es-US")} m²` },
-  fields: { heading: "Datos", kept: "No se muestra aquí" },
+  fields: {
+    heading: "Datos",
+    kept: "No se muestra aquí",
+    labels: {
+      name: "Nombre",
+      sex: "Sexo",
+      "date-of-birth": "Fecha de nacimiento",
+      "place-of-birth": "Lugar de nacimiento",
+      mother: "Madre",
+      father: "Padre",
+      parent: "Progenitor",
+      place: "Lugar",
+      address: "Dirección",
+      text: "Texto",
+      effect: "Efecto",
+      note: "Nota",
+    },
+  },
+  layouts: {
+    births: { fields: "El nacimiento", entries: "Personas legitimadas y anotaciones" },
+    "court-orders": { fields: "La resolución", entries: "Partes, notificaciones y suspensiones" },
+  },
   history: {
     heading: "Historial",
     step: ({ name, application, lodged, registered, entry }) =>
@@ -197,7 +245,7 @@ const es: ExtractWords = {
   steps: {
     heading: "Cómo comprobarlo",
     list: (link) => [
-      "Conserve este archivo sin cambios, con su archivo de prueba al lado.",
+      "Conserve este archivo sin cambios y entréguelo tal cual: contiene su propia prueba.",
       "Sin conexión a la red: attestry verify ARCHIVO.pdf --offline. Comprueba este archivo y cada paso de la inscripción hasta la primera.",
       `Para ver lo inscrito desde entonces, abra ${link}`,
     ],

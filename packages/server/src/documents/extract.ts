@@ -2,10 +2,9 @@
 import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
 import { formatMoney, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
-import { printable } from "./certificate.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";
-import type { Opening } from "./opening.ts";
-import { createSheet, type Row, type Section } from "./sheet.ts";
+import type { Letterhead, Opening } from "./opening.ts";
+import { createSheet, type Row, type Sheet } from "./sheet.ts";
 import { type CertificateLanguage, spellDate, spellTime } from "./words.ts";
 
 /** `provisional`: such as a birth that is only declared, or an order that is stayed. */
@@ -26,6 +25,7 @@ export interface ExtractOptions {
   readonly base: string;
   /** Whole seconds of Unix time. */
   readonly now: number;
+  readonly agency?: Letterhead | undefined;
 }
 
 interface Text {
@@ -35,6 +35,7 @@ interface Text {
   readonly money: (money: Money) => string;
 }
 
+/** @throws UNAVAILABLE_FONT */
 export async function createExtract(options: ExtractOptions): Promise<Uint8Array> {
   const { record, language, base, now, origin } = options;
   const words = extractWords[language];
@@ -43,40 +44,35 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     words,
     time: (iso) => spellTime(seconds(iso), language),
     date: (iso) => spellDate(seconds(iso), language),
-    money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the fonts have neither narrow spaces nor "€"
+    money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the page's own font has neither narrow spaces nor "€"
   };
   const name = `${record.register}/${record.number}`;
   const query = new URLSearchParams({ version: String(record.version), ...(language !== "en" && { lang: language }) });
   const link = `${base}/registers/${encodeURIComponent(record.register)}/extracts/${encodeURIComponent(record.number)}?${query}`;
   const title = words.title(words.registers[record.register] ?? options.title);
-  const sheet = createSheet({
+  const sheet = await createSheet({
     title: `${title}, ${words.subtitle(record.number)}`,
     language,
     subject: name,
-    author: "Attestry",
+    agency: options.agency,
     at: new Date(now * 1000),
   });
-  sheet.banner(printable(title), printable(words.subtitle(record.number)), words.version(record.version));
+  sheet.banner(title, words.subtitle(record.number), words.version(record.version));
   sheet.opening(openingOf(options, text, link));
-  sheet.section(words.holders.heading, (section) => fill(section, holderRows(record, text), words.holders.none));
-  sheet.section(words.entries.heading, (section) => fill(section, entryRows(record, text), words.entries.none));
-  if (record.parcels.length > 0)
-    sheet.section(words.parcels.heading, (section) => section.rows(parcelRows(record, text)));
-  if (record.fields.length > 0)
-    sheet.section(words.fields.heading, (section) =>
-      section.rows(record.fields.map((one) => row(one.name, one.value ?? words.fields.kept))),
-    );
+  writeRecord(sheet, record, text);
   const pending = options.pending?.map(({ application, name, lodgedAt }) =>
     row(name, words.pending.one(application, text.date(lodgedAt))),
   );
   if (pending !== undefined)
-    sheet.section(words.pending.heading, (section) => fill(section, pending, words.pending.none));
+    sheet.section(words.pending.heading, (section) =>
+      pending.length === 0 ? section.paragraph(words.pending.none) : section.rows(pending),
+    );
   sheet.section(words.history.heading, (section) => section.rows(historyRows(record, text)));
   sheet.section(words.rests.heading, (section) =>
     section.paragraph(record.ledger === undefined ? words.rests.text : words.rests.onLedger),
   );
-  sheet.section(words.steps.heading, (section) => section.list(words.steps.list(link).map(printable), true));
-  return sheet.finish(printable(words.footer(origin, name, spellTime(now, language))), words.page);
+  sheet.section(words.steps.heading, (section) => section.list(words.steps.list(link), true));
+  return sheet.finish(words.footer(origin, name, spellTime(now, language)), words.page);
 }
 
 function openingOf(
@@ -86,7 +82,7 @@ function openingOf(
 ): Opening {
   const at = spellTime(now, language);
   const { holds, closed, provisional } = words;
-  const state = printable(provisional.states[record.state] ?? record.state);
+  const state = provisional.states[record.state] ?? record.state;
   const verdicts = {
     full: { tone: "good", heading: holds.heading, text: holds.text(at) },
     provisional: { tone: "warn", heading: provisional.heading(state), text: provisional.text(at) },
@@ -101,18 +97,43 @@ function openingOf(
     boxes.push({ tone: "warn", heading, text: text(date(first.registeredAt)) });
   }
   const qr = encode(link, { ecc: "M", border: 0 }).data;
-  return { intro: words.intro, boxes, qr, qrAlt: words.qrAlt(link), caption: words.checkHere, link: printable(link) };
+  return { intro: words.intro, boxes, qr, qrAlt: words.qrAlt(link), caption: words.checkHere, link };
 }
 
 const row = (label: string, value: string, note?: string): Row => ({
-  label: printable(label),
-  value: printable(value),
-  ...(note === undefined ? {} : { note: printable(note) }),
+  label,
+  value,
+  ...(note !== undefined && { note }),
 });
 
-function fill(section: Section, rows: readonly Row[], none: string): void {
-  if (rows.length === 0) section.paragraph(none);
-  else section.rows(rows);
+/** A title is about who holds it. A birth or an order is about its fields, and has no holders. */
+function writeRecord(sheet: Sheet, record: RegisterRecord, text: Text): void {
+  const { words } = text;
+  const layout = Object.hasOwn(words.layouts, record.register) ? words.layouts[record.register] : undefined;
+  const section = (heading: string, rows: readonly Row[], none?: string): void => {
+    if (rows.length > 0) sheet.section(heading, (inside) => inside.rows(rows));
+    else if (none !== undefined) sheet.section(heading, (inside) => inside.paragraph(none));
+  };
+  const fields = fieldRows(record, text);
+  if (layout !== undefined) section(layout.fields, fields);
+  section(words.holders.heading, holderRows(record, text), layout === undefined ? words.holders.none : undefined);
+  section(
+    layout?.entries ?? words.entries.heading,
+    entryRows(record, text),
+    layout === undefined ? words.entries.none : undefined,
+  );
+  section(words.parcels.heading, parcelRows(record, text));
+  if (layout === undefined) section(words.fields.heading, fields);
+}
+
+/** The fields that have labels come first, in the order of the labels. */
+function fieldRows({ fields }: RegisterRecord, { words }: Text): Row[] {
+  const labels = new Map(Object.entries(words.fields.labels));
+  const names = [...labels.keys()];
+  const place = (name: string): number => (labels.has(name) ? names.indexOf(name) : names.length);
+  return fields
+    .toSorted((a, b) => place(a.name) - place(b.name))
+    .map(({ name, value }) => row(labels.get(name) ?? name, value ?? words.fields.kept));
 }
 
 function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: Text): Row[] {

@@ -1,4 +1,5 @@
 /** The top of the first page: a band, and the main facts beside a QR code that leads to the entry. */
+import { printableImage } from "./image.ts";
 import { colour, type Document, type Element, page, type Tone, type Writer, width } from "./paper.ts";
 
 export interface Opening {
@@ -8,6 +9,12 @@ export interface Opening {
   readonly qrAlt: string;
   readonly caption: string;
   readonly link: string;
+}
+
+/** The agency that issues a document. */
+export interface Letterhead {
+  readonly name: string;
+  readonly seal?: { readonly type: string; readonly bytes: Uint8Array } | undefined;
 }
 
 /** The band at the top of the first page. */
@@ -48,6 +55,30 @@ export function drawBanner(
     doc.text(right, page.left + width - 150, 38, { width: 150, align: "right" });
   });
   doc.y = height + 16;
+}
+
+const sealSide = 36;
+
+/** The agency's name, with its seal on dark blue as in the portal. */
+export function drawLetterhead({ doc, artifact, add }: Writer, root: Element, { name, seal }: Letterhead): void {
+  const top = doc.y - 4;
+  const image = seal && printableImage(doc, seal.bytes);
+  if (image !== undefined)
+    artifact(() => {
+      doc.roundedRect(page.left, top, sealSide, sealSide, 4).fill(colour.navy);
+      doc.image(image, page.left + 2, top + 2, {
+        fit: [sealSide - 4, sealSide - 4],
+        align: "center",
+        valign: "center",
+      });
+    });
+  const [indent, height] = image === undefined ? [0, 0] : [sealSide + 10, sealSide];
+  const line = { width: width - indent };
+  const lines = doc.font("regular").fontSize(14).heightOfString(name, line);
+  add(root, "P", () =>
+    doc.fillColor(colour.navy).text(name, page.left + indent, top + Math.max(0, height - lines) / 2, line),
+  );
+  doc.y = Math.max(doc.y, top + height) + 10;
 }
 
 /** A guilloche, as on banknotes: a closed curve that winds around a circle. SVG path data. */

@@ -4,7 +4,8 @@
  * veraPDF. Letter size, with margins that also fit A4 paper.
  */
 import { fileURLToPath } from "node:url";
-import PDFDocument from "pdfkit";
+import { openFontsAddOn } from "./type/add-on.ts";
+import { createDocument } from "./type/document.ts";
 
 export type Document = PDFKit.PDFDocument;
 export type Element = PDFKit.PDFStructureElement;
@@ -81,8 +82,8 @@ export function createWriter(doc: Document): Writer {
   };
 }
 
-export function openDocument({ title, language, subject, author, at }: PaperOptions): Document {
-  const doc = new PDFDocument({
+export async function openDocument({ title, language, subject, author, at }: PaperOptions): Promise<Document> {
+  const options: PDFKit.PDFDocumentOptions = {
     pdfVersion: "1.7",
     subset: "PDF/A-2a",
     tagged: true,
@@ -93,14 +94,28 @@ export function openDocument({ title, language, subject, author, at }: PaperOpti
     bufferPages: true,
     font: "", // no default font: pdfkit's own would not be embedded
     info: { Title: title, Subject: subject, Author: author, Creator: "Attestry", Producer: "PDFKit", CreationDate: at },
-  });
+  };
+  const doc = createDocument(options, await openFontsAddOn());
   (doc as DocumentWithMetadata).appendXML(uaIdentification);
+  escapeMetadata(doc as DocumentWithMetadata);
   for (const [name, address] of Object.entries(fonts)) doc.registerFont(name, fileURLToPath(address));
   return doc;
 }
 
 /** Members of pdfkit 0.20 that its types lack. */
-type DocumentWithMetadata = Document & { appendXML(xml: string): void };
+type DocumentWithMetadata = Document & { appendXML(xml: string): void; _addInfo(): void };
+
+/** pdfkit copies title, author and subject into the XMP as they are, where "Births & Deaths" is not well formed. */
+function escapeMetadata(doc: DocumentWithMetadata): void {
+  const addInfo = doc._addInfo.bind(doc);
+  const asXml = (text = ""): string => text.replaceAll(/[&<>]/g, (one) => `&#${one.charCodeAt(0)};`);
+  doc._addInfo = () => {
+    const { info } = doc;
+    doc.info = { ...info, Title: asXml(info.Title), Author: asXml(info.Author), Subject: asXml(info.Subject) };
+    addInfo();
+    doc.info = info;
+  };
+}
 
 /**
  * ISO 14289-1 clause 5: the file declares that it follows part 1; ISO 19005-2 clause 6.6.2.3.3: it also describes that

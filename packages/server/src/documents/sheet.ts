@@ -1,5 +1,5 @@
 /** The pages of a certificate: a header, sections of rows, paragraphs and lists, and a footer on each page. */
-import { drawBanner, drawOpening, type Opening } from "./opening.ts";
+import { drawBanner, drawLetterhead, drawOpening, type Letterhead, type Opening } from "./opening.ts";
 import {
   collect,
   colour,
@@ -25,7 +25,7 @@ export interface Row {
 }
 
 export interface Sheet {
-  /** The band at the top of the first page. */
+  /** The band at the top of the first page, and the agency below it. */
   banner(title: string, subtitle: string, right: string): void;
   /** A paragraph and a box beside a QR code. */
   opening(parts: Opening): void;
@@ -40,14 +40,21 @@ export interface Section {
   list(items: readonly string[], numbered: boolean): void;
 }
 
-export function createSheet(options: PaperOptions): Sheet {
-  const doc = openDocument(options);
+export interface SheetOptions extends Omit<PaperOptions, "author"> {
+  readonly agency: Letterhead | undefined;
+}
+
+export async function createSheet({ agency, ...options }: SheetOptions): Promise<Sheet> {
+  const doc = await openDocument({ ...options, author: agency?.name ?? "Attestry" });
   const root = doc.struct("Document");
   doc.addStructure(root);
   const write = createWriter(doc);
   const { artifact } = write;
   return {
-    banner: (title, subtitle, right) => drawBanner(write, root, title, subtitle, right),
+    banner(title, subtitle, right) {
+      drawBanner(write, root, title, subtitle, right);
+      if (agency !== undefined) drawLetterhead(write, root, agency);
+    },
     opening: (parts) => drawOpening(write, root, parts),
     section(heading, fill) {
       const section = write.group(root, "Sect");

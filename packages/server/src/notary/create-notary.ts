@@ -62,7 +62,7 @@ async function compose(
   options: NotaryOptions,
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
-  const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000 } = options;
+  const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const issuers = await createIssuers(issuerStore, now);
   const reader = createLogReader(store);
@@ -227,9 +227,9 @@ async function compose(
     entry: entries.read,
     certificate: async (index, wanted) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
-      return printer.print({ ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now() });
+      return printer.print({ ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now(), agency });
     },
-    extract: printer.print,
+    extract: (order) => printer.print({ ...order, agency }),
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {

@@ -7,6 +7,7 @@ import type { AnchoringStatus, AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
+import type { Letterhead } from "../documents/opening.ts";
 import type { LedgerDoubts } from "../log/currency.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
@@ -60,6 +61,8 @@ export interface NotaryOptions {
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
   readonly serveOnly?: boolean | undefined;
+  /** Named on certificates and extracts. */
+  readonly agency?: Letterhead | undefined;
   readonly logger?: Logger;
   /** The largest queue before registrations get PUSHBACK. */
   readonly maxQueuedEntries?: number;

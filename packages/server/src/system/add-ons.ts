@@ -5,7 +5,7 @@
 import { createRequire } from "node:module";
 import { AttestryError } from "@attestry/core";
 
-export type AddOnName = "azure" | "fabric" | "hsm" | "mqtt" | "postgres";
+export type AddOnName = "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres";
 
 export interface AddOn {
   /** The folder with its manifest and lock file, and its `node_modules` once it is installed. */
@@ -18,6 +18,10 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
   fabric: {
     folder: new URL("../../add-ons/fabric/", import.meta.url),
     about: "Hyperledger Fabric, for attestry up --fabric",
+  },
+  fonts: {
+    folder: new URL("../../add-ons/fonts/", import.meta.url),
+    about: "further scripts on extracts and certificates",
   },
   hsm: {
     folder: new URL("../../add-ons/hsm/", import.meta.url),

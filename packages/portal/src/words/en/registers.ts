@@ -104,6 +104,8 @@ export const words = {
   },
   errors: {
     NOT_FOUND: "There is no record with this number, or it is not public.",
+    UNAVAILABLE_FONT:
+      "No extract was issued: the notary has no font for a name on it. Ask your administrator to run “attestry install fonts”.",
     PUSHBACK: "The notary is busy. Try again in a minute.",
   },
 };

@@ -105,6 +105,8 @@ export const words: typeof en = {
   },
   errors: {
     NOT_FOUND: "No hay ninguna inscripción con este número, o no es pública.",
+    UNAVAILABLE_FONT:
+      "No se expidió el extracto: el servicio no tiene una fuente para uno de sus nombres. Pida a su administrador que ejecute «attestry install fonts».",
     PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
   },
 };

@@ -149,6 +149,10 @@ function forceOf({ held, revoked, states, steps }: Rules, state: string): Force 
   return state === (steps["take-over"]?.to ?? state) ? "full" : "provisional";
 }
 
+/**
+ * An extract has two entries: one of its pages, whose proof it carries, and one of the sealed file, for programs that
+ * hash the whole file and read the proof beside it. A later step supersedes both.
+ */
 async function registerPages(
   tx: Transaction,
   record: RecordState,

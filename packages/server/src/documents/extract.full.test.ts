@@ -1,0 +1,74 @@
+/** What an extract prints, as poppler reads it back. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { test } from "node:test";
+import { builtInNames, extractOf, furtherNames } from "../../test-kit/names.ts";
+import { createExtract } from "./extract.ts";
+import { openFontsAddOn } from "./type/add-on.ts";
+import { createDocument } from "./type/document.ts";
+
+const skip = spawnSync("pdftotext", ["-v"]).error ? "pdftotext is not installed: apt-get install poppler-utils" : false;
+const addOn = await openFontsAddOn();
+const noAddOn = addOn === undefined && "the fonts are not installed: attestry install fonts";
+
+const poppler = (program: string, pdf: Uint8Array, ...args: string[]): string =>
+  spawnSync(program, args, { input: pdf, encoding: "utf8" }).stdout;
+/** poppler marks the direction of each stretch. */
+const textOf = (pdf: Uint8Array): string => poppler("pdftotext", pdf, "-", "-").replaceAll(/\p{Bidi_Control}/gu, "");
+
+test("Latin with all its marks, Greek and Cyrillic can be copied, under the agency's name and seal", {
+  skip,
+}, async () => {
+  const pdf = await createExtract(extractOf([...builtInNames, "Zoe\u0308 \u202e😀"]));
+  const text = textOf(pdf);
+  for (const name of [...builtInNames, "Zoë [U+202E][U+1F600]", "Kent County Register of Deeds & Births"])
+    assert.ok(text.includes(name), name);
+  assert.match(Buffer.from(pdf).toString("latin1"), /<rdf:li>Kent County Register of Deeds &#38; Births</);
+  assert.match(poppler("pdfimages", pdf, "-list", "-"), /\bimage\b/);
+});
+
+test("a seal that cannot be printed is left out", { skip }, async () => {
+  const options = extractOf(["A. Moreau"]);
+  const png = options.agency?.seal?.bytes ?? new Uint8Array();
+  for (const bytes of [png.with(45, 0xff), Buffer.from("<svg/>")]) {
+    const pdf = await createExtract({ ...options, agency: { name: "Kent", seal: { type: "image/png", bytes } } });
+    assert.doesNotMatch(poppler("pdfimages", pdf, "-list", "-"), /\bimage\b/);
+  }
+});
+
+test("a birth is shown by its labeled fields, without the sections of a title", { skip }, async () => {
+  const fields = ["mother", "date-of-birth", "name", "own"].map((name) => ({ name, digest: "", value: "x" }));
+  const text = textOf(await createExtract(extractOf([], { register: "births", fields })));
+  assert.match(text, /The birth.*Name.*Date of birth.*Mother.*own.*History/s);
+  assert.doesNotMatch(text, /Holders|Charges/);
+});
+
+test("without the add-on a further script is refused, with the command that brings it", () => {
+  const doc = createDocument({}, undefined);
+  for (const name of furtherNames)
+    assert.throws(() => doc.text(name), { code: "UNAVAILABLE_FONT", message: /attestry install fonts$/ }, name);
+});
+
+test("with the add-on every script can be copied", { skip: skip || noAddOn }, async () => {
+  const text = textOf(await createExtract(extractOf(furtherNames)));
+  assert.deepEqual(
+    furtherNames.filter((name) => !text.includes(name)),
+    ["މުހައްމަދު"],
+    "from right to left, poppler puts marks before their letters",
+  );
+  await assert.rejects(createExtract(extractOf(["𓀀"])), {
+    code: "UNAVAILABLE_FONT",
+    message: /U\+13000.*ATTESTRY_FONTS/,
+  });
+});
+
+test("Arabic letters are joined, and words run from right to left", { skip: skip || noAddOn }, async () => {
+  const font = addOn?.fonts.find((path) => path.includes("Arabic")) ?? "";
+  const glyphs = addOn?.shape(font, "ححح", true).map((cluster) => cluster.glyphs[0]?.id);
+  assert.equal(new Set(glyphs).size, 3, "an initial, a medial and a final form");
+  const boxes = poppler("pdftotext", await createExtract(extractOf(["Ms. אאא בבב 12"])), "-bbox", "-", "-");
+  const [title = 0, first = 0, second = 0, number = 0] = ["Ms\\.", "אאא", "בבב", "12"].map((word) =>
+    Number(new RegExp(`xMin="([\\d.]+)"[^>]*>${word}<`).exec(boxes)?.[1]),
+  );
+  assert.ok(title < number && number < second && second < first, String([title, number, second, first]));
+});

@@ -1,0 +1,103 @@
+/** The add-on `fonts`: Noto fonts of further scripts, HarfBuzz to shape them, and Unicode's bidirectional algorithm. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { addOns, findAddOn, loadAddOn } from "../../system/add-ons.ts";
+
+/** Lengths are in the font's units. */
+export interface Glyph {
+  readonly id: number;
+  /** The characters that it is a part of. */
+  readonly text: string;
+  readonly xAdvance: number;
+  readonly xOffset: number;
+  readonly yOffset: number;
+}
+
+/** The glyphs that together show a text, from left to right. */
+export interface Cluster {
+  readonly text: string;
+  readonly glyphs: readonly Glyph[];
+}
+
+export interface FontsAddOn {
+  /** Paths of font files, in the order of preference. */
+  readonly fonts: readonly string[];
+  /**
+   * From left to right. A word of that direction whose letters have several glyphs is one cluster, or readers put
+   * spaces into it. Otherwise each letter is one.
+   */
+  shape(font: string, text: string, isRightToLeft: boolean): Cluster[];
+  /** The embedding level of each UTF-16 code unit (UAX #9); odd ones run from right to left. */
+  levels(line: string): Uint8Array;
+}
+
+/** As much of harfbuzzjs 1.6 as is used here. */
+interface HarfBuzz {
+  readonly Blob: new (bytes: Uint8Array) => object;
+  readonly Face: new (blob: object) => object;
+  readonly Font: new (face: object) => object;
+  readonly Buffer: new () => {
+    addText(text: string): void;
+    setDirection(direction: number): void;
+    guessSegmentProperties(): void;
+    getGlyphInfos(): { codepoint: number; cluster: number }[];
+    getGlyphPositions(): Omit<Glyph, "id" | "text">[];
+  };
+  readonly Direction: { readonly LTR: number; readonly RTL: number };
+  shape(font: object, buffer: object): void;
+}
+
+type Bidi = () => { getEmbeddingLevels(text: string): { levels: Uint8Array } };
+
+/** They share the Han characters. The Chinese font has most of them, so that a name is set in one font. */
+const eastAsian = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
+
+/** Undefined when it is not installed. The fonts in the folder `$ATTESTRY_FONTS` come before its own. */
+export async function openFontsAddOn(): Promise<FontsAddOn | undefined> {
+  const path = findAddOn("fonts", "harfbuzzjs");
+  if (path === undefined) return undefined;
+  const harfBuzz = (await import(pathToFileURL(path).href)) as HarfBuzz;
+  const bidi = loadAddOn<Bidi>("fonts", "bidi-js")();
+  const rank = (font: string): number => eastAsian.findIndex((name) => font.includes(name));
+  const noto = listFonts(fileURLToPath(addOns.fonts.folder), "node_modules/@expo-google-fonts/*/400Regular/*.ttf");
+  const opened = new Map<string, object>();
+  return {
+    fonts: [...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"), ...noto.sort((a, b) => rank(a) - rank(b))],
+    shape(file, text, isRightToLeft) {
+      const font = opened.get(file) ?? new harfBuzz.Font(new harfBuzz.Face(new harfBuzz.Blob(readFileSync(file))));
+      opened.set(file, font);
+      return shape(harfBuzz, font, text, isRightToLeft);
+    },
+    levels: (line) => bidi.getEmbeddingLevels(line).levels,
+  };
+}
+
+function listFonts(folder: string | undefined, pattern: string): string[] {
+  return folder
+    ? globSync(pattern, { cwd: folder })
+        .sort()
+        .map((name) => join(folder, name))
+    : [];
+}
+
+function shape(harfBuzz: HarfBuzz, font: object, text: string, isRightToLeft: boolean): Cluster[] {
+  const buffer = new harfBuzz.Buffer();
+  buffer.addText(text);
+  buffer.setDirection(harfBuzz.Direction[isRightToLeft ? "RTL" : "LTR"]);
+  buffer.guessSegmentProperties();
+  harfBuzz.shape(font, buffer);
+  const positions = buffer.getGlyphPositions();
+  const infos = buffer.getGlyphInfos();
+  const starts = [...new Set(infos.map(({ cluster }) => cluster))].sort((a, b) => a - b);
+  const textAt = (start: number): string => text.slice(start, starts[starts.indexOf(start) + 1]);
+  const glyphs = infos.map(({ codepoint: id, cluster: start }, at) => {
+    const { xAdvance = 0, xOffset = 0, yOffset = 0 } = positions[at] ?? {};
+    return { start, id, text: textAt(start), xAdvance, xOffset, yOffset };
+  });
+  if (!isRightToLeft && starts.length < glyphs.length) return [{ text, glyphs }];
+  return Array.from(
+    Map.groupBy(glyphs, ({ start }) => start),
+    ([start, some]) => ({ text: textAt(start), glyphs: some }),
+  );
+}

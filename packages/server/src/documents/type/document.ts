@@ -1,0 +1,70 @@
+/**
+ * A pdfkit document that prints any script. pdfkit knows one font at a time and one direction, and has no hook for more,
+ * so this replaces three methods of version 0.20: the entry of all texts, the measuring of a word, and the drawing of a line.
+ */
+import PDFDocument from "pdfkit";
+import type { FontsAddOn } from "./add-on.ts";
+import { drawClusters, type EmbeddedFont } from "./glyphs.ts";
+import { createTypesetter, ownCharacters, type Run } from "./typesetter.ts";
+
+interface LineOptions {
+  readonly align?: string;
+  readonly width?: number;
+  readonly lineWidth?: number;
+}
+
+/** Members of pdfkit that its types lack. */
+interface Internals {
+  _font: EmbeddedFont;
+  _fontSize: number;
+  _text(text: unknown, ...rest: unknown[]): unknown;
+  _fragment(text: string, x: number, y: number, options: LineOptions): void;
+  widthOfString(text: string, options?: LineOptions): number;
+}
+
+type Document = PDFKit.PDFDocument;
+
+/** Its `text` and `heightOfString` throw UNAVAILABLE_FONT. */
+export function createDocument(options: PDFKit.PDFDocumentOptions, addOn: FontsAddOn | undefined): Document {
+  const doc = new PDFDocument(options);
+  const inner = doc as unknown as Internals;
+  const original = PDFDocument.prototype as unknown as Internals;
+  const embed = (path: string): EmbeddedFont => {
+    const current = inner._font;
+    doc.font(path);
+    const opened = inner._font;
+    inner._font = current;
+    return opened;
+  };
+  const typesetter = createTypesetter((path) => embed(path).font, addOn);
+
+  function widthOf(run: Run): number {
+    if (run.font === undefined) return original.widthOfString.call(doc, run.text);
+    const glyphs = typesetter.shape(run.font, run).flatMap((cluster) => cluster.glyphs);
+    return (
+      (glyphs.reduce((sum, { xAdvance }) => sum + xAdvance, 0) * inner._fontSize) / embed(run.font).font.unitsPerEm
+    );
+  }
+
+  inner._text = (text, ...rest) => original._text.call(doc, typesetter.printable(String(text)), ...rest);
+  inner.widthOfString = (text, more) =>
+    ownCharacters.test(text)
+      ? original.widthOfString.call(doc, text, more)
+      : typesetter.runs(text).reduce((sum, run) => sum + widthOf(run), 0);
+  inner._fragment = (text, left, top, more) => {
+    if (ownCharacters.test(text)) return original._fragment.call(doc, text, left, top, more);
+    const line = text.trimEnd();
+    const free = (more.lineWidth ?? 0) - inner.widthOfString(line);
+    let x = left + (more.align === "right" ? free : more.align === "center" ? free / 2 : 0);
+    const baseline = top + (inner._font.ascender * inner._fontSize) / 1000;
+    for (const run of typesetter.runs(text.replaceAll("\n", ""))) {
+      if (run.font === undefined) original._fragment.call(doc, run.text, x, top, {});
+      else {
+        const place = { x, baseline, size: inner._fontSize, isRightToLeft: run.level % 2 === 1 };
+        drawClusters(doc, embed(run.font), typesetter.shape(run.font, run), place);
+      }
+      x += widthOf(run);
+    }
+  };
+  return doc;
+}

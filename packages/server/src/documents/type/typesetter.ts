@@ -1,0 +1,141 @@
+/** Sets a line in any script: chooses a font for each word, shapes it, and orders the words by their directions. */
+import { fileURLToPath } from "node:url";
+import { AttestryError } from "@attestry/core";
+import type { Cluster, FontsAddOn, Glyph } from "./add-on.ts";
+
+/** As much of a font of fontkit 2, which pdfkit reads fonts with, as is used here. */
+export interface Font {
+  readonly unitsPerEm: number;
+  hasGlyphForCodePoint(codePoint: number): boolean;
+  glyphForCodePoint(codePoint: number): { readonly id: number };
+  getGlyph(id: number): { readonly advanceWidth: number; readonly path: { toSVG(): string } };
+  layout(text: string): { glyphs: { readonly id: number }[]; positions: Omit<Glyph, "id" | "text">[] };
+}
+
+/** A stretch of a line in one font and one direction. */
+export interface Run {
+  /** The path of its font; undefined for the page's own, which pdfkit sets by itself. */
+  readonly font: string | undefined;
+  readonly text: string;
+  readonly level: number;
+}
+
+export interface Typesetter {
+  /**
+   * The text as it is printed: symbols that no font has, and invisible characters, become their code points.
+   * @throws UNAVAILABLE_FONT for a letter that no font has
+   */
+  printable(text: string): string;
+  /** The runs of a printable line, from left to right. */
+  runs(line: string): Run[];
+  shape(font: string, run: Run): Cluster[];
+}
+
+const notoSans = fileURLToPath(import.meta.resolve("@expo-google-fonts/noto-sans/400Regular/NotoSans_400Regular.ttf"));
+
+/** The characters of the page's own fonts: those of Western and Central European languages. */
+export const ownCharacters: RegExp = /^[\n\u0020-\u007e\u00a0-\u0131\u0134-\u0148\u014a-\u017e–—‘’“”…•]*$/u;
+/** Noto Sans has Devanagari too, which takes HarfBuzz to shape. */
+const builtInScripts = /^[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}\p{sc=Inherited}]*$/u;
+/** They select or join the forms of their neighbors, and need no glyph. */
+const selectors = /[\p{Variation_Selector}\p{Join_Control}]/gu;
+const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
+const ofNames = /[\p{L}\p{M}\p{Nd}\p{Co}]/u;
+
+/** @param open reads the font at that path, once */
+export function createTypesetter(open: (path: string) => Font, addOn: FontsAddOn | undefined): Typesetter {
+  const graphemes = new Intl.Segmenter("en", { granularity: "grapheme" });
+  const split = (text: string): string[] => Array.from(graphemes.segment(text), ({ segment }) => segment);
+  const chosen = new Map<string, string | undefined>();
+
+  /** The first font that has the whole text. */
+  function fontFor(text: string): string | undefined {
+    if (chosen.has(text)) return chosen.get(text);
+    const seen = addOn === undefined ? text : text.replaceAll(selectors, "");
+    const has = (path: string): boolean =>
+      [...seen].every((one) => open(path).hasGlyphForCodePoint(one.codePointAt(0) ?? 0));
+    const fonts = [...(builtInScripts.test(seen) ? [notoSans] : []), ...(addOn?.fonts ?? [])];
+    chosen.set(text, invisible.test(seen) ? undefined : fonts.find(has));
+    return chosen.get(text);
+  }
+
+  function printableGrapheme(grapheme: string): string {
+    if (ownCharacters.test(grapheme) || fontFor(grapheme) !== undefined) return grapheme;
+    const parts = [...grapheme].map((one) => {
+      if (ownCharacters.test(one) || fontFor(one) !== undefined) return one;
+      if (ofNames.test(one.replace(selectors, ""))) throw noFont(one, addOn);
+      return `[${codePoint(one)}]`;
+    });
+    return parts.join("");
+  }
+
+  /** A word is set in one font where one has it all. */
+  function runsOf(text: string, level: number): Run[] {
+    if (ownCharacters.test(text) && (level % 2 === 0 || text.trim() === "")) return [{ font: undefined, text, level }];
+    const font = fontFor(text);
+    if (font !== undefined) return [{ font, text, level }];
+    const parts = split(text).length > 1 ? split(text) : [...text];
+    // Half a character is measured while pdfkit looks for the place to break a long word.
+    if (parts.length === 1) return [{ font: undefined, text: " ", level }];
+    return joinRuns(parts.flatMap((part) => runsOf(part, level)));
+  }
+
+  return {
+    printable: (text) => (ownCharacters.test(text) ? text : split(composed(text)).map(printableGrapheme).join("")),
+    runs(line) {
+      const levels = addOn?.levels(line);
+      const pieces = Array.from(line.matchAll(/./gsu), ({ 0: text, index }) => ({
+        font: text === " " ? "space" : "word",
+        text,
+        level: levels?.[index] ?? 0,
+      }));
+      return inVisualOrder(joinRuns(joinRuns(pieces).flatMap(({ text, level }) => runsOf(text, level))));
+    },
+    shape(font, { text, level }) {
+      if (addOn !== undefined && (font !== notoSans || level % 2 === 1 || text.search(selectors) >= 0))
+        return addOn.shape(font, text, level % 2 === 1);
+      const { glyphs, positions } = open(font).layout(text);
+      return [{ text, glyphs: positions.map((position, at) => ({ ...position, text, id: glyphs[at]?.id ?? 0 })) }];
+    },
+  };
+}
+
+/** NFC, except for Han: it would replace the compatibility ideographs, which tell Japanese names apart. */
+function composed(text: string): string {
+  return text.replaceAll(/\P{sc=Han}+/gu, (part) => part.normalize("NFC"));
+}
+
+/** Joins neighbors of the same font and level. */
+function joinRuns(runs: readonly Run[]): Run[] {
+  const joined: Run[] = [];
+  for (const run of runs) {
+    const last = joined.at(-1);
+    if (last === undefined || last.font !== run.font || last.level !== run.level) joined.push(run);
+    else joined[joined.length - 1] = { ...last, text: last.text + run.text };
+  }
+  return joined;
+}
+
+/** UAX #9, rule L2: from the highest level down, each sequence at that level or above is reversed. */
+function inVisualOrder(runs: Run[]): Run[] {
+  for (let level = Math.max(0, ...runs.map((run) => run.level)); level > 0; level--) {
+    for (let from = 0, to = 0; from < runs.length; from = ++to) {
+      while ((runs[to]?.level ?? 0) >= level) to++;
+      runs.splice(from, to - from, ...runs.slice(from, to).reverse());
+    }
+  }
+  return runs;
+}
+
+function codePoint(character: string): string {
+  return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
+}
+
+function noFont(character: string, addOn: FontsAddOn | undefined): AttestryError {
+  const cure =
+    addOn === undefined
+      ? "Its administrator can install more fonts: attestry install fonts"
+      : "Its administrator can put a font that has it into the folder that ATTESTRY_FONTS names.";
+  const message = `The document was not issued: the notary has no font for the character ${codePoint(character)}. ${cure}`;
+  return new AttestryError("UNAVAILABLE_FONT", message);
+}
