@@ -62,9 +62,9 @@ export interface Source {
   readonly longest?: number | undefined;
   /** Path of existing content. Without it, the content is written into the folder. */
   readonly path?: string | undefined;
-  /** Of existing content: its path below a watched folder, with slashes. Default: the file's name. */
+  /** For an existing file: its path below the watched folder, with slashes. Default: the file's name. */
   readonly name?: string | undefined;
-  /** Of existing content: 2 for the second content under that name, and so on. */
+  /** For an existing file: 2 for the second content signed under that name, and so on. */
   readonly version?: number | undefined;
   /** Extension of the written file: ".mp4". */
   readonly extension?: string | undefined;

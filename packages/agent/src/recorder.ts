@@ -114,7 +114,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   let playing = 0;
   let fullSince: number | undefined;
   let nextTry = 0;
-  /** Whether the content has its own times. The clock then says nothing about it, however slowly it is read. */
+  /** Whether the content has its own timestamps. If so, the clock is ignored, however slowly the content is read. */
   let isSelfTimed = false;
   /** A pause while a file is read or copied is no gap in what was recorded. */
   const isLive = options.keeps || segment.unit === "seconds";

@@ -22,7 +22,7 @@ export const program: { output: Output } = { output: createOutput(false) };
 
 const inner = new WeakMap<Command, { readonly context: Context; onExit(code: ExitCode): void }>();
 
-/** Gives a command and its subcommands another context than the process's, and another taker of their exit code. */
+/** Gives a command and its subcommands their own context and exit code handler, instead of the process's. */
 export function runsWith(command: Command, context: Context, onExit: (code: ExitCode) => void): void {
   inner.set(command, { context, onExit });
   for (const one of command.commands) runsWith(one, context, onExit);

@@ -29,7 +29,7 @@ export interface SourceHealth {
   readonly waitedFor: number;
   /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
   readonly receiptAfter?: number | undefined;
-  /** Of a watched folder. */
+  /** Only for a watched folder. */
   readonly files?: FolderHealth | undefined;
 }
 

@@ -20,7 +20,9 @@ const formats = [
   ["drone.ts", "", true],
 ] as const;
 
-test("in every container that ffmpeg writes, a cut file is told from a whole one", { skip }, async (t) => {
+test("in every container that ffmpeg writes, a truncated file is distinguished from a complete one", {
+  skip,
+}, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-containers-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const inputs = "-v error -f lavfi -i testsrc=s=64x48:r=5:d=1 -f lavfi -i sine=d=1:r=16000";

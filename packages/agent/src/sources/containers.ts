@@ -1,6 +1,4 @@
-/**
- * What a media file's container says of its own length. It tells a copy that has stalled from one that has finished.
- */
+/** Reads the length that a media container declares, to distinguish a stalled copy from a finished one. */
 import type { Content } from "@attestry/core";
 import { boxHeader, readHeader } from "@attestry/core/camera";
 import { headerLength } from "./fragments.ts";
@@ -28,7 +26,7 @@ export function isAppendOnly(head: Uint8Array): boolean {
   return head.length >= boxHeader && (container === undefined || container === "transport stream");
 }
 
-/** Whether the container announces more than the file has. False for a format that does not say. */
+/** Whether the container declares more bytes than the file has. False for a format that declares no length. */
 export async function endsEarly(content: Content): Promise<boolean> {
   const head = await content.read(0, Math.min(content.size, 256));
   switch (containerOf(head)) {
@@ -45,7 +43,10 @@ export async function endsEarly(content: Content): Promise<boolean> {
   }
 }
 
-/** A video is whole with its index (`moov`) and its samples, a picture with `meta`. Some cameras append data that is no box. */
+/**
+ * A video is complete once it has its index (`moov`) and its samples; a picture, once it has `meta`. Some cameras
+ * append data that is not a box.
+ */
 async function boxesEndEarly({ size, read }: Content): Promise<boolean> {
   const types = new Set<string>();
   for (let at = 0; at < size; ) {

@@ -29,7 +29,8 @@ test("a repair rebuilds what it can, names the rest, and takes that from a backu
   const alone = await run(["repair", "--data", data], { home });
   assert.equal(alone.code, 1, alone.stderr);
   assert.match(alone.stdout, /rows of the log's search index.*Only a backup can bring back entry 1 of the log\./s);
-  await run(["backup", "--data", data, "--to", "backup"], { home }); // the timer runs before the operator does
+  // The scheduled backup runs before the operator's repair.
+  await run(["backup", "--data", data, "--to", "backup"], { home });
   const { code, values } = await runJson(["repair", "--data", data, "--from", "backup"], { home });
   assert.deepEqual([values[0].snapshot, values[0].passedOver], [1, [2]]);
   const [{ needsBackup, findings, alarms, evidence }] = values;

@@ -1,4 +1,4 @@
-/** Signs a file where it lies. Positions are in seconds only where the content has its own times. */
+/** Signs a file in place. Positions are in seconds only if the content has its own timestamps. */
 
 import { createReadStream } from "node:fs";
 import { basename, extname } from "node:path";
@@ -22,7 +22,7 @@ export interface FileToSign {
   readonly name: string;
   /** As in `FileSubject`. */
   readonly version: number;
-  /** For a file that is still being written: whether it has ended, after so many milliseconds without a write. */
+  /** For a file that is still being written: whether it is finished, given the milliseconds since its last write. */
   readonly isFinished?: ((idle: number) => Promise<boolean>) | undefined;
 }
 

@@ -14,7 +14,7 @@ export interface Recording extends SourceSettings {
   note(text: string): void;
   /** Called with the reason for an outage, and with undefined on recovery. */
   onTrouble(why: string | undefined): void;
-  /** Called after each look at a watched folder. */
+  /** Called after each scan of a watched folder. */
   onFiles(files: FolderHealth): void;
 }
 

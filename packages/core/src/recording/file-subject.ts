@@ -1,4 +1,4 @@
-/** The subject of a file that a device signed where it lay: `unit-12/DCIM/A.MP4` (docs/format/recording.md). */
+/** The subject of a file that a device signed in place: `unit-12/DCIM/A.MP4` (docs/format/recording.md). */
 
 import { isSubject } from "../statement/statement.ts";
 

@@ -1,4 +1,7 @@
-/** The demo's folder: a notary's data folder with a mark, by which the demo and a real notary refuse each other's. */
+/**
+ * The demo's folder: a notary's data folder with a marker file, so that the demo and a real notary refuse each other's
+ * folders.
+ */
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -55,7 +58,7 @@ function notOurs(path: string): AttestryError {
   return new AttestryError("USAGE", `${path} ${what}. The demo needs a folder of its own; name a new one: --data DIR.`);
 }
 
-/** @throws USAGE_FILE for a file that the demo did not write: nothing is deleted on its word */
+/** @throws USAGE_FILE for a marker file that the demo did not write, so that such a file never causes a deletion */
 function readMark(path: string): Mark | undefined {
   if (!existsSync(path)) return undefined;
   try {
@@ -67,7 +70,7 @@ function readMark(path: string): Mark | undefined {
   }
 }
 
-/** The notary's own lock is free while the tour has it stopped. The system ends this one with the process. */
+/** A separate lock, since the notary's is released while the tour has it stopped. It ends with the process. */
 function lock(folder: string): Disposable {
   let db: DatabaseSync | undefined;
   try {

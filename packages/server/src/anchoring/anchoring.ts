@@ -35,7 +35,7 @@ export interface AnchoringOptions {
    * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
    */
   check(seen: SeenHead, who: string): Promise<unknown>;
-  /** Told of damaged anchors. */
+  /** Called for damaged anchors. */
   readonly mismatches?: Mismatches;
   readonly logger: Logger;
 }

@@ -35,7 +35,7 @@ export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncG
         if (finding !== undefined) yield finding;
       }
     }
-    // Those of a predecessor are valid by themselves. One whose origin was changed is not.
+    // A predecessor log's anchors verify by themselves; an anchor whose origin was edited does not.
     for (const origin of readOrigins(folder).filter((one) => one !== log.origin))
       for await (const record of finalAnchors(store, origin)) {
         const finding = await checkProof(record);

@@ -24,7 +24,8 @@ export function fabricLedger({ everyMs, everyEntries, ...options }: FabricLedger
       const { createFabricLedger, openChannel, readFirstHash } = await import("@attestry/ledger/fabric");
       const reading = openChannel({ ...options, libraries });
       const firstBlock = await readFirstHash(reading, options.proofsFrom).finally(() => reading.close());
-      // The same for every peer of the channel, and another for another network's channel of that name.
+      // The name is the same for every peer of the channel, and differs for a channel of the same name on another
+      // network.
       const name = `channel ${channel} ${chaincode} ${firstBlock.slice(0, 8)}`;
       const ledger = createFabricLedger({ ...options, libraries, name, logKey: receiptKey, firstBlock });
       const about = { channel, chaincode, configuration: `0x${firstBlock}`, account: organisation };

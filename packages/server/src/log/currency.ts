@@ -1,4 +1,6 @@
-/** Whether the notary may say that nothing came later: only if it has every entry that could say otherwise. */
+/**
+ * Whether the notary may state that there is no later statement. It may only if it lacks no entry that could be one.
+ */
 import { isAttestryError, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import { eventsKey, type Loss, parseEntryList, precedesLoss, type RecordName } from "@attestry/core/map";
 import type { Continuity } from "./continuity.ts";

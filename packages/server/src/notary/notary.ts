@@ -106,7 +106,7 @@ export interface Notary
    * the log. Default: none.
    */
   nameRegisters(list: () => Promise<readonly string[]>): void;
-  /** Sets what is asked before an extract or a record is called current. Default: nothing. */
+  /** Sets the ledger checks that run before an extract or a record is reported as current. Default: none. */
   askLedgers(doubts: LedgerDoubts): void;
   /** Registers the map's root if it has changed, as the notary does every ten minutes. */
   registerRoot(): Promise<void>;

@@ -73,7 +73,8 @@ async function readStored(
       next = fetch(index + 1); // fetched while this one is hashed and used
       hash.memory.set(opened.plaintext);
       await Promise.all([hash.update(opened.plaintext.length), take(index, opened.plaintext)]);
-      (opened.plaintext.buffer as ArrayBuffer).transfer(0); // nobody else has it; docs/decisions/vault.md
+      // Frees the buffer at once, which is safe since nothing else holds it (docs/decisions/vault.md)
+      (opened.plaintext.buffer as ArrayBuffer).transfer(0);
       continue;
     }
     const isTail = row.tail?.index === index;

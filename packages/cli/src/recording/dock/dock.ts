@@ -18,7 +18,7 @@ import { compareWithSigned } from "./versions.ts";
 
 /** Milliseconds without a write until a file counts as finished. */
 const quiet = 5000;
-/** The same for a file whose container announces more than it has. */
+/** The same for a file that is shorter than its container declares. */
 const stalled = 120_000;
 /** Milliseconds. */
 const betweenScans = 500;
@@ -114,7 +114,7 @@ const whyAgain = {
 /** One file that cannot be read must not stop the others. */
 function giveUp(seen: Seen, error: unknown, recording: Recording): boolean {
   if (!isAttestryError(error) || (error.code !== "USAGE_FILE" && error.code !== "CONFLICT_FILE_CHANGED")) throw error;
-  const isBusy = error.code === "CONFLICT_FILE_CHANGED" || !existsSync(seen.file.path); // the next scan will tell
+  const isBusy = error.code === "CONFLICT_FILE_CHANGED" || !existsSync(seen.file.path); // retried at the next scan
   return isBusy || raise(seen, `${seen.file.name} is not signed: ${error.message}`, recording);
 }
 

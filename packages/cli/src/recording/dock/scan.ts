@@ -1,4 +1,4 @@
-/** Lists a watched folder with its subfolders: the files to sign, and what is passed over. */
+/** Lists a watched folder with its subfolders: the files to sign, and those to skip. */
 import { type Dirent, lstatSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";

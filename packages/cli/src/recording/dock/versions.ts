@@ -1,4 +1,4 @@
-/** Compares a file with all that was signed under its name. The proofs are the only memory of that. */
+/** Compares a file with every version signed under its name. The proofs are the only record of those. */
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { proofPathOf } from "@attestry/agent";
@@ -11,9 +11,9 @@ import type { DockedFile } from "./scan.ts";
 export type Comparison =
   /** It has its proof. */
   | { readonly kind: "signed" }
-  /** `grown`: an earlier version is its beginning. `version`: the next that is free. */
+  /** `grown`: an earlier version is a prefix of the file. `version`: the next free version number. */
   | { readonly kind: "new" | "grown"; readonly version: number }
-  /** Most of an earlier version is in it, but not all. `changes` says where, in sentences. */
+  /** The file contains most of an earlier version, but not all. `changes` describes the differences. */
   | { readonly kind: "edited"; readonly version: number; readonly changes: string };
 
 /** @param folder of the proofs @throws as `hashFile` */
@@ -36,7 +36,7 @@ export async function compareWithSigned({ path, name }: DockedFile, folder: stri
   return { kind: "new", version };
 }
 
-/** A damaged proof proves nothing, but keeps its place. */
+/** A damaged proof proves nothing, but its version number stays taken. */
 function tryProof(path: string): ProofFile | undefined {
   try {
     return readProof(path);

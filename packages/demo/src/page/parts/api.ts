@@ -6,10 +6,10 @@ import type { DemoState } from "../../stage/protocol.ts";
 export interface Tour {
   /** Undefined until the server has answered. */
   readonly demo?: DemoState | undefined;
-  /** Counts the moments after which everything is read again. */
+  /** A counter; each increment reloads everything. */
   readonly changes: number;
   changed(): void;
-  /** Notes that the visitor has seen a chapter's point. */
+  /** Marks the chapter as completed. */
   finish(chapter: string): void;
 }
 

@@ -58,7 +58,7 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
   };
 }
 
-/** Ticks the chapter in the list on top once its point was made. */
+/** Marks the chapter as completed in the list at the top. */
 export function useFinish(name: string, isFinished: boolean): void {
   const { finish } = useTour();
   useEffect(() => {

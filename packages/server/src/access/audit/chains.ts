@@ -23,7 +23,7 @@ export async function* examineChains(
 
 /** @param needed the hashes of the certificates that entries name without their chains, in hexadecimal */
 export async function* auditChains(storage: Storage, needed: ReadonlySet<string>): AsyncGenerator<Finding> {
-  if (lacksIssuers(storage)) return; // a finding of its own
+  if (lacksIssuers(storage)) return; // missing issuers are reported separately
   await using opened = new AsyncDisposableStack();
   const tables = opened.adopt(await openTables(storage, issuersSchema, { readOnly: true }), (one) => one.close());
   const missing = new Set(needed);

@@ -23,7 +23,8 @@ export async function announceWriteOff(
     issuer,
     history: () => readHistory(store, issuer.state, storage.isShared),
     now: () => Math.floor(Date.now() / 1000),
-    kept: () => ({ isWhole: false, anchors: new Map(), cosigned: 0 }), // the audit goes by the largest counts, which others have
+    // Zero counts are harmless: the audit uses the largest counts of all actions.
+    kept: () => ({ isWhole: false, anchors: new Map(), cosigned: 0 }),
   });
   await actions.record(operator, "casework-written-off", facts);
 }

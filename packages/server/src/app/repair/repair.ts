@@ -41,7 +41,10 @@ export interface RepairOptions {
   readonly from?: OlderLocation | undefined;
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[] | undefined;
-  /** Gives up what `RepairResult.canWriteOff` named, if the backup lacks it too. The log records each with the reason. */
+  /**
+   * Writes off the items in `RepairResult.canWriteOff`, if the backup lacks them too. The log records each with the
+   * reason.
+   */
   readonly writeOff?: { readonly names: readonly string[]; readonly reason: string } | undefined;
   readonly logger?: Logger | undefined;
 }

@@ -72,7 +72,7 @@ export function createDigestFile(path: string, signer: Signer, blockLength: numb
       const bytes = Buffer.concat([header, ...pages]);
       const { bytesWritten } = await file.write(bytes, 0, bytes.length, startOf(number));
       if (bytesWritten < bytes.length) throw new Error(`${path} was written only in part.`);
-      await file.datasync(); // or a power cut would look like an edit
+      await file.datasync(); // without the sync, a power cut would look like tampering
       return blockOf(number, header);
     },
     async load(number) {

@@ -80,7 +80,8 @@ export async function advanceAlone(tx: Transaction, application: Application): P
   }
   const { approvals, decision, entered } = await decide(tx, rules, application);
   if (decision.decision !== "register") {
-    // A damaged record hides its parties from the decision, which must then not cost the application its place.
+    // A damaged record hides its parties and could cause a wrong refusal. Reading it throws instead, so the application
+    // keeps its priority.
     if (isPending(application) && decision.decision === "refuse")
       await tx.reader.readRecords(register, recordsOf(step));
     const heldBack = await holdBack(tx, application, statusOf(decision), decision);

@@ -138,7 +138,10 @@ async function listStrangersObjections(
   return (await context.reader.listObjections(register, number)).filter((one) => !known.has(one.party));
 }
 
-/** Keys cost nothing, so in a crowd each network has one place, which no other can take. A registrar needs none. */
+/**
+ * Keys are free to create, so once the limit is reached each network may still file one objection. A registrar is
+ * exempt.
+ */
 function hasRoom(
   context: ReadContext,
   application: Application,

@@ -96,7 +96,7 @@ async function admit(context: ReadContext, application: Application): Promise<bo
     const strangers = waiting.filter(({ approvals }) => !signersOf(approvals).some((party) => known.has(party)));
     if (strangers.length >= allowance.limits.waitingOnRecord) return false;
   }
-  // The signatures of all strangers whom it names are paid for now, so that none of them is refused later.
+  // The signatures of all strangers that it names are charged to the allowance now, so that none is refused later.
   const signers = new Set([step.applicant, ...partiesIn(step.change)]).difference(known).size;
   return allowance.admit(application, Math.min(signers, maxApprovals), allowance.sizeOf(application) || bytes.length);
 }

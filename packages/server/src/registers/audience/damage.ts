@@ -1,4 +1,6 @@
-/** An error about damaged data would tell that the data exists. So who may not know that is answered as if it did not. */
+/**
+ * An error about damaged data would reveal that the data exists, so a reader who may not know that is told it does not.
+ */
 import { isPublicRegister, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";

@@ -32,7 +32,7 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
     if ((kind !== "application" && kind !== "objections") || of === "index" || ordered.includes(Number(id))) continue;
     const application = await on.application(register, Number(id));
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
-    // A lost objection ends its application, or deleting it would clear the way.
+    // A lost objection ends its application; otherwise deleting an objection would let the application through.
     const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
     if (isClosed && kind === "application") continue; // a value of a registered step
     if (application !== doubtful && application?.state === "submitted") continue; // its ledger may have taken it

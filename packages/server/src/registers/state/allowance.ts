@@ -13,7 +13,7 @@ const [KiB, MiB] = [1024, 1024 * 1024];
 export interface StrangerLimits {
   /** Bytes of all unlisted applications; beyond it the network that has stored most loses its oldest. */
   readonly unlistedBytes: number;
-  /** Bytes of a network's newest unlisted applications that are never deleted to make room. */
+  /** Bytes of a network's newest unlisted applications that are reserved, and never deleted to make room. */
   readonly unlistedBytesOfNetwork: number;
   /** Bytes that strangers' listed applications may add to a register and its log in a day. */
   readonly listedBytes: number;
@@ -89,7 +89,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const [ofRegister, ofNetwork] = [daily(limits.listedBytes), daily(limits.listedBytesOfNetwork)];
   const objectors = new Set<string>();
   let total = 0;
-  /** What the networks' own room kept from being deleted last time. */
+  /** Bytes that the networks' reserved space protected from the last deletion. */
   let kept = 0;
 
   function forget(application: Unlisted): void {
@@ -147,7 +147,11 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   };
 }
 
-/** Ranks each by what its network has stored from it onwards, so that a flood displaces only itself. @param all oldest first */
+/**
+ * Ranks each application by the bytes that its network has stored since, so that a flood evicts only its own
+ * applications.
+ * @param all oldest first
+ */
 function inOrderOfDeletion(all: readonly Counted[]): { readonly one: Counted; readonly stored: number }[] {
   const sums = new Map<string, number>();
   const ranked = all.toReversed().map((one) => {

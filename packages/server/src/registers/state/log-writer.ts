@@ -157,7 +157,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     return false;
   }
 
-  /** An earlier key's new entries do not count, and neither do those whose facts were stated by another since. */
+  /** New entries signed with an earlier key do not count, nor do entries whose facts another entry has stated since. */
   async function canCount(statement: Statement): Promise<boolean> {
     if ((await issuer.state.findEvent(statement)) !== undefined) return true;
     return statement.issuer === issuer.name && (await issuer.state.hasStated(statement.facts ?? [])) !== "others";

@@ -88,7 +88,7 @@ export interface WriterParts {
   readonly issuer: NotaryIssuer;
   readonly rules: RuleBook & RuleWriter;
   readonly numbering: Numbering;
-  /** By hash of a name or value: steps on different records may bring the same. */
+  /** Locks by hash of a name or value, since steps on different records may supply the same one. */
   readonly marking: KeyedLock<string>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;

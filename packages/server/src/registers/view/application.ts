@@ -62,7 +62,7 @@ async function isStrangersText(
   const parties = [...viewer.parties, ...signersOf(approvals)];
   const isSo = (records: readonly RecordState[]): boolean =>
     knownPartiesOf(rules, records).isDisjointFrom(new Set(parties)) && hasOwnWords(rules, step, records);
-  // Most applications are settled without their records.
+  // The first test avoids reading the records for most applications.
   return state !== "registered" && isSo([]) && isSo(await readRights(context, rules, step).catch(skipMismatch([])));
 }
 
@@ -149,7 +149,8 @@ export async function showValues(
       fields.has(hash) && !isNameField(field) ? isGranted(some, "field", item) : isGranted(some, "names");
     // Anybody can write into an application, so of the public fields only an outline, which is numbers, is shown early.
     const isPublished = allows(grants, showsOutline && isOutlineField(field) && isOutline(value) ? field : undefined);
-    // Anybody can put a registered value's hash into a step, so its parties see only what came with it.
+    // Anybody can put a registered value's hash into a step, so its parties see only values that were supplied with the
+    // application.
     const isSupplied = isParty && application.supplied.includes(hash);
     const isShown = isPublished || (isSupplied && allows(visibility.applicationParties, field));
     return isShown ? [{ ...opening, salt: encodeBase64Url(opening.salt) }] : [];

@@ -147,7 +147,7 @@ async function diverge(t: TestContext, base: string, secret: (typeof secrets)[nu
     fields: ["name"],
   });
 
-  // Damage must not give away what it has hit either.
+  // Errors about damage must not reveal the damaged data either.
   using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
   const damage = database.prepare(
     "UPDATE records SET state = replace(state, '\"version\":', '\"version\":1') WHERE record = ?",
