@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { chromiumPath } from "../packages/portal/test-kit/chromium.ts";
 
 const root = join(import.meta.dirname, "..");
 const pictures = {
@@ -25,7 +26,8 @@ const tests = [
 ].map((name) => join(root, `packages/portal/src/pages/${name}.full.test.ts`));
 const tour = join(root, "packages/cli/src/demo.full.test.ts");
 
-const env = { ...process.env, ATTESTRY_TEST_SCREENSHOTS: "1" };
+// Only a whole browser shows the preview of a PDF.
+const env = { ...process.env, CHROMIUM_PATH: chromiumPath() ?? "", ATTESTRY_TEST_SCREENSHOTS: "1" };
 const runner = join(root, "scripts/test/main.ts");
 const { status } = spawnSync(process.execPath, [runner, ...tests, tour], { env, stdio: "inherit" });
 if (status !== 0) process.exit(status ?? 1);

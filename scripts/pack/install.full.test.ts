@@ -65,6 +65,9 @@ async function works(folder: string, env = environment(folder)): Promise<void> {
   const page = await (await fetch(server)).text();
   const [, script = ""] = /<script type="module" crossorigin src="([^"]+)"/.exec(page) ?? [];
   assert.equal((await fetch(`${server}${script}`)).status, 200);
+  assert.match(await (await fetch(`${server}/manual/files/pages.json`)).text(), /"name":"install","title":"Install"/);
+  for (const name of ["docs/README.md", "docs/pictures/register.png", "CHANGELOG.md"])
+    assert.ok(existsSync(join(folder, "node_modules/attestry", name)), name);
   writeFileSync(join(folder, "deed.txt"), "deed 4711\n");
   const notarized = attestry(folder, ["notarize", "--store", "deed.txt", "--server", server], env);
   assert.equal(notarized.status, 0, notarized.stderr);

@@ -248,7 +248,8 @@ Notarize something, in another terminal:
 `;
   output.line(`${state}
 
-  address   ${url} (open ${page === url ? "it" : page} in a browser; the manual is at ${page}/manual, the API at ${page}/docs)
+  address   ${url} (open ${page === url ? "it" : page} in a browser; the API is at ${page}/docs)
+  manual    ${page}/manual
   log       ${name}, ${count(size)} ${size === 1 ? "entry" : "entries"}
   data      ${plain(data)}
   records   ${plain(recordsLine(data, database))}
