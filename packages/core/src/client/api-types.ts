@@ -471,6 +471,14 @@ export interface ImportAnswer {
   }[];
 }
 
+/** A record on the index map */
+export interface MappedRecord {
+  readonly number: string;
+  readonly state: string;
+  /** A GeoJSON geometry (RFC 7946) */
+  readonly outline?: unknown;
+}
+
 /** A new subscription to events */
 export interface NewFollow {
   readonly id: string;

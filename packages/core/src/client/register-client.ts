@@ -14,6 +14,7 @@ import type {
   ExtractStatus,
   FoundRecord,
   ImportAnswer,
+  MappedRecord,
   NewFollow,
   NewsQuery,
   OldRecord,
@@ -41,6 +42,8 @@ export interface RegisterClient {
    * holder's name. Returns at most fifty.
    */
   search(register: string, text: string): Promise<readonly FoundRecord[]>;
+  /** The records around this one on the index map, nearest first; two hundred at most. */
+  neighbours(register: string, number: string): Promise<readonly MappedRecord[]>;
   importRecords(
     register: string,
     given: { readonly records: readonly OldRecord[]; readonly source?: Hash; readonly dryRun?: boolean },
@@ -129,6 +132,10 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     search: async (register, text) => {
       const query = new URLSearchParams({ q: text });
       return (await getJson<{ records: FoundRecord[] }>(send, at(register, `/search?${query}`), ["records"])).records;
+    },
+    neighbours: async (register, number) => {
+      const path = at(register, `/records/${encodeURIComponent(number)}/map`);
+      return (await getJson<{ records: MappedRecord[] }>(send, path, ["records"])).records;
     },
     importRecords: (register, given) => postJson(send, at(register, "/import"), given),
     apply: (register, step, values) =>

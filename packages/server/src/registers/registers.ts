@@ -10,6 +10,7 @@ import type {
   ExportPage,
   ExtractStatus,
   FoundRecord,
+  MappedRecord,
   RegisterNews,
   RegisterRecord,
   RegisterRules,
@@ -53,6 +54,7 @@ import { findByHolder } from "./records/search.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
 import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
 import { ifVisible, type SignedRequest, withSigner } from "./view/gate.ts";
+import { findNeighbours } from "./view/index-map.ts";
 import {
   type ApplicationQuery,
   listApplications,
@@ -88,6 +90,8 @@ export interface Registers {
   /** Why its ledger may have steps that its lists lack. Never throws. */
   ledgerDoubt(register: string): string | undefined;
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
+  /** The records around this one, nearest first. */
+  neighbours(register: string, number: string, viewer: Viewer): Promise<Shown<MappedRecord>[]>;
   search(register: string, text: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
   find(
@@ -229,6 +233,11 @@ export function createRegisters(
       const own = view(register, viewer);
       const record = await own.readRecord(number);
       return (record && (await own.record(record))) ?? fail(noRecord(register, number));
+    },
+    async neighbours(register, number, viewer) {
+      const own = view(register, viewer);
+      const record = await own.readRecord(number);
+      return (record && (await findNeighbours(context, own, record))) ?? fail(noRecord(register, number));
     },
     search: async (register, text, viewer) => search(context, view(register, viewer), text),
     find: async (register, by, viewer) =>

@@ -10,6 +10,14 @@ export interface Outline {
   readonly height: number;
   /** Length of the scale bar: 1, 2 or 5 times a power of ten. */
   readonly scale: number;
+  /** Another geometry in the same drawing. */
+  place(geometry: unknown): Placed;
+}
+
+export interface Placed {
+  readonly path: string;
+  /** Its corners, in metres of the drawing. */
+  readonly points: readonly Point[];
 }
 
 type Point = readonly [x: number, y: number];
@@ -30,9 +38,13 @@ export function readOutline(geometry: unknown): Outline | undefined {
   const [perX, perY] = isGeographic ? [degree * Math.cos(((south + north) / 2) * (Math.PI / 180)), degree] : [1, 1];
   const [width, height] = [(east - west) * perX, (north - south) * perY];
   if (!(width > 0) || !(height > 0)) return undefined;
-  const project = ([x, y]: Point): string => `${round((x - west) * perX)} ${round((north - y) * perY)}`;
-  const path = rings.map((ring) => `M${ring.map(project).join("L")}Z`).join("");
-  return { path, width, height, scale: roundLength(Math.max(width, height) / 3) };
+  const project = ([x, y]: Point): Point => [round((x - west) * perX), round((north - y) * perY)];
+  const place = (other: unknown): Placed => {
+    const placed = ringsOf(other).map((ring) => ring.map(project));
+    const path = placed.map((ring) => `M${ring.map((point) => point.join(" ")).join("L")}Z`).join("");
+    return { path, points: placed.flat() };
+  };
+  return { path: place(geometry).path, width, height, scale: roundLength(Math.max(width, height) / 3), place };
 }
 
 function ringsOf(geometry: unknown): Point[][] {
@@ -48,7 +60,7 @@ function isPoint(value: unknown): value is Point {
   return Array.isArray(value) && Number.isFinite(value[0]) && Number.isFinite(value[1]);
 }
 
-function ends(values: readonly number[]): [number, number] {
+export function ends(values: readonly number[]): [number, number] {
   return [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
 }
 

@@ -65,7 +65,7 @@ test("anybody finds a title by its number or parcel, and sees its current state;
   await page.getByLabel("Number, parcel or place").fill("mill lane 3");
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByRole("link", { name: "KT4711" }).click();
-  await page.getByRole("img", { name: "Map of parcel 02-022-003" }).waitFor();
+  await page.getByLabel("Map of parcel 02-022-003").waitFor();
   await page.getByText(/Registration \d+ in the public log/).waitFor();
   await page.getByText("Mill Lane 3").waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /Moreau/);

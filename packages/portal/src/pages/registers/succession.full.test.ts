@@ -84,14 +84,14 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.locator("input[type=file]").first().setInputFiles(survey);
   await phone.getByText("The file has the outlines of 2 of 2 parcels.").waitFor();
   await phone.locator("input[type=file]").last().setInputFiles(deed);
-  await phone.getByRole("img", { name: "Map of parcel P1b" }).waitFor();
+  await phone.getByLabel("Map of parcel P1b").waitFor();
   await phone.getByRole("button", { name: "Apply" }).click();
   await phone.getByText("This number has already been used. Choose another.").waitFor(); // and nothing typed is lost
   await phone.locator("#part-1").fill("KT1b");
   await look(phone, "apply-split-phone");
   await phone.getByRole("button", { name: "Apply" }).click();
   await phone.getByRole("heading", { name: "Your approval is needed" }).waitFor();
-  await phone.getByRole("img", { name: "Map of parcel P1b" }).waitFor();
+  await phone.getByLabel("Map of parcel P1b").waitFor();
   await phone.getByText("Ben Diaz").first().waitFor();
   await look(phone, "approve-split-phone");
   await sign(buyer, surveyor, officer);
@@ -101,7 +101,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await look(phone, "record-split-phone");
   await phone.getByRole("link", { name: "KT1a" }).first().click();
   await phone.getByText("Out of KT1").waitFor();
-  await phone.getByRole("img", { name: "Map of parcel P1a" }).waitFor();
+  await phone.getByLabel("Map of parcel P1a").waitFor();
 
   await phone.getByRole("link", { name: "Apply for a change" }).click();
   await phone.getByRole("link", { name: "Joining of titles" }).click();

@@ -49,6 +49,9 @@ export const terms = {
     label: (number: string): string => `Map of parcel ${number}, north is up`,
     north: "N",
     note: "Outline from the survey, drawn on your device.",
+    around:
+      "The parcel among its neighbors. Choose one to open its record. The map may lack some, and does not settle boundaries.",
+    neighbour: (number: string): string => `Record ${number}`,
   },
   approval: {
     done: "approved",

@@ -50,6 +50,9 @@ export const terms: typeof en = {
     label: (number) => `Mapa de la parcela ${number}, con el norte arriba`,
     north: "N",
     note: "Contorno del catastro, dibujado en su dispositivo.",
+    around:
+      "La parcela entre sus vecinas. Elija una para abrirla. Pueden faltar algunas, y el mapa no fija los linderos.",
+    neighbour: (number) => `Inscripción ${number}`,
   },
   approval: {
     done: "aprobado",

@@ -16,7 +16,7 @@ import {
   stepContentType,
 } from "@attestry/core/register";
 import { likenessOf } from "../fields/likeness.ts";
-import { soughtFieldsOf } from "../fields/places.ts";
+import { filedFieldsOf, isOutlineField } from "../fields/places.ts";
 import type { Application } from "../state/application.ts";
 import { parseValueMark, valueName } from "../state/facts.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
@@ -54,7 +54,7 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   likenesses: ofRecord((record, { digest }) => hasField(likenessOf(record), digest)),
   places: ofRecord(
     async (record, { register, digest }, { store }) =>
-      hasField(soughtFieldsOf(record), digest) ||
+      hasField(filedFieldsOf(record), digest) ||
       // A record's earlier places and names stay in the index.
       (await store.readSteps(register, record.number)).some((step) =>
         holds(() => hashesIn(parseHistoryStep(step).parsed.change).has(encodeHex(digest))),
@@ -215,7 +215,8 @@ export function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: Reg
   try {
     const opening = secrets.unseal(digest, sealed);
     const { lookUp } = secrets.sealAs(digest, opening);
-    if (look_up === null || look_up.length === 0) return lookUp === undefined;
+    // Earlier versions stored outlines without a search key.
+    if (look_up === null || look_up.length === 0) return lookUp === undefined || isOutlineField(opening.field);
     return [lookUp ?? [], secrets.lookUpsOf(opening.value)].flat().some((one) => equalBytes(one, look_up));
   } catch {
     return false;

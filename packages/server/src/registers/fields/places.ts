@@ -37,6 +37,17 @@ export function holdersNamesOf({ holders, fields }: RecordState): RecordState["f
   return fields.filter(({ name }) => names.has(name));
 }
 
+/** The field with the record's outline, if it has one. */
+export function outlinesOf({ fields }: RecordState): RecordState["fields"] {
+  const field = fields.find(({ name }) => name === "outline") ?? fields.find(({ name }) => name === "geometry");
+  return field === undefined ? [] : [field];
+}
+
+/** The fields that the table `places` has. The audit misses no outline there, since earlier versions filed none. */
+export function filedFieldsOf(record: RecordState): RecordState["fields"] {
+  return [...soughtFieldsOf(record), ...outlinesOf(record)];
+}
+
 /** The record's searchable fields. */
 export function soughtFieldsOf(record: RecordState): RecordState["fields"] {
   return [...placesOf(record), ...holdersNamesOf(record)];

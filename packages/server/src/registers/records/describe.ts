@@ -12,8 +12,8 @@ import {
   type RecordState,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
-import { measureJson } from "../../system/json-shape.ts";
-import { isPlaceField, maxOutlineDepth } from "../fields/places.ts";
+import { parseOutline } from "../fields/map-cells.ts";
+import { isPlaceField, outlinesOf } from "../fields/places.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
@@ -121,20 +121,18 @@ async function openFields(context: ReadContext, record: RecordState, grants: Gra
   };
 }
 
-function outlineOf({ fields }: RecordState): RecordState["fields"][number] | undefined {
-  return fields.find(({ name }) => name === "outline") ?? fields.find(({ name }) => name === "geometry");
+/** The land's outline, as a survey's GeoJSON geometry (RFC 7946). */
+function findOutline(open: Open, record: RecordState): object | undefined {
+  return parseOutline(open(outlinesOf(record)[0]?.digest));
 }
 
-/** The land's outline, as a survey's GeoJSON geometry (RFC 7946). */
-function findOutline(open: Open, record: RecordState): unknown {
-  const text = open(outlineOf(record)?.digest);
-  if (text === undefined || measureJson(text).depth > maxOutlineDepth) return undefined;
-  try {
-    const geometry: unknown = JSON.parse(text);
-    return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
-  } catch {
-    return undefined; // other registers store it as text
-  }
+/** The outline alone, if it is granted. @throws as `describeRecord` */
+export async function openOutline(
+  context: ReadContext,
+  record: RecordState,
+  grants: Grants,
+): Promise<object | undefined> {
+  return findOutline(await openFields(context, { ...record, fields: outlinesOf(record) }, grants), record);
 }
 
 export interface Names {

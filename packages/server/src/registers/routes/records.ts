@@ -16,6 +16,7 @@ import {
   type FindQuery,
   findQuery,
   foundRecords,
+  mapAnswer,
   recordSchema,
   registerList,
   rulesSchema,
@@ -92,6 +93,23 @@ export function addRegisterRecords(
     },
     handler: async (request) =>
       registers.record(request.params.register, request.params.number, await viewerOf(registers, request)),
+  });
+
+  app.get<{ Params: RecordParams }>("/v1/registers/:register/records/:number/map", {
+    schema: {
+      tags,
+      summary: "The land around a record",
+      description: "At most 200 records whose outlines the caller may see, nearest first. It may leave some out.",
+      params: recordParams,
+      response: { 200: mapAnswer, ...failures },
+    },
+    handler: async (request) => ({
+      records: await registers.neighbours(
+        request.params.register,
+        request.params.number,
+        await viewerOf(registers, request),
+      ),
+    }),
   });
 
   app.get<{ Params: ExtractParams }>("/v1/extracts/:sha256", {

@@ -138,6 +138,17 @@ export const searchAnswer: TSchema = Type.Object({
   behind,
 });
 
+export const mapAnswer: TSchema = Type.Object({
+  records: Type.Array(
+    resource("MappedRecord", "A record on the index map", {
+      number: Type.String(),
+      state: Type.String(),
+      outline: Type.Optional(Type.Unknown({ description: "A GeoJSON geometry (RFC 7946)" })),
+    }),
+  ),
+  behind,
+});
+
 export const recordSchema: TSchema = resource(
   "RegisterRecord",
   "A record as it is now; names and values are there for those who may see them",

@@ -16,7 +16,8 @@ import {
 } from "@attestry/core";
 import { type Hash, hashOfValue, isNameField, type RecordState } from "@attestry/core/register";
 import { isLikenessField } from "../fields/likeness.ts";
-import { isPlaceField } from "../fields/places.ts";
+import { cellOf } from "../fields/map-cells.ts";
+import { isOutlineField, isPlaceField } from "../fields/places.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
 
 /** A value and its hash's salt. */
@@ -55,6 +56,8 @@ export interface Secrets {
   lookUpOf(name: string): Uint8Array;
   /** The same, plus the search keys that earlier versions stored. */
   lookUpsOf(name: string): readonly Uint8Array[];
+  /** The search key of the outlines in a square of the index map. */
+  lookUpOfCell(cell: string): Uint8Array;
 }
 
 /** The operations needed to rotate the key. */
@@ -91,6 +94,8 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
   /** Only these fields are searchable. */
   function findableBy(field: string, value: string): Uint8Array | undefined {
     if (isNameField(field) || isPlaceField(field)) return lookUpOf(value);
+    const cell = isOutlineField(field) ? cellOf(value) : undefined;
+    if (cell !== undefined) return keyed(cell);
     return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
   }
 
@@ -111,6 +116,7 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
 
   return {
     lookUpOf,
+    lookUpOfCell: keyed,
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     sealOpening,
     seal: (field, value) => sealOpening({ salt: random(16), field, value }),

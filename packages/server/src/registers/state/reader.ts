@@ -28,6 +28,8 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Those that exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
+  /** Records that the index has in these squares of the map. Where they really lie is for the caller to check. */
+  findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
   scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
   /** How many records of the log have no row, and so are on no page. */
@@ -202,6 +204,10 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
         register,
         store.findPlaces(register, digests).then((found) => found.slice(0, maxPlaces)),
       ),
+    async findOutlines(register, cells) {
+      const digests = await store.findSecrets(cells.map((await secrets()).lookUpOfCell));
+      return prover.fitting("record", register, (await store.findPlaces(register, digests)).slice(0, maxPlaces));
+    },
     findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
     async findSecrets(lookUps) {
       const [digests, opener] = await Promise.all([store.findSecrets(lookUps), secrets()]);

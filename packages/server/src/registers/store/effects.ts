@@ -3,7 +3,7 @@ import { decodeHex } from "@attestry/core";
 import { parseErasure, type RecordState } from "@attestry/core/register";
 import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
 import { likenessOf } from "../fields/likeness.ts";
-import { soughtFieldsOf } from "../fields/places.ts";
+import { filedFieldsOf } from "../fields/places.ts";
 import type { RegisterSql } from "./context.ts";
 import { writeItem } from "./items.ts";
 import { type DerivedStep, keysOf, type Pending } from "./values.ts";
@@ -78,5 +78,5 @@ export async function writeDerived(
   await addMissingRows(on, "likenesses", ["register", "record", "digest"], digests(likenessOf));
   // Rows for a record's earlier places stay, since they cannot be found from the record. Readers check the record's
   // current content.
-  await addMissingRows(on, "places", ["register", "digest", "record"], digests(soughtFieldsOf));
+  await addMissingRows(on, "places", ["register", "digest", "record"], digests(filedFieldsOf));
 }

@@ -101,7 +101,7 @@ export async function keysOf({ db }: RegisterSql, register: string, record: stri
   return (await query.execute()).map(({ key }) => key);
 }
 
-/** Records by the digest of a place or a holder's name (`soughtFieldsOf`); also those that had the value in the past. */
+/** Records by the digest of a place, an outline or a holder's name (`filedFieldsOf`); also those that had the value in the past. */
 export async function findPlaces(
   { db, dialect }: RegisterSql,
   register: string,

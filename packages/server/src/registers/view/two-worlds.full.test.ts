@@ -111,9 +111,15 @@ async function diverge(t: TestContext, base: string, secret: (typeof secrets)[nu
   const [step, set] = isAdopted ? ["correct-identity", { sex: "F" }] : ["correct", { note: name }];
   expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
 
+  // All orders are about the same land, so that the map of a public one would show the others.
+  const outline = '{"type":"Polygon","coordinates":[[[7,46],[7.001,46],[7,46.001],[7,46]]]}';
   const make = (number: string, confidential: string, ...change: Change[]): Promise<ApplicationState> =>
     apply(
-      { about: ["court-orders", number, "make"], change: [opening, ...change], set: { [field]: name, confidential } },
+      {
+        about: ["court-orders", number, "make"],
+        change: [opening, ...change],
+        set: { [field]: name, confidential, outline },
+      },
       judge,
     );
   expect("registered", await make(order, "existence"));
@@ -131,7 +137,7 @@ async function diverge(t: TestContext, base: string, secret: (typeof secrets)[nu
   }
 
   await admin.importRecords("land", {
-    records: [{ number: "2", holders: [{ name, share: [1, 1] }], fields: { address: name } }],
+    records: [{ number: "2", holders: [{ name, share: [1, 1] }], fields: { address: name, outline } }],
   });
   const move: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
   const sell = async (): Promise<ApplicationState> =>

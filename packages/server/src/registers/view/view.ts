@@ -11,6 +11,7 @@ import type {
   CourtOrder,
   ExtractStatus,
   FoundRecord,
+  MappedRecord,
   RegisterNews,
   RegisterRecord,
   RegisterSummary,
@@ -23,7 +24,7 @@ import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
 import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { noOrder, readOrder } from "../orders/orders.ts";
-import { describeRecord, showState } from "../records/describe.ts";
+import { describeRecord, openOutline, showState } from "../records/describe.ts";
 import { compareWithLedger, isConfirmed } from "../records/ledger-check.ts";
 import { decidedByOf } from "../records/ledger-status.ts";
 import type { Application } from "../state/application.ts";
@@ -55,6 +56,7 @@ export interface View {
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
   found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
+  mapped(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
   /** Whether an issued extract of that version is still current. Its holder may know that much of any record. */
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
   /** As the rules evaluate it now, with the values behind its hashes. */
@@ -161,6 +163,12 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       if (granted === undefined) return undefined;
       const parcels = isGranted(granted, "parcels") ? record.parcels : [];
       return shown({ number: record.number, state: showState(record, granted), parcels });
+    },
+    async mapped(record) {
+      const granted = await grantsOn(record);
+      if (granted === undefined) return undefined;
+      const outline = await openOutline(context, record, granted);
+      return shown({ number: record.number, state: showState(record, granted), ...(outline && { outline }) });
     },
     async extract(record, version) {
       const granted = await grantsOn(record);

@@ -16,7 +16,6 @@ import type { RegisterWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
 import { applyHref, readRoute, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
-import { ParcelMap } from "../map.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
 import { say, titleOf } from "../terms.ts";
@@ -24,6 +23,7 @@ import { Extract } from "./extract.tsx";
 import { Follow } from "./follow.tsx";
 import { History } from "./history.tsx";
 import { Holds } from "./holds.tsx";
+import { IndexMap } from "./index-map.tsx";
 import { Others } from "./others.tsx";
 import { Pending } from "./pending.tsx";
 import "../../../style/registers.scss";
@@ -68,7 +68,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   const { terms } = words;
   const state = recordStateOf(record);
   const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
-  const { register, number, outline, parcels, steps } = record;
+  const { register, number, outline, steps } = record;
   const { version = 0, opened: successors = [] } = steps.at(-1) ?? {};
   // The history links to its predecessors.
   const related = (record.links ?? []).flatMap(({ kind, record: one }) =>
@@ -126,7 +126,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
           )}
         </div>
         <div class="record__land">
-          <ParcelMap words={terms.map} outline={outline} parcel={parcels.map((parcel) => parcel.number).join(", ")} />
+          {outline !== undefined && <IndexMap words={terms.map} record={record} />}
           <Particulars words={words} record={record} />
         </div>
       </div>

@@ -1,0 +1,60 @@
+/** The index map: a parcel among its neighbours, each a link to its record. No map server is asked. */
+import type { RegisterRecord } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { MapMarks } from "../../../parts/map/marks.tsx";
+import { useRemote } from "../../../remote.ts";
+import { roundLength } from "../../../track/metres.ts";
+import { registers } from "../api.ts";
+import { recordHref } from "../hrefs.ts";
+import { ParcelMap } from "../map.tsx";
+import { ends, readOutline } from "../outline.ts";
+import type { Terms } from "../terms.ts";
+
+/** The outline stands alone while the neighbours load, and if there are none. */
+export function IndexMap({ words, record }: { readonly words: Terms["map"]; readonly record: RegisterRecord }): VNode {
+  const { register, number, outline, parcels } = record;
+  const { value: neighbours = [] } = useRemote(() => registers.neighbours(register, number), `${register} ${number}`);
+  const parcel = parcels.map((one) => one.number).join(", ") || number;
+  const own = readOutline(outline);
+  if (own === undefined || neighbours.length === 0)
+    return <ParcelMap words={words} outline={outline} parcel={parcel} />;
+  // The notary sends what lies in this square.
+  const side = 2.5 * Math.max(own.width, own.height);
+  const [left, top, unit] = [(own.width - side) / 2, (own.height - side) / 2, side / 100];
+  const within = (values: readonly number[], from: number): [number, number] =>
+    ends(values.map((value) => Math.max(from, Math.min(from + side, value))));
+  return (
+    <figure class="parcel-map">
+      <svg viewBox={`${-unit} 0 ${side + 2 * unit} ${side + 21 * unit}`} aria-label={words.label(parcel)}>
+        <title>{words.label(parcel)}</title>
+        {/* biome-ignore lint/a11y/noSvgWithoutTitle: it only cuts off what lies outside the map */}
+        <svg width={side} height={side} viewBox={`${left} ${top} ${side} ${side}`}>
+          {neighbours.map((other) => {
+            const { path, points } = own.place(other.outline);
+            const [west, east] = within(points.map(([x]) => x), left); // biome-ignore format: one line
+            const [north, south] = within(points.map(([, y]) => y), top); // biome-ignore format: one line
+            const hasRoom = east - west > (other.number.length * 2.2 + 2) * unit && south - north > 6 * unit;
+            return (
+              <a key={other.number} class="parcel-map__other" href={recordHref(register, other.number)}>
+                <title>{words.neighbour(other.number)}</title>
+                <path d={path} stroke-width={unit * 0.3} />
+                {hasRoom && (
+                  <text
+                    transform={`translate(${(west + east) / 2} ${(north + south) / 2 + unit}) scale(${unit})`}
+                    font-size={3.6}
+                    text-anchor="middle"
+                  >
+                    {other.number}
+                  </text>
+                )}
+              </a>
+            );
+          })}
+          <path class="parcel-map__land" d={own.path} stroke-width={unit * 0.8} />
+        </svg>
+        <MapMarks width={side} height={side} scale={roundLength(side / 4)} unit={unit} north={words.north} />
+      </svg>
+      <figcaption>{words.around}</figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * Where outlines lie, for the index map. The land is cut into squares of several sizes. An outline is filed under one:
+ * the smallest that it would fit in, at its center. That square is the search key of its stored value.
+ */
+import { measureJson } from "../../system/json-shape.ts";
+import { maxOutlineDepth } from "./places.ts";
+
+/** In degrees, or in meters of an office's own grid. */
+export interface Box {
+  readonly west: number;
+  readonly south: number;
+  readonly east: number;
+  readonly north: number;
+  readonly inDegrees: boolean;
+}
+
+/** Sides in meters, from 32 m to 262 km. Stored keys depend on them, so they never change. */
+const sides = Array.from({ length: 14 }, (_, level) => 32 * 2 ** level);
+const metersPerDegree = 111_320;
+/** Of one size. Beside a large estate, house lots are too small to be drawn. */
+const mostCells = 200;
+
+/** A GeoJSON geometry (RFC 7946); undefined for other text. */
+export function parseOutline(text: string | undefined): object | undefined {
+  if (text === undefined || measureJson(text).depth > maxOutlineDepth) return undefined;
+  try {
+    const geometry: unknown = JSON.parse(text);
+    return typeof geometry === "object" && geometry !== null && "coordinates" in geometry ? geometry : undefined;
+  } catch {
+    return undefined; // other registers store it as text
+  }
+}
+
+/** Undefined unless the geometry is an area. */
+export function boxOf(geometry: object | undefined): Box | undefined {
+  const { type, coordinates } = (geometry ?? {}) as { readonly type?: unknown; readonly coordinates?: unknown };
+  if ((type !== "Polygon" && type !== "MultiPolygon") || !Array.isArray(coordinates)) return undefined;
+  let [west, south, east, north] = [Infinity, Infinity, -Infinity, -Infinity];
+  for (const point of coordinates.flat(type === "Polygon" ? 1 : 2)) {
+    if (!Array.isArray(point) || typeof point[0] !== "number" || typeof point[1] !== "number") return undefined;
+    [west, east] = [Math.min(west, point[0]), Math.max(east, point[0])];
+    [south, north] = [Math.min(south, point[1]), Math.max(north, point[1])];
+  }
+  if (![west, south, east, north].every((edge) => Math.abs(edge) < 1e9)) return undefined;
+  return { west, south, east, north, inDegrees: west >= -180 && east <= 180 && south >= -90 && north <= 90 };
+}
+
+const unitOf = ({ inDegrees }: Box): number => (inDegrees ? 1 / metersPerDegree : 1);
+const nameOf = (box: Box, side: number, x: number, y: number): string =>
+  `${box.inDegrees ? "degrees" : "grid"}:${side}:${x}:${y}`;
+
+/** Undefined for text that is no outline, or one larger than the largest square. */
+export function cellOf(text: string): string | undefined {
+  const box = boxOf(parseOutline(text));
+  if (box === undefined) return undefined;
+  const { west, south, east, north } = box;
+  const side = sides.find((one) => one * unitOf(box) >= Math.max(east - west, north - south));
+  if (side === undefined) return undefined;
+  const size = side * unitOf(box);
+  return nameOf(box, side, Math.floor((west + east) / 2 / size), Math.floor((south + north) / 2 / size));
+}
+
+/** The squares of all outlines that may reach into the box. */
+export function cellsIn(box: Box): string[] {
+  return sides.flatMap((side) => {
+    const size = side * unitOf(box);
+    const span = (from: number, to: number): [first: number, count: number] => {
+      const first = Math.floor(from / size - 0.5);
+      return [first, Math.floor(to / size + 0.5) - first + 1];
+    };
+    const [[x, width], [y, height]] = [span(box.west, box.east), span(box.south, box.north)];
+    const length = width * height > mostCells ? 0 : width * height;
+    return Array.from({ length }, (_, at) => nameOf(box, side, x + (at % width), y + Math.floor(at / width)));
+  });
+}
+
+/** What a map of the box shows: a square on the ground with the same center, two and a half times as wide. */
+export function surroundingsOf(box: Box): Box {
+  const { west, south, east, north, inDegrees } = box;
+  const [x, y] = [(west + east) / 2, (south + north) / 2];
+  const narrowing = inDegrees ? Math.max(0.01, Math.cos((y * Math.PI) / 180)) : 1;
+  const reach = 1.25 * Math.max((east - west) * narrowing, north - south);
+  return { west: x - reach / narrowing, south: y - reach, east: x + reach / narrowing, north: y + reach, inDegrees };
+}
+
+export function meet(a: Box, b: Box): boolean {
+  return (
+    a.inDegrees === b.inDegrees && a.west <= b.east && b.west <= a.east && a.south <= b.north && b.south <= a.north
+  );
+}
