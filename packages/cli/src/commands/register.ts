@@ -62,7 +62,7 @@ export function configure(command: Command): void {
 function addImport(command: Command): void {
   const made = common(command.command("import"));
   made.description(
-    "Imports records from an older register: CSV in any encoding and with any separator, or GeoJSON. Rows with the same number are " +
+    "Imports records from an older register: CSV, a workbook (.xlsx), GeoJSON, a zipped shapefile or a GeoPackage. Rows with the same number are " +
       "holders of one record. Existing records are not imported again.",
   );
   made.argument("<file>", "the table");
@@ -73,7 +73,14 @@ function addImport(command: Command): void {
   made.option("--mapping <file>", "the column mapping, as --dry-run proposes it (JSON)");
   made.option("--encoding <name>", "the file's encoding, if not Unicode: windows-1252, iso-8859-2, …");
   made.option("--decimal <mark>", 'the decimal mark, "." or ",", if the table is ambiguous');
-  made.option("--grid <unit>", "m or ft: the unit of outlines that are not in degrees");
+  made.option("--sheet <name>", "the sheet, if the workbook has several");
+  made.option("--layer <name>", "the layer, if the GeoPackage or archive has several");
+  made.option(
+    "--crs <system>",
+    "the outlines' coordinate system: EPSG:2272, a .prj file, or local (default: the file's)",
+  );
+  made.option("--parcels <file>", "a file of parcels, whose columns are joined to the table's rows");
+  made.option("--on <column>", "the column that names the parcel in both files, or COLUMN=COLUMN");
   made.option("--separator <character>", 'the cell separator: ";", "|", tab (default: detected)');
   addAdministratorOptions(made);
   action<ImportOptions>(made, ({ output }, options, register, file) =>

@@ -2,10 +2,10 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage, spellingsOf, tidyText } from "@attestry/core";
+import { isSameName, readTable, type Table } from "@attestry/intake";
 import { proofLocations } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import { checkText, readBytes } from "../settings/settings.ts";
-import { isSameName, readTable, type Table } from "../table/table.ts";
 
 export interface ListOptions {
   /** The names of the file column and the record number column, separated by a comma. */

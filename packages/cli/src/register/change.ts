@@ -18,10 +18,9 @@ import {
   type Successor,
   succeed,
 } from "@attestry/core/register";
+import { moneyProblems, parseShare, type Share } from "@attestry/intake";
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { wholeNumber } from "../settings/settings.ts";
-import { moneyProblems } from "./money.ts";
-import { parseShare, type Share } from "./share.ts";
 import { endOfEntry } from "./until.ts";
 
 export interface ChangeOptions {

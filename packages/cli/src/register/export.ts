@@ -4,14 +4,13 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
 import { writeAtomicallySync } from "@attestry/files";
+import { encodeCell, type OwnRow, ownColumns, rowsOf } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
-import { encodeCell } from "./cell.ts";
-import { type OwnRow, ownColumns, rowsOf } from "./own-table.ts";
 
 export interface ExportOptions extends AdministratorOptions {
   readonly server?: string;

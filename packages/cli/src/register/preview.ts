@@ -1,20 +1,16 @@
 /** The records that an import would make, for a person to check. */
 import type { OldRecord } from "@attestry/core/client";
+import { type GatheredRecord, sampleOf } from "@attestry/intake";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { moneyText } from "./money.ts";
-import type { GatheredRecord } from "./records.ts";
-
-/** How many are shown of each kind: from one row, from several, and with entries. */
-const sample = 3;
 
 export function printRecords(records: readonly GatheredRecord[], output: Output): void {
-  const kinds = Map.groupBy(records, ({ rows, record }) => `${rows.length > 1} ${record.entries !== undefined}`);
-  const shown = [...kinds.values()].flatMap((some) => some.slice(0, sample));
+  const shown = sampleOf(records);
   if (shown.length === 0) return;
   const all = shown.length === records.length;
   output.line(all ? "The records:" : `${shown.length} of the ${count(records.length)} records; --json has all:`);
-  for (const { rows, record } of shown.sort((a, b) => (a.rows[0] ?? 0) - (b.rows[0] ?? 0))) {
+  for (const { rows, record } of shown) {
     output.line(`  ${plain(record.number)}, from ${rows.length === 1 ? "row" : "rows"} ${rows.join(", ")}`);
     for (const line of linesOf(record)) output.line(`    ${plain(line.slice(0, 160))}`);
   }

@@ -1,8 +1,6 @@
 /** Makes one record of the rows with its number. What they repeat counts once, and what they contradict is refused. */
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 
-import { mergeOutlines } from "./outlines.ts";
-
 type Parcel = NonNullable<OldRecord["parcels"]>[number];
 
 export interface ReadRow {
@@ -70,11 +68,7 @@ function parcelsOf(rows: readonly ReadRow[]): Parcel[] {
 function fieldsOf(rows: readonly ReadRow[]): Readonly<Record<string, string>> {
   if (rows.length === 1) return rows[0]?.fields ?? {};
   const names = new Set(rows.flatMap(({ fields }) => Object.keys(fields)));
-  const merged = (name: string): string | undefined =>
-    mergeOutlines(
-      name,
-      rows.flatMap(({ fields }) => fields[name] ?? []),
-    ) ?? agreed(rows, `its ${name}`, ({ fields }) => fields[name]);
+  const merged = (name: string): string | undefined => agreed(rows, `its ${name}`, ({ fields }) => fields[name]);
   return Object.fromEntries([...names].map((name) => [name, merged(name) ?? ""]));
 }
 

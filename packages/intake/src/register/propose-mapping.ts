@@ -1,4 +1,5 @@
 /** Mappings for tables that come without one: from the usual names, or proposed for review. */
+import { isWellKnownText } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
@@ -14,7 +15,8 @@ export function usualMapping(table: Table, hasHolders: boolean): Mapping | undef
   if (hasHolders) {
     if (!columnsOf(usual).every(has)) return undefined;
     const own = (...names: string[]) => Object.fromEntries(names.filter(has).map((name) => [name, [name]]));
-    const outline = table.separator === undefined && { outline: ["geometry"] }; // GeoJSON: for the map
+    const drawn = ["geometry", "WKT"].find(has);
+    const outline = drawn !== undefined && { outline: [drawn] };
     const fields = { ...own("address", "place", "outline"), ...outline };
     const named = { ...own("parcel", "area"), ...namedColumns(table.columns) };
     return { ...usual, ...named, ...(Object.keys(fields).length > 0 && { fields }) };
@@ -112,7 +114,8 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
     columns.map((column) => {
       const position = table.columns.indexOf(column);
       const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
-      const usualName = /^(geometry|wkt)$/i.test(column) ? "outline" : hasHolders ? undefined : birthField(column);
+      const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
+      const usualName = isOutline ? "outline" : hasHolders ? undefined : birthField(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];

@@ -3,14 +3,13 @@ import { tidyText } from "@attestry/core";
 import type { OldEntry, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
-import { surplusOf, type Table } from "../table/table.ts";
+import { isSameName, surplusOf, type Table } from "../table/table.ts";
 import { areaUnitOf, withOwnUnit } from "./column-units.ts";
 import { holdersReader } from "./holder-columns.ts";
 import { asDays, headOf, type Mapping, type Read, readerOf, type Source, type TextOf, Unreadable } from "./mapping.ts";
 import { mergeRows, type ReadRow } from "./merge-rows.ts";
 import { moneyProblems } from "./money.ts";
 import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
-import { type GridUnit, gridUnitOf, isOutlineField, readOutline } from "./outlines.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {
@@ -37,8 +36,6 @@ export interface GatherOptions {
   readonly hasHolders?: boolean | undefined;
   /** The decimal mark. Default: inferred from the table. */
   readonly decimal?: DecimalMark | undefined;
-  /** Default: that of the file's coordinate system. */
-  readonly grid?: GridUnit | undefined;
 }
 
 /** @throws USAGE for a column that the table does not have */
@@ -84,7 +81,7 @@ const total =
 function rowReader(
   table: Table,
   mapping: Mapping,
-  { hasHolders = true, decimal, grid = gridUnitOf(table.crs) }: GatherOptions,
+  { hasHolders = true, decimal }: GatherOptions,
 ): (row: Row) => ReadRow | RefusedRow {
   const text = (source: Source | undefined): Read => {
     const read = readerOf(table, source);
@@ -96,10 +93,10 @@ function rowReader(
   const holders = holdersReader(table, text, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
   const entry = entryReader(text, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
-  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => {
-    const read = text(name === "date-of-birth" ? asDays(table, source, true) : source);
-    return [name, isOutlineField(name) && !mapping.isOwn ? (cells) => readOutline(read(cells), grid) : read];
-  });
+  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
+    name,
+    text(name === "date-of-birth" ? asDays(table, source, true) : source),
+  ]);
   const surplus = surplusOf(table);
   return ({ row, cells }) => {
     const named = number(cells);
@@ -112,8 +109,8 @@ function rowReader(
       };
     if (named.length > longest.number) return { row, why: `its number is longer than ${longest.number} characters` };
     try {
-      const extra = surplus(cells);
-      if (extra !== undefined) throw new Unreadable(extra);
+      const fault = surplus(cells) ?? table.faults?.get(row);
+      if (fault !== undefined) throw new Unreadable(fault);
       const values = fields.map(([name, get]) => [name, get(cells)] as const);
       return {
         row,
@@ -145,8 +142,9 @@ function parcelReader(
   decimal: DecimalMark | undefined,
 ): (cells: readonly string[], record: string) => ReadRow["parcel"] {
   const [number, area] = [text(mapping.parcel), text(mapping.area)];
-  const mark =
-    decimal ?? (mapping.area === undefined ? "." : decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
+  const [column = ""] = Array.isArray(mapping.area) ? mapping.area : [];
+  const hasPoint = mapping.area === undefined || table.numeric?.some((name) => isSameName(name, column));
+  const mark = hasPoint ? "." : (decimal ?? decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
   const unit = areaUnitOf(headOf(mapping.area));
   return (cells, record) => {
     const written = withOwnUnit(area(cells), unit);

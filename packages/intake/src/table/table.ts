@@ -2,7 +2,6 @@
  * Reads an office's register file as rows with named columns: CSV in any encoding and with any separator, with title
  * lines above the header, or GeoJSON. The user must specify what cannot be detected reliably.
  */
-import { isAscii } from "node:buffer";
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { type Row, readLines } from "./csv.ts";
 import { isGeoJson, readFeatures } from "./geojson.ts";
@@ -11,10 +10,18 @@ export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   readonly encoding: string;
-  /** Undefined for GeoJSON. */
+  /** Undefined unless it is CSV. */
   readonly separator?: string | undefined;
-  /** The name of the coordinate system, if a GeoJSON file has one. */
+  /** What was read of a file that is not text: `the sheet "Owners"`. */
+  readonly format?: string;
+  /** The coordinate system that the file names or defines. */
   readonly crs?: string | undefined;
+  /** Columns that the file stores as numbers, whose decimal mark is therefore a point. */
+  readonly numeric?: readonly string[];
+  /** Why rows cannot be imported, by their numbers. */
+  readonly faults?: ReadonlyMap<number, string>;
+  /** What a person should know about how the file was read. */
+  readonly notes?: readonly string[];
 }
 
 export interface ReadOptions {
@@ -35,8 +42,11 @@ const longest = 500_000_000;
 export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
   if (bytes.length > longest)
     throw new AttestryError("USAGE_FILE", "The table exceeds 500 MB. Split it, and import the parts one at a time.");
-  if (bytes[0] === 0x50 && bytes[1] === 0x4b)
-    throw new AttestryError("USAGE_FILE", "This is a workbook. Save the sheet as CSV (UTF-8), and import that.");
+  if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3)
+    throw new AttestryError(
+      "USAGE_FILE",
+      "This is a workbook or an archive. Save the sheet as CSV (UTF-8), and use that.",
+    );
   const { encoding, text } = decode(bytes, options.encoding);
   if (isGeoJson(text)) return { ...readFeatures(text), encoding };
   const named = /^sep=(.)\r?\n/.exec(text); // Excel's line that names the separator
@@ -44,17 +54,22 @@ export function readTable(bytes: Uint8Array, options: ReadOptions): Table {
   const separator = options.separator ?? named?.[1];
   const found =
     separator === undefined ? guess(body, options.wanted) : { separator, lines: readLines(body, separator) };
-  const head = headOf(found.lines, options.wanted);
-  const columns = found.lines[head]?.cells.map((cell) => cell.trim()) ?? [];
+  return { ...tableOf(found.lines, options.wanted), encoding, separator: found.separator };
+}
+
+/** Finds the header among the lines. @throws USAGE_FILE */
+export function tableOf(lines: readonly Row[], wanted: readonly string[]): Pick<Table, "columns" | "rows"> {
+  const head = headOf(lines, wanted);
+  const columns = lines[head]?.cells.map((cell) => cell.trim()) ?? [];
   if (columns.length === 0) throw new AttestryError("USAGE_FILE", "The file is empty: it has no row of column names.");
-  const rows = found.lines.slice(head + 1).filter(({ cells }) => cells.some((cell) => cell.trim() !== ""));
-  return { columns, rows, encoding, separator: found.separator };
+  return { columns, rows: lines.slice(head + 1).filter(({ cells }) => cells.some((cell) => cell.trim() !== "")) };
 }
 
 function decode(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
   // Applying a named code page to a Unicode table would garble its names.
   const isNamed =
-    encoding !== undefined && (decoder(encoding).encoding.startsWith("utf-") || isAscii(bytes) || isInCodePage(bytes));
+    encoding !== undefined &&
+    (decoder(encoding).encoding.startsWith("utf-") || bytes.every((byte) => byte < 0x80) || isInCodePage(bytes));
   if (isNamed) return { encoding, text: decodeAs(encoding, bytes) };
   try {
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
@@ -79,12 +94,12 @@ function lineWithout(bytes: Uint8Array): [from: number, to: number] {
 }
 
 /** As a stream: otherwise some versions of Node decode Windows-1252 as ISO 8859-1. */
-function decodeAs(encoding: string, bytes: Uint8Array): string {
+export function decodeAs(encoding: string, bytes: Uint8Array): string {
   const stream = decoder(encoding);
   return stream.decode(bytes, { stream: true }) + stream.decode();
 }
 
-function decoder(encoding: string): TextDecoder {
+export function decoder(encoding: string): TextDecoder {
   try {
     return new TextDecoder(encoding);
   } catch (cause) {
@@ -127,7 +142,7 @@ function usualWidth(lines: readonly Row[]): { width: number; count: number } {
   return { width, count };
 }
 
-function hasHead(lines: readonly Row[], wanted: readonly string[]): boolean {
+export function hasHead(lines: readonly Row[], wanted: readonly string[]): boolean {
   return wanted.length > 0 && lines.slice(0, longestTitle).some(({ cells }) => isHead(cells, wanted));
 }
 
@@ -153,7 +168,7 @@ export function surplusOf({ columns, rows, separator }: Table): (cells: readonly
   const width = Math.max(columns.length, usualWidth(rows).width);
   return (cells) =>
     cells.length > width || cells.slice(named).some((cell) => cell.trim() !== "")
-      ? `it has more cells than the header has names; put a cell with "${separator}" in quotation marks, or name the column`
+      ? `it has more cells than the header has names; ${separator === undefined ? "" : `put a cell with "${separator}" in quotation marks, or `}name the column`
       : undefined;
 }
 

@@ -12,7 +12,12 @@ interface Feature {
 }
 
 /** @throws USAGE_FILE */
-export function readFeatures(text: string): { columns: string[]; rows: Row[]; crs: string | undefined } {
+export function readFeatures(text: string): {
+  columns: string[];
+  rows: Row[];
+  crs: string | undefined;
+  numeric: string[];
+} {
   const { features, crs } = parse(text);
   const names = new Set(features.flatMap(({ properties }) => Object.keys(properties ?? {})));
   const columns = [...names, "geometry"];
@@ -20,7 +25,10 @@ export function readFeatures(text: string): { columns: string[]; rows: Row[]; cr
     row: at + 1,
     cells: [...[...names].map((name) => asText(properties?.[name])), asText(geometry)],
   }));
-  return { columns, rows, crs };
+  const numeric = [...names].filter((name) =>
+    features.every(({ properties }) => typeof properties?.[name] !== "string"),
+  );
+  return { columns, rows, crs, numeric };
 }
 
 function parse(text: string): { readonly features: readonly Feature[]; readonly crs: string | undefined } {

@@ -170,7 +170,6 @@ test("a row that could be misread is refused with its cause", () => {
       /the same mortgage, which may be one or two/,
     ],
     ["number,holder,share,entry,amount\n1,Al,1,,9 EUR", /but not its kind/],
-    ['number,holder,share,outline\n1,Al,1,"POLYGON ((2745000 275000, 1 1))"', /not in degrees.*--grid ft/],
     ["number,name\nY1,Al\nTotal,1", /^3: it is a row of totals/, { hasHolders: false }],
     ["number,dob\n1,25/03/2020\n2,unknown\n3,43894", /^3: its dob "unknown" is not a date/, { hasHolders: false }],
     ["number,entered\n1,25.03.2020\n2,unknown", /^3: its entered "unknown" is not a date/, { hasHolders: false }],
@@ -184,24 +183,4 @@ test("a row that could be misread is refused with its cause", () => {
     ].map(dayOrderOf),
     ["month-day-year", undefined],
   );
-});
-
-test("outlines are stored in degrees or meters, and those of one title together", () => {
-  const polygon = (x: number): string => `"POLYGON ((${x} 0, ${x} 100,1100 0))"`;
-  const text = `number,holder,share,parcel,outline\n1,Al,1,P1,${polygon(1000)}\n1,Al,1,P2,${polygon(2000)}`;
-  assert.deepEqual(JSON.parse(gather(text, { grid: "ft" }).records[0]?.fields?.["outline"] ?? ""), {
-    type: "MultiPolygon",
-    coordinates: [304.8, 609.6].map((x) => [[[x, 0], [x, 30.48], [335.28, 0]]]), // biome-ignore format: one line
-  });
-  const geometry = { type: "Polygon", coordinates: [[[2_600_000, 1_200_000]]] };
-  const features = [{ properties: { number: 1, holder: "Al", share: 1 }, geometry }];
-  const imported = (code: number): number =>
-    gather(
-      JSON.stringify({
-        type: "FeatureCollection",
-        crs: { properties: { name: `urn:ogc:def:crs:EPSG::${code}` } },
-        features,
-      }),
-    ).records.length;
-  assert.deepEqual([2056, 2272].map(imported), [1, 0]);
 });

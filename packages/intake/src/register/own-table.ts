@@ -40,7 +40,7 @@ export function ownColumns(fields: Iterable<string>): string[] {
 export function ownMapping(table: Table): Mapping | undefined {
   // GeoJSON leaves out what is empty everywhere; tables of earlier versions have no currencies.
   const all = Object.values(columns).filter((name) => name !== columns.currency);
-  const needed: Column[] = table.separator === undefined ? ["number", "state"] : all;
+  const needed: Column[] = table.separator === undefined && table.format === undefined ? ["number", "state"] : all;
   if (!needed.every((name) => table.columns.includes(name))) return undefined;
   const known = Object.entries(columns).filter(([, name]) => table.columns.includes(name));
   const fields = table.columns.filter((name) => name.startsWith(fieldPrefix));

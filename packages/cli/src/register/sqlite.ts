@@ -1,0 +1,29 @@
+/** Opens a GeoPackage with Node's SQLite, which reads only files: from a private copy, since it may come out of an archive. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Database } from "@attestry/intake";
+
+export async function openDatabase(bytes: Uint8Array): Promise<Database> {
+  const { DatabaseSync } = await import("node:sqlite");
+  const folder = mkdtempSync(join(tmpdir(), "attestry-"));
+  const remove = (): void => rmSync(folder, { recursive: true, force: true });
+  try {
+    writeFileSync(join(folder, "map.gpkg"), bytes);
+    const database = new DatabaseSync(join(folder, "map.gpkg"), {
+      readOnly: true,
+      readBigInts: true,
+      returnArrays: true,
+    });
+    return {
+      rows: (sql) => database.prepare(sql).all() as unknown as unknown[][],
+      close() {
+        database.close();
+        remove();
+      },
+    };
+  } catch (error) {
+    remove();
+    throw error;
+  }
+}

@@ -1,0 +1,72 @@
+/** ZIP archives (PKWARE's APPNOTE), with limits on what they unpack to. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type UnzipFileInfo, unzipSync, ZipPassThrough } from "fflate";
+import { damaged } from "./kinds.ts";
+
+const mostFiles = 10_000;
+/** Bytes that are unpacked from one archive. */
+const mostUnpacked = 500_000_000;
+
+export interface Archive {
+  /** Without folders, and without what macOS adds. */
+  readonly names: readonly string[];
+  /** @throws USAGE_FILE */
+  unpack(names: readonly string[]): Record<string, Uint8Array>;
+}
+
+/** @throws USAGE_FILE */
+export function openArchive(bytes: Uint8Array): Archive {
+  const files: UnzipFileInfo[] = [];
+  unzip(bytes, (file) => {
+    if (files.push(file) > mostFiles) throw tooLarge(`has more than ${mostFiles.toLocaleString("en")} files`);
+    return false;
+  });
+  const { checksums, isEncrypted } = readDirectory(bytes, files.length);
+  if (isEncrypted) throw new AttestryError("USAGE_FILE", "The archive has a password. Pack it again without one.");
+  return {
+    names: files.map(({ name }) => name).filter((name) => !/\/$|(^|\/)(__MACOSX\/|\._)/.test(name)),
+    unpack(names) {
+      // No file is unpacked beyond its declared size, so one that lies about it fails its checksum.
+      const wanted = files.filter(({ name }) => names.includes(name));
+      const sizes = wanted.map(({ size, originalSize }) => Math.max(size, originalSize, originalSize >>> 0)); // it may be signed
+      const total = sizes.reduce((sum, size) => sum + size, 0);
+      if (total > mostUnpacked) throw tooLarge(`unpacks to more than ${mostUnpacked / 1e6} MB`);
+      if (wanted.some(({ compression }) => compression !== 0 && compression !== 8))
+        throw new AttestryError("USAGE_FILE", "The archive has an unusual compression. Pack it again with Deflate.");
+      const unpacked = unzip(bytes, ({ name }) => names.includes(name));
+      if (!Object.values(unpacked).every((file) => checksums.has(checksumOf(file)))) throw damaged("archive");
+      return unpacked;
+    },
+  };
+}
+
+function unzip(bytes: Uint8Array, filter: (file: UnzipFileInfo) => boolean): Record<string, Uint8Array> {
+  try {
+    return unzipSync(bytes, { filter });
+  } catch (error) {
+    throw isAttestryError(error) ? error : damaged("archive", error);
+  }
+}
+
+function tooLarge(how: string): AttestryError {
+  return new AttestryError("USAGE_FILE", `The archive ${how}. Split it, and import the parts one at a time.`);
+}
+
+/** What fflate does not report of the central directory (§4.3.12), which ends the archive. */
+function readDirectory(bytes: Uint8Array, count: number): { checksums: Set<number>; isEncrypted: boolean } {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const headers: number[] = [];
+  for (let at = bytes.length - 46; at >= 0 && headers.length < count; at--)
+    if (view.getUint32(at, true) === 0x02014b50) headers.push(at);
+  return {
+    checksums: new Set(headers.map((at) => view.getInt32(at + 16, true))),
+    isEncrypted: headers.some((at) => (view.getUint8(at + 8) & 1) === 1),
+  };
+}
+
+function checksumOf(file: Uint8Array): number {
+  const stream = new ZipPassThrough("");
+  stream.ondata = (): void => {};
+  stream.push(file, true);
+  return stream.crc | 0;
+}

@@ -1,0 +1,113 @@
+/**
+ * The attributes of a shapefile: a dBASE III table. The usual libraries round long parcel numbers, return deleted rows,
+ * and move dates by the time zone; here every cell stays text.
+ */
+import { AttestryError } from "@attestry/core";
+import { decodeAs, decoder, type Table } from "../table/table.ts";
+import { damaged } from "./kinds.ts";
+
+interface Field {
+  readonly name: Uint8Array;
+  readonly type: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface CodePage {
+  /** The user's choice. */
+  readonly encoding?: string | undefined;
+  /** The text of the .cpg file. */
+  readonly declared?: string | undefined;
+}
+
+/** Rows keep their numbers when earlier ones are deleted; `count` includes those. @throws USAGE, USAGE_FILE */
+export function readDbase(bytes: Uint8Array, codePage: CodePage): Table & { readonly count: number } {
+  if (bytes.length < 33) throw damaged(".dbf file");
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const [count, start, width] = [view.getUint32(4, true), view.getUint16(8, true), view.getUint16(10, true)];
+  const all = readFields(bytes.subarray(0, start));
+  if (start + count * width > bytes.length || (all.at(-1)?.to ?? 1) > width) throw damaged(".dbf file");
+  const fields = all.filter(({ type }) => "CNFDL".includes(type));
+  const lines = Array.from({ length: count }, (_, at) => bytes.subarray(start + at * width, start + (at + 1) * width));
+  const { encoding, notes } = chooseEncoding(lines, fields, view.getUint8(29), codePage);
+  const stream = decoder(encoding);
+  const read = (part: Uint8Array): string =>
+    (stream.decode(part, { stream: true }) + stream.decode()).replace(/\0.*/s, "").trim();
+  const rows = lines.flatMap((line, at) =>
+    line[0] === 0x2a // deleted
+      ? []
+      : { row: at + 1, cells: fields.map(({ type, from, to }) => textOf(type, read(line.subarray(from, to)))) },
+  );
+  const broken = rows.find(({ cells }) => cells.some((cell) => cell.includes("\ufffd")));
+  if (broken) notes.push(`Row ${broken.row} is the first with a character that is cut off or not in ${encoding}.`);
+  const skipped = all.filter((field) => !fields.includes(field)).map(({ name }) => read(name));
+  if (skipped.length > 0) notes.push(`Columns of memos or binary values are not read: ${skipped.join(", ")}.`);
+  const columns = fields.map(({ name }) => read(name));
+  const numeric = columns.filter((_, at) => "NF".includes(fields[at]?.type ?? "C"));
+  return { columns, rows, numeric, notes, encoding, count, format: `a dBASE table (${encoding})` };
+}
+
+function readFields(header: Uint8Array): Field[] {
+  const fields: Field[] = [];
+  for (let at = 32; at + 32 <= header.length && header[at] !== 0x0d; at += 32) {
+    const [from, type] = [fields.at(-1)?.to ?? 1, String.fromCharCode(header[at + 11] ?? 0)];
+    fields.push({ name: header.subarray(at, at + 11), type, from, to: from + (header[at + 16] ?? 0) });
+  }
+  return fields;
+}
+
+function textOf(type: string, text: string): string {
+  if (type === "C") return text;
+  if (/^(\*+|\?)$/.test(text) || (type === "D" && Number(text) === 0)) return ""; // no value
+  if (type === "D") return text.replace(/^(\d{4})(\d\d)(\d\d)$/, "$1-$2-$3");
+  if (/^-?\d+(\.0*)?$/.test(text)) return text.replace(/\.0*$/, "");
+  return text === "" || Number.isNaN(Number(text)) ? text : String(Number(Number(text).toPrecision(15)));
+}
+
+/** By the header's language driver. */
+const drivers: Readonly<Record<number, string>> = { 3: "1252", 19: "932", 87: "1252", 88: "1252", 89: "1252", 200: "1250", 201: "1251" }; // biome-ignore format: a table
+const asianPages: Readonly<Record<string, string>> = { 932: "shift_jis", 936: "gbk", 949: "euc-kr", 950: "big5" };
+
+function chooseEncoding(
+  lines: readonly Uint8Array[],
+  fields: readonly Field[],
+  driver: number,
+  { encoding, declared }: CodePage,
+): { encoding: string; notes: string[] } {
+  const stated = declared === undefined ? undefined : labelOf(declared);
+  if (encoding === undefined && stated !== undefined) return { encoding: stated, notes: [] };
+  const other = [...fields.map(({ name }) => name), ...lines].find((line) => !isUtf8(line));
+  if (other === undefined) return { encoding: "utf-8", notes: [] };
+  if (encoding !== undefined) return { encoding, notes: [] };
+  const named = labelOf(drivers[driver] ?? "");
+  const sample = decodeAs(named ?? "windows-1252", other).match(/[^\s\0]*[^\0-\x7f][^\s\0]*/)?.[0];
+  const advice = `a word reads "${sample}". If that is wrong, name the right encoding with --encoding.`;
+  if (named !== undefined) return { encoding: named, notes: [`The .dbf file says that it is in ${named}: ${advice}`] };
+  const message = `The .dbf file is not in UTF-8, and no .cpg file names its encoding. With --encoding windows-1252 ${advice}`;
+  throw new AttestryError("USAGE_FILE", message);
+}
+
+/** Undefined for a code page that is unknown here. */
+function labelOf(declared: string): string | undefined {
+  const name = declared.trim().replace(/^(ANSI|CP|windows)[ -]?/i, "");
+  const label = name
+    .replace(/^(ISO.?)?8859.?/i, "iso-8859-")
+    .replace(/^(125\d|874)$/, "windows-$1")
+    .replace("65001", "utf-8");
+  try {
+    return new TextDecoder(asianPages[name] ?? label).encoding;
+  } catch {
+    return undefined;
+  }
+}
+
+const strict = new TextDecoder("utf-8", { fatal: true });
+
+function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    strict.decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,96 @@
+/** GeoPackage (OGC 12-128): one layer is the table, and its geometry is the column "geometry". */
+import { isAttestryError } from "@attestry/core";
+import type { Table } from "../table/table.ts";
+import { chooseOne, damaged, unreadKind } from "./kinds.ts";
+
+/** SQLite, which Node has and a browser must load. */
+export interface Database {
+  /** Integers are bigints. */
+  rows(sql: string): Iterable<readonly unknown[]>;
+  close(): void;
+}
+
+export type OpenDatabase = (bytes: Uint8Array) => Promise<Database>;
+
+/** @throws USAGE, USAGE_FILE */
+export async function readGeoPackage(bytes: Uint8Array, open: OpenDatabase, layer: string | undefined): Promise<Table> {
+  const database = await open(bytes);
+  try {
+    return readLayer(database, layer);
+  } catch (error) {
+    throw isAttestryError(error) ? error : damaged("GeoPackage", error);
+  } finally {
+    database.close();
+  }
+}
+
+function readLayer({ rows: select }: Database, named: string | undefined): Table {
+  const firsts = (sql: string): string[] => Array.from(select(sql), ([value]) => String(value));
+  // Views are never read: they are programs, which need not end.
+  const tables = firsts("SELECT name FROM sqlite_master WHERE type = 'table'");
+  if (!["gpkg_contents", "gpkg_spatial_ref_sys"].every((name) => tables.includes(name)))
+    throw unreadKind("an SQLite database, but not a GeoPackage");
+  const layers = firsts("SELECT table_name FROM gpkg_contents WHERE data_type IN ('features', 'attributes')").filter(
+    (name) => tables.includes(name) && name !== "layer_styles", // QGIS keeps its colours there
+  );
+  if (layers.length === 0) throw unreadKind("a GeoPackage without a table of features");
+  const layer = chooseOne("layer", layers, named);
+  const systems = `SELECT table_name, column_name, organization, organization_coordsys_id, definition
+    FROM gpkg_geometry_columns LEFT JOIN gpkg_spatial_ref_sys USING (srs_id)`;
+  const [, shape, authority, code, definition] =
+    (tables.includes("gpkg_geometry_columns") && [...select(systems)].find(([name]) => name === layer)) || [];
+  // "fid" only counts the rows.
+  const described = [...select(`PRAGMA table_info(${quote(layer)})`)].filter(
+    ([, name]) => name !== shape && name !== "fid",
+  );
+  const names = described.map(([, name]) => String(name));
+  const selected = [...names, ...(shape === undefined ? [] : [String(shape)])].map(quote);
+  const rows = Array.from(select(`SELECT ${selected.join(", ")} FROM ${quote(layer)}`), (values, at) => ({
+    row: at + 1,
+    cells: values.map((value, column) =>
+      value instanceof Uint8Array ? (column === names.length ? readGeometry(value) : "") : String(value ?? ""),
+    ),
+  }));
+  const wkt = /^[A-Z]+\[/.test(String(definition)) ? String(definition) : undefined;
+  return {
+    columns: shape === undefined ? names : [...names, "geometry"],
+    rows,
+    numeric: names.filter((_, at) => /REAL|DOUBLE|FLOAT/i.test(String(described[at]?.[2]))),
+    crs: wkt ?? (String(authority).toUpperCase() === "EPSG" ? `EPSG:${code}` : undefined),
+    encoding: "Unicode",
+    format: `the layer "${layer}"`,
+  };
+}
+
+function quote(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}
+
+/** §2.1.3: a header with an optional envelope, then well-known binary. Returns GeoJSON, or the name of another shape. */
+function readGeometry(blob: Uint8Array): string {
+  const view = new DataView(blob.buffer, blob.byteOffset, blob.length);
+  const flags = view.getUint8(3);
+  if (flags & 0x10) return ""; // empty
+  let at = 8 + ([0, 32, 48, 48, 64][(flags >> 1) & 7] ?? blob.length);
+  const skip = (length: number): number => {
+    at += length;
+    return at - length;
+  };
+  const read = (): { readonly type: string; readonly coordinates?: unknown } => {
+    const isLittle = view.getUint8(skip(1)) === 1;
+    const code = view.getUint32(skip(4), isLittle);
+    const width = 8 * ([2, 3, 3, 4][Math.floor(code / 1000)] ?? 2); // with heights or measures
+    const list = <T>(one: () => T): T[] => {
+      const items: T[] = [];
+      for (let left = view.getUint32(skip(4), isLittle); left > 0; left--) items.push(one());
+      return items;
+    };
+    const point = (): number[] => [view.getFloat64(at, isLittle), view.getFloat64(skip(width) + 8, isLittle)];
+    const type = shapes[code % 1000] ?? "Geometry";
+    if (type === "Polygon") return { type, coordinates: list(() => list(point)) };
+    return type === "MultiPolygon" ? { type, coordinates: list(() => read().coordinates) } : { type };
+  };
+  return JSON.stringify(read());
+}
+
+const shapes = ["Geometry", "Point", "LineString", "Polygon", "MultiPoint", "MultiLineString", "MultiPolygon", "GeometryCollection", "CircularString", "CompoundCurve", "CurvePolygon", "MultiCurve", "MultiSurface"]; // biome-ignore format: a list of words

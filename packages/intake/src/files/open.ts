@@ -1,0 +1,43 @@
+/** Reads a file of any kind as a table. The library for a kind is loaded when such a file comes. */
+import { type ReadOptions, readTable, type Table } from "../table/table.ts";
+import type { OpenDatabase } from "./geopackage.ts";
+import { chooseOne, kindOf, unreadArchive, unreadKind } from "./kinds.ts";
+
+export interface OpenOptions extends ReadOptions {
+  /** Of a workbook that has several. */
+  readonly sheet?: string | undefined;
+  /** Of a GeoPackage or an archive that has several. */
+  readonly layer?: string | undefined;
+  readonly openDatabase: OpenDatabase;
+}
+
+/** @throws USAGE, USAGE_FILE */
+export async function openTable(bytes: Uint8Array, options: OpenOptions, isUnpacked = false): Promise<Table> {
+  switch (kindOf(bytes)) {
+    case "text":
+      return readTable(bytes, options);
+    case "dbase":
+      return (await import("./dbase.ts")).readDbase(bytes, options);
+    case "geopackage":
+      return (await import("./geopackage.ts")).readGeoPackage(bytes, options.openDatabase, options.layer);
+    case "archive":
+      return openArchived(bytes, options, isUnpacked);
+  }
+}
+
+/** An archive's tables and maps. Text files beside a map are usually its description. */
+const endings = [/\.(shp|gpkg|geojson)$/i, /\.(xlsx|csv|tsv|dbf)$/i, /\.(json|txt)$/i];
+
+async function openArchived(bytes: Uint8Array, options: OpenOptions, isUnpacked: boolean): Promise<Table> {
+  const archive = (await import("./archive.ts")).openArchive(bytes);
+  if (archive.names.includes("xl/workbook.xml")) return (await import("./workbook.ts")).readWorkbook(archive, options);
+  if (isUnpacked) throw unreadKind("an archive within an archive", "Unpack the outer one.");
+  const paths = endings.map((ending) => archive.names.filter((name) => ending.test(name))).find(({ length }) => length);
+  if (paths === undefined) throw unreadArchive(archive.names);
+  const short = paths.map((path) => path.replace(/^.*\/|\.\w+$/g, ""));
+  const layers = new Set(short).size === paths.length ? short : paths;
+  const path = paths[paths.length === 1 ? 0 : layers.indexOf(chooseOne("layer", layers, options.layer))] as string;
+  if (/\.shp$/i.test(path)) return (await import("./shapefile.ts")).readShapefile(archive, path, options.encoding);
+  const inner = paths.length === 1 ? options : { ...options, layer: undefined };
+  return openTable(archive.unpack([path])[path] as Uint8Array, inner, true);
+}

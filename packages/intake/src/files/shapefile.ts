@@ -1,0 +1,41 @@
+/** Zipped shapefiles (Esri's technical description of 1998): the attributes are columns, and the shape is "geometry". */
+import { AttestryError } from "@attestry/core";
+import { parseShp } from "shpjs";
+import type { Table } from "../table/table.ts";
+import type { Archive } from "./archive.ts";
+import { readDbase } from "./dbase.ts";
+import { damaged } from "./kinds.ts";
+
+/** @param path of the .shp file in the archive @throws USAGE, USAGE_FILE */
+export function readShapefile(archive: Archive, path: string, encoding: string | undefined): Table {
+  const nameOf = (ending: string): string | undefined =>
+    archive.names.find((name) => name.toLowerCase() === `${path.slice(0, -3)}${ending}`.toLowerCase());
+  const names = ["shp", "dbf", "prj", "cpg"].map(nameOf);
+  const files = archive.unpack(names.filter((name) => name !== undefined));
+  const [shp, dbf, prj, cpg] = names.map((name) => (name === undefined ? undefined : files[name]));
+  if (shp === undefined || dbf === undefined)
+    throw new AttestryError("USAGE_FILE", `The archive has ${path}, but not its .dbf file. Add that, and its .prj.`);
+  const text = (bytes: Uint8Array | undefined): string | undefined =>
+    new TextDecoder().decode(bytes).trim() || undefined;
+  const { count, ...table } = readDbase(dbf, { encoding, declared: text(cpg) });
+  const shapes = readShapes(shp);
+  if (shapes.length !== count) {
+    const message = `${path} has ${shapes.length} shapes, and its .dbf file ${count} rows. Save the layer again.`;
+    throw new AttestryError("USAGE_FILE", message);
+  }
+  return {
+    ...table,
+    columns: [...table.columns, "geometry"],
+    rows: table.rows.map(({ row, cells }) => ({ row, cells: [...cells, shapes[row - 1] ?? ""] })),
+    crs: text(prj),
+    format: `the shapefile ${path} (${table.encoding})`,
+  };
+}
+
+function readShapes(shp: Uint8Array): string[] {
+  try {
+    return parseShp(shp).map((one) => (one ? JSON.stringify({ type: one.type, coordinates: one.coordinates }) : ""));
+  } catch (error) {
+    throw damaged(".shp file", error);
+  }
+}

@@ -1,0 +1,119 @@
+/** Workbooks (.xlsx, ECMA-376): one sheet is the table, and its rows keep their numbers. */
+import { AttestryError } from "@attestry/core";
+import { strFromU8, strToU8, zipSync } from "fflate";
+import readSheets from "read-excel-file/universal";
+import type { Row } from "../table/csv.ts";
+import { hasHead, type Table, tableOf } from "../table/table.ts";
+import type { Archive } from "./archive.ts";
+import { chooseOne, damaged } from "./kinds.ts";
+
+/** Empty cells count too: one value in a sheet's far corner would fill the memory. */
+const mostCells = 50_000_000;
+
+interface Numeral {
+  readonly digits: string;
+}
+
+/** @throws USAGE, USAGE_FILE */
+export async function readWorkbook(
+  archive: Archive,
+  { sheet, wanted }: { readonly sheet?: string | undefined; readonly wanted: readonly string[] },
+): Promise<Table> {
+  const parts = prepare(archive.unpack(archive.names.filter((name) => /\.(xml|rels)$/.test(name))));
+  const packed = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
+  const all = await readSheets<Numeral>(packed, { trim: false, parseNumber: (digits) => ({ digits }) }).catch(
+    (error: unknown) => Promise.reject(damaged("workbook", error)),
+  );
+  const sheets = all
+    .map(({ sheet: name, data }) => ({ name, data, lines: data.flatMap(lineOf) }))
+    .filter(({ lines }) => lines.length > 0);
+  if (sheets.length === 0) throw new AttestryError("USAGE_FILE", "The workbook is empty.");
+  const fitting = sheet === undefined ? sheets.filter(({ lines }) => hasHead(lines, wanted)) : [];
+  const names = (fitting.length > 0 ? fitting : sheets).map(({ name }) => name);
+  const name = chooseOne("sheet", names, sheet);
+  const { data = [], lines = [] } = sheets.find((one) => one.name === name) ?? {};
+  const { columns, rows } = tableOf(lines, wanted);
+  const numeric = columns.filter((_, at) => rows.every(({ row }) => typeof data[row - 1]?.[at] !== "string"));
+  return { columns, rows, numeric, encoding: "Unicode", format: `the sheet "${name}"` };
+}
+
+function lineOf(values: readonly unknown[], at: number): Row[] {
+  const cells = values.map(textOf);
+  return cells.some((cell) => cell.trim() !== "") ? [{ row: at + 1, cells }] : [];
+}
+
+function textOf(value: unknown): string {
+  if (value === null || value === undefined) return "";
+  if (value instanceof Date) return (value.toJSON() ?? "").replace(/(T00:00:00)?\.\d+Z$/, "").replace("T", " ");
+  if (typeof value !== "object") return String(value);
+  // Spreadsheets keep 15 digits. A longer number has lost its last ones, and must not look whole.
+  const number = Number(Number((value as Numeral).digits).toPrecision(15));
+  return Math.abs(number) < 1e15 ? String(number) : number.toExponential().toUpperCase();
+}
+
+/**
+ * Turns into text the cells that the library would read differently from how they look: errors such as #N/A, which it
+ * takes for empty, and numbers whose format adds zeros or dashes, as in 02-022-003.
+ */
+function prepare(parts: Record<string, Uint8Array>): Record<string, Uint8Array> {
+  const patterns = digitPatterns(strFromU8(parts["xl/styles.xml"] ?? new Uint8Array()));
+  let cells = 0;
+  for (const [name, bytes] of Object.entries(parts)) {
+    if (!/worksheets\/[^/]+\.xml$/.test(name)) continue;
+    const xml = strFromU8(bytes);
+    cells += countCells(xml);
+    if (cells > mostCells)
+      throw new AttestryError("USAGE_FILE", "The workbook spans more than 50 million cells. Save the sheet as CSV.");
+    const [, formula] =
+      /<c (?![^<>]*t="str")[^<>]*?\br="(\w+)"[^<>]*><f\b[^<>]*>[^<]*<\/f>(?:<v ?\/>|<v><\/v>|<\/c>)/.exec(xml) ?? [];
+    if (formula !== undefined)
+      throw new AttestryError(
+        "USAGE_FILE",
+        `The formula in ${formula} has no result yet. Open the workbook, and save it.`,
+      );
+    if (!patterns.some(Boolean) && !xml.includes(' t="e"')) continue;
+    const shown = xml.replace(
+      /<c ([^<>]*)>(<f\b[^<>]*(?:\/>|>[^<]*<\/f>))?<v>([^<]*)<\/v>/g,
+      (cell, about, _, value) => {
+        const type = /\bt="(\w+)"/.exec(about)?.[1] ?? "n";
+        const pattern = type === "n" && /^\d{1,15}$/.test(value) && patterns[Number(/\bs="(\d+)"/.exec(about)?.[1])];
+        if (!pattern && type !== "e") return cell;
+        return `<c ${about.replace(/\bt="\w+"/, "")} t="str"><v>${pattern ? fill(pattern, value) : value}</v>`;
+      },
+    );
+    parts[name] = strToU8(shown);
+  }
+  return parts;
+}
+
+/** By style: its number format, if that has only zeros and separators (§18.8.31). */
+function digitPatterns(styles: string): (string | undefined)[] {
+  const idOf = (tag: string): string | undefined => /numFmtId="(\d+)"/.exec(tag)?.[1];
+  const formats = styles.match(/<numFmt [^<>]*>/g) ?? [];
+  const codes = new Map(formats.map((tag) => [idOf(tag), /formatCode="([^"]*)"/.exec(tag)?.[1] ?? ""]));
+  const ofCells = styles.slice(styles.indexOf("<cellXfs"), styles.indexOf("</cellXfs>"));
+  return (ofCells.match(/<xf\b[^<>]*>/g) ?? []).map((tag) => {
+    const code = codes.get(idOf(tag)) ?? "";
+    return /^0([0 -]|\\[-./ ]|&quot;[-./ ]&quot;)+$/.test(code) ? code.replace(/\\|&quot;/g, "") : undefined;
+  });
+}
+
+function fill(pattern: string, value: string): string {
+  const digits = [...value.padStart(pattern.replace(/[^0]/g, "").length, "0")];
+  const shown = [...pattern].reverse().map((sign) => (sign === "0" ? digits.pop() : sign));
+  return digits.join("") + shown.reverse().join("");
+}
+
+/** The size of the rectangle that holds all values. */
+function countCells(xml: string): number {
+  let [width, height] = [1, 0];
+  for (const [, letters = "", row] of xml.matchAll(
+    /<(?:\w+:)?(?:c|row)\s[^<>]*?\br=["']([A-Z]*)(\d+)["'][^<>]*(?<!\/)>/g,
+  )) {
+    let column = 0;
+    for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
+    width = Math.max(width, column);
+    height = Math.max(height, Number(row));
+  }
+  return width * height;
+}

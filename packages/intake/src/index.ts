@@ -1,0 +1,12 @@
+/** Reads an office's tables and maps as records to import. The command line and the portal share it. */
+export type { Database } from "./files/geopackage.ts";
+export { encodeCell } from "./register/cell.ts";
+export { type Mapping, mappingJson, parseMapping } from "./register/mapping.ts";
+export { moneyProblems } from "./register/money.ts";
+export type { DecimalMark } from "./register/numbers.ts";
+export { type OwnRow, ownColumns, rowsOf } from "./register/own-table.ts";
+export { chooseMapping, type ImportWarning, planImport, readFiles } from "./register/plan.ts";
+export type { GatheredRecord, RefusedRow } from "./register/records.ts";
+export { acceptedOf, type Outcome, sampleOf, sendRecords } from "./register/send.ts";
+export { parseShare, type Share } from "./register/share.ts";
+export { isSameName, readTable, type Table } from "./table/table.ts";

@@ -1,0 +1,32 @@
+/** Converts a survey's coordinates to longitude and latitude on WGS 84, which GeoJSON has (RFC 7946 §4). */
+import { AttestryError } from "@attestry/core";
+import proj4 from "proj4";
+import type { Point } from "./polygons.ts";
+
+export interface Conversion {
+  /** To eight decimals, about a millimeter. Not finite for a point outside the system. */
+  convert(point: Point): Point;
+  /** Whether the system lies on an older ellipsoid, and nothing says how far that is from WGS 84. */
+  readonly lacksShift: boolean;
+}
+
+/** @param crs an EPSG code, the text of a .prj file, or a PROJ string @throws USAGE */
+export async function conversionFrom(crs: string): Promise<Conversion> {
+  const [, code] =
+    /^(?:.*EPSG[:/][\d.]*[:/]|EPSG:)?(\d+)$/i.exec(crs) ?? /AUTHORITY\["EPSG","(\d+)"\]\]$/.exec(crs) ?? [];
+  // The list knows the shifts of datums, which the files' own definitions mostly leave out.
+  const listed = code === undefined ? undefined : (await import("proj4-list")).default[`EPSG:${code}`]?.[1];
+  try {
+    const from = new proj4.Proj(listed ?? crs);
+    const { forward } = proj4(from, proj4.WGS84);
+    const { a, datum } = from as unknown as { a: number; datum: { datum_params?: readonly number[] } };
+    const convert = ([x, y]: Point): Point => {
+      const [east = Number.NaN, north = Number.NaN] = forward([x, y]);
+      return [Math.round(east * 1e8) / 1e8, Math.round(north * 1e8) / 1e8];
+    };
+    return { convert, lacksShift: Math.abs(a - 6_378_137) > 3 && !datum.datum_params?.some(Boolean) };
+  } catch (cause) {
+    const message = `The coordinate system "${crs.slice(0, 60)}" is not known. Name it with --crs: an EPSG code such as EPSG:2272, or its definition from a .prj file.`;
+    throw new AttestryError("USAGE", message, { cause });
+  }
+}

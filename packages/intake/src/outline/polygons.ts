@@ -1,0 +1,76 @@
+/** Outlines as cells hold them: GeoJSON geometries (RFC 7946), or well-known text (OGC 06-103r4 §7). */
+
+export type Point = readonly [x: number, y: number];
+/** The outer ring, then its holes. Each ring ends with its first point. */
+export type Polygon = readonly (readonly Point[])[];
+
+export type Shape =
+  | { readonly kind: "area"; readonly polygons: readonly Polygon[]; readonly crs?: string | undefined }
+  /** A point, a line, or a description in words. */
+  | { readonly kind: "other" }
+  | { readonly kind: "unreadable"; readonly why: string };
+
+const wellKnown = /^(?:SRID=(\d+);)?\s*(MULTI)?POLYGON\s*(?:ZM?|M)?\s*(\(.*|EMPTY)$/is;
+const curved = /^(SRID=\d+;|\{"type":")?\s*(CurvePolygon|MultiSurface)/i;
+
+export function isWellKnownText(cell: string): boolean {
+  return wellKnown.test(cell) || curved.test(cell);
+}
+
+export function readShape(cell: string): Shape {
+  if (curved.test(cell))
+    return {
+      kind: "unreadable",
+      why: "its outline has arcs; convert them to lines, as ogr2ogr -nlt CONVERT_TO_LINEAR does",
+    };
+  const [, code, multi, body] = wellKnown.exec(cell) ?? [];
+  if (body === undefined && !/^\{\s*"/.test(cell)) return { kind: "other" };
+  try {
+    const polygons = body === undefined ? polygonsOf(JSON.parse(cell)) : readBody(body, multi !== undefined);
+    if (polygons.length === 0) return { kind: "other" };
+    return { kind: "area", polygons: polygons.map(checkPolygon), crs: Number(code) > 0 ? `EPSG:${code}` : undefined };
+  } catch {
+    return { kind: "unreadable", why: "its outline is cut off, or is not made of closed rings of points" };
+  }
+}
+
+function readBody(body: string, isMulti: boolean): unknown[] {
+  if (!body.startsWith("(")) return [];
+  const points = body.replace(/[^\s(),][^(),]*/g, (point) => JSON.stringify(point.trim().split(/\s+/).map(Number)));
+  const lists = JSON.parse(points.replaceAll("(", "[").replaceAll(")", "]")) as unknown[];
+  return isMulti ? lists : [lists];
+}
+
+function polygonsOf(geometry: unknown): unknown[] {
+  const {
+    type,
+    coordinates,
+    geometries = [],
+  } = geometry as { type?: unknown; coordinates?: unknown[]; geometries?: unknown[] };
+  if (type === "Polygon") return coordinates?.length === 0 ? [] : [coordinates];
+  return type === "MultiPolygon" ? [...(coordinates as unknown[])] : geometries.flatMap(polygonsOf);
+}
+
+/** Leaves out heights. @throws for anything but closed rings */
+function checkPolygon(polygon: unknown): Polygon {
+  const rings = (polygon as Point[][]).map((ring) => ring.map(([x, y]): Point => [x, y]));
+  const isRing = (ring: readonly Point[]): boolean =>
+    ring.length > 3 &&
+    ring.every(([x, y]) => Number.isFinite(x) && Number.isFinite(y)) &&
+    String(ring[0]) === String(ring.at(-1));
+  if (rings.length === 0 || !rings.every(isRing)) throw new RangeError("not a polygon");
+  return rings;
+}
+
+export function writePolygons(polygons: readonly Polygon[]): string {
+  const [first, ...more] = polygons;
+  return JSON.stringify(
+    more.length === 0 ? { type: "Polygon", coordinates: first } : { type: "MultiPolygon", coordinates: polygons },
+  );
+}
+
+export function isInDegrees(polygons: readonly Polygon[]): boolean {
+  return polygons.every((rings) =>
+    rings.every((ring) => ring.every(([x, y]) => Math.abs(x) <= 180 && Math.abs(y) <= 90)),
+  );
+}

@@ -1,0 +1,68 @@
+/** Joins a table of owners to a file of parcels: each owner's row gains the columns of its parcel. */
+import { AttestryError } from "@attestry/core";
+import { joinOutlines } from "../outline/column.ts";
+import { isWellKnownText } from "../outline/polygons.ts";
+import type { Row } from "../table/csv.ts";
+import { isSameName, type Table } from "../table/table.ts";
+
+export interface Joined {
+  /** Rows keep the numbers of the table of owners. One whose parcel is missing is among the `faults`. */
+  readonly table: Table;
+  /** Parcels that no row names. */
+  readonly unowned: readonly { readonly row: number; readonly number: string }[];
+}
+
+/** @param on "APN", or "APN=PARCEL_ID" if the files name the column differently @throws USAGE */
+export function joinParcels(owners: Table, parcels: Table, on: string | undefined): Joined {
+  const [left, right] = findKeys(owners, parcels, on);
+  const keyOf = ({ cells }: Row, at: number): string => cells[at]?.trim().toUpperCase() ?? "";
+  const byKey = Map.groupBy(parcels.rows, (row) => keyOf(row, right));
+  const named = new Set(owners.rows.map((row) => keyOf(row, left)).filter((key) => key !== "" && byKey.has(key)));
+  if (named.size === 0) {
+    const like = (table: Table, at: number): string => `${table.columns[at]} has "${table.rows[0]?.cells[at] ?? ""}"`;
+    const message = `No row names a parcel of the other file: ${like(owners, left)}, and the parcels' ${like(parcels, right)}. Write both alike, or choose other columns with --on.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const isTaken = (name: string): boolean => owners.columns.some((column) => isSameName(column, name));
+  const renamed = (name: string): string => (isTaken(name) ? `parcels: ${name}` : name);
+  const added = [...parcels.columns.entries()].filter(([at, name]) => at !== right || !isTaken(name));
+  const faults = new Map(owners.faults);
+  const rows = owners.rows.map((row) => {
+    const key = keyOf(row, left);
+    const parts = (key !== "" && byKey.get(key)) || [];
+    if (parts.length === 0) faults.set(row.row, `the file of parcels has no ${parcels.columns[right]} "${key}"`);
+    const long = parts.find(({ cells }) => cells.slice(parcels.columns.length).some((cell) => cell.trim() !== ""));
+    if (long) faults.set(row.row, `row ${long.row} of the file of parcels has more cells than its header`);
+    const own = owners.columns.map((_, at) => row.cells[at] ?? "");
+    const surplus = row.cells.slice(own.length);
+    return { ...row, cells: [...own, ...added.map(([at, name]) => cellOf(parts, at, name)), ...surplus] };
+  });
+  const table = {
+    ...owners,
+    columns: [...owners.columns, ...added.map(([, name]) => renamed(name))],
+    rows,
+    faults,
+    numeric: [...(owners.numeric ?? []), ...(parcels.numeric ?? []).map(renamed)],
+    notes: [...(owners.notes ?? []), ...(parcels.notes ?? [])],
+    crs: parcels.crs ?? owners.crs,
+  };
+  const rest = parcels.rows.filter((row) => !named.has(keyOf(row, right)));
+  return { table, unowned: rest.map((row) => ({ row: row.row, number: keyOf(row, right) })) };
+}
+
+/** A parcel may be drawn in several parts. Where their values differ, all are kept, so that none passes for the whole. */
+function cellOf(parts: readonly Row[], at: number, name: string): string {
+  const values = [...new Set(parts.map(({ cells }) => cells[at]?.trim() ?? ""))].filter((value) => value !== "");
+  if (values.length < 2) return values[0] ?? "";
+  return name === "geometry" || values.some(isWellKnownText) ? joinOutlines(values) : values.join(" | ");
+}
+
+function findKeys(owners: Table, parcels: Table, on: string | undefined): [left: number, right: number] {
+  const position = ({ columns }: Table, name: string): number => columns.findIndex((one) => isSameName(one, name));
+  const shared = owners.columns.filter((name) => name !== "" && position(parcels, name) >= 0);
+  const [first, second = first] = on?.split("=") ?? (shared.length === 1 ? shared : []);
+  const keys: [number, number] = [position(owners, first ?? "\0"), position(parcels, second ?? "\0")];
+  if (!keys.includes(-1)) return keys;
+  const message = `Say which column names the parcel in both files: --on COLUMN, or --on COLUMN=COLUMN. The table has ${owners.columns.join(", ")}. The parcels have ${parcels.columns.join(", ")}.`;
+  throw new AttestryError("USAGE", message);
+}

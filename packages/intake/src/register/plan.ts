@@ -1,0 +1,99 @@
+/** From an office's files to the records that an import would make. Nothing here asks the notary. */
+import { type OpenOptions, openTable } from "../files/open.ts";
+import { convertOutlines } from "../outline/column.ts";
+import { findFaults } from "../outline/faults.ts";
+import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
+import { isSameName, type Table } from "../table/table.ts";
+import { type Joined, joinParcels } from "./join.ts";
+import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
+import type { DecimalMark } from "./numbers.ts";
+import { ownMapping } from "./own-table.ts";
+import { proposeMapping, usualMapping } from "./propose-mapping.ts";
+import { type Gathered, type GatheredRecord, gatherRecords } from "./records.ts";
+
+export interface FileOptions extends Omit<OpenOptions, "wanted"> {
+  readonly mapping?: Mapping | undefined;
+  /** A second file, whose rows are joined to the first one's by the columns `on`. */
+  readonly parcels?: Uint8Array | undefined;
+  readonly on?: string | undefined;
+}
+
+/** @throws USAGE, USAGE_FILE */
+export async function readFiles(bytes: Uint8Array, { mapping, parcels, on, ...options }: FileOptions): Promise<Joined> {
+  const keys = (parcels && on?.split("=")) ?? [];
+  const wanted = keys.length > 0 ? keys.slice(0, 1) : columnsOf(mapping ?? usual);
+  const table = await openTable(bytes, { ...options, wanted });
+  if (parcels === undefined) return { table, unowned: [] };
+  return joinParcels(table, await openTable(parcels, { ...options, wanted: keys.slice(-1) }), on);
+}
+
+/** A proposed mapping is a guess, which a person must see before it is used. */
+export function chooseMapping(
+  table: Table,
+  named: Mapping | undefined,
+  hasHolders: boolean,
+): { readonly mapping: Mapping; readonly isProposed: boolean } {
+  const known = named ?? ownMapping(table) ?? usualMapping(table, hasHolders);
+  return { mapping: known ?? proposeMapping(table, hasHolders), isProposed: known === undefined };
+}
+
+/** What a person should look at, though it stops no record. The row of an `unowned` parcel is in the file of parcels. */
+export interface ImportWarning {
+  readonly code: "crossed" | "overlap" | "no-outline" | "unowned";
+  readonly row: number;
+  readonly number: string;
+  /** The record that it overlaps. */
+  readonly other?: string;
+}
+
+export interface Plan extends Gathered {
+  readonly warnings: readonly ImportWarning[];
+  /** About the files as a whole. */
+  readonly notes: readonly string[];
+  /** The columns that the mapping does not name. */
+  readonly leftOut: readonly string[];
+}
+
+export interface PlanOptions {
+  readonly hasHolders: boolean;
+  readonly decimal?: DecimalMark | undefined;
+  readonly crs?: string | undefined;
+}
+
+/** @throws USAGE */
+export async function planImport(read: Joined, mapping: Mapping, options: PlanOptions): Promise<Plan> {
+  const field = ["outline", "geometry"].find((name) => mapping.fields?.[name] !== undefined);
+  const head = field === undefined || mapping.isOwn ? "" : headOf(mapping.fields?.[field]);
+  const column = head === "" ? -1 : read.table.columns.findIndex((name) => isSameName(name, head));
+  const numberOf = readerOf(read.table, mapping.number) ?? String;
+  const table = column < 0 ? read.table : await convertOutlines(read.table, { column, crs: options.crs, numberOf });
+  const gathered = gatherRecords(table, mapping, options);
+  const taken = columnsOf(mapping);
+  return {
+    ...gathered,
+    warnings: [
+      ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
+      ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
+    ],
+    notes: table.notes ?? [],
+    leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
+  };
+}
+
+function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {
+  const polygonsOf = (one: GatheredRecord | undefined): readonly Polygon[] => {
+    const shape = readShape(one?.record.fields?.[field] ?? "");
+    return shape.kind === "area" ? shape.polygons : [];
+  };
+  const about = (one: GatheredRecord | undefined) => ({ row: one?.rows[0] ?? 0, number: one?.record.number ?? "" });
+  const { drawn = [], blank = [] } = Object.groupBy(records, (one) => (polygonsOf(one).length > 0 ? "drawn" : "blank"));
+  const faults = findFaults(drawn.length, (at) => polygonsOf(drawn[at]), isInDegrees(polygonsOf(drawn[0])));
+  return [
+    ...faults.map(({ code, at, other }) => ({
+      code,
+      ...about(drawn[at]),
+      ...(other !== undefined && { other: about(drawn[other]).number }),
+    })),
+    ...(isExpected ? blank.map((one) => ({ code: "no-outline" as const, ...about(one) })) : []),
+  ];
+}
