@@ -16,6 +16,7 @@ const en = {
   edit: { title: "Make yourself the owner", button: "Edit the database" },
   ask: { title: "Look the house up", button: "Ask the register" },
   repair: { title: "Now be the operator", button: "Repair from the log" },
+  slow: "It replays and audits the whole log, which takes some seconds.",
   edited: "The database took it",
   editedHow: (name: string) => `One SQL statement, on the notary’s real file. The row now says ${name}.`,
   refused: "Refused, and named",
@@ -38,6 +39,7 @@ const es: typeof en = {
   edit: { title: "Póngase como titular", button: "Editar la base de datos" },
   ask: { title: "Consulte la casa", button: "Preguntar al registro" },
   repair: { title: "Ahora sea quien opera el servicio", button: "Reparar desde la bitácora" },
+  slow: "Recorre y audita toda la bitácora, lo que lleva unos segundos.",
   edited: "La base de datos lo aceptó",
   editedHow: (name) => `Una sentencia SQL, sobre el archivo real del servicio. La fila dice ahora ${name}.`,
   refused: "Rechazado y señalado",
@@ -158,7 +160,9 @@ function Body(): VNode {
         onTake={() => chapter.forget("ask", "repair")}
       />
       <Step chapter={chapter} name="ask" {...words.ask} outcome={asked} />
-      <Step chapter={chapter} name="repair" {...words.repair} outcome={repaired} />
+      <Step chapter={chapter} name="repair" {...words.repair} outcome={repaired}>
+        <p class="step__hint step__hint--above">{words.slow}</p>
+      </Step>
     </Scene>
   );
 }
