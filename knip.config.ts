@@ -49,7 +49,7 @@ const config: KnipConfig = {
       ignoreUnresolved: ["./main.js"], // the bundle, beside installed/start.js once it is packed
     },
     "packages/demo": {
-      entry: [tests, "build.ts", "samples/make-video.ts", "src/page/main.tsx"],
+      entry: ["build.ts", "samples/make-video.ts", "src/page/main.tsx"],
       ignoreDependencies: ["@uswds/uswds"], // its fonts are copied
     },
     "packages/ledger": {

@@ -15,10 +15,17 @@ test("the demo makes a county, computes each chapter's verdict, and keeps to its
   const take = (step: string): Promise<Json[]> => demo.ask(`chapters/${step}`, "POST");
   const last = async (step: string): Promise<Json> => (await take(step)).at(-1).value;
 
-  await t.test("the map has parcels of every kind", async () => {
+  await t.test("the map has parcels of every kind, and the register exports them", async () => {
     const marks = Object.values((await demo.ask("map")).marks);
     assert.ok(marks.length > 200);
     assert.deepEqual(new Set(marks), new Set(["imported", "sold", "mortgaged", "pending", "frozen"]));
+    const table = await run(["register", "export", "land", "--server", demo.url, "--data", demo.data], { home });
+    assert.equal(
+      table.stdout.match(/^\d{4},/gm)?.length,
+      table.stdout.split("\n").length - 2,
+      "only rows below the header",
+    );
+    assert.match(table.stderr, new RegExp(`Wrote ${marks.length} records`));
   });
 
   await t.test("verdicts follow from what the visitor did", async () => {
@@ -30,6 +37,8 @@ test("the demo makes a county, computes each chapter's verdict, and keeps to its
     assert.equal((await take("insider/ask"))[0].code, 0);
     await take("insider/edit");
     assert.equal((await take("insider/ask"))[0].value.error.code, "UNAVAILABLE_MISMATCH");
+    const { view } = await demo.ask("chapters/insider");
+    assert.equal((await demo.ask("map")).marks[view.record], "refused");
   });
 
   await t.test("other web pages and bad input are refused", async () => {

@@ -25,7 +25,10 @@ export function addDataCommands(command: Command): void {
     "Exports a whole register as a table, with names and values. It can be imported without a mapping. Cells that a spreadsheet would " +
       "run as a formula begin with an apostrophe.",
   );
-  exported.requiredOption("--out <file>", "where to write it: .csv, or .geojson with the outlines of parcels");
+  exported.option(
+    "--out <file>",
+    "a .csv, or a .geojson with the outlines of parcels (default: CSV on standard output)",
+  );
   exported.option("--all", "include closed, revoked and ended records");
   action<ExportOptions>(exported, ({ output }, options, register) => exportTable(register as string, options, output));
 

@@ -9,19 +9,19 @@ import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { serverUrl } from "../settings/settings.ts";
-import { type Output, plain } from "../terminal/output.ts";
+import { type Output, plain, writeOut } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
 
 export interface ExportOptions extends AdministratorOptions {
   readonly server?: string;
-  readonly out: string;
+  readonly out?: string;
   readonly all?: boolean;
 }
 
 export async function exportTable(register: string, options: ExportOptions, output: Output): Promise<ExitCode> {
   const { out } = options;
-  const write = /\.(geo)?json$/i.test(out) ? writeFeatures : /\.csv$/i.test(out) ? writeTable : undefined;
-  if (write === undefined) throw new AttestryError("USAGE", "--out takes a file that ends in .csv or .geojson.");
+  const write = writerFor(out, output);
+  const say = out === undefined ? output.note : output.line;
   const connection = { url: serverUrl(options.server), token: bearerToken(options, "a token with the role registrar") };
   const { text } = await createRegisterClient(connection).rules(register);
   const inForce = parseRules(text).steps["take-over"]?.to;
@@ -49,17 +49,29 @@ export async function exportTable(register: string, options: ExportOptions, outp
   } finally {
     progress.end();
   }
-  writeWhole(out, (put) => write(records, put));
+  if (out === undefined) write(records, writeOut);
+  else writeWhole(out, (put) => write(records, put));
   const isWhole = damaged.length + missing === 0;
   output.value({ file: out, records: records.length, leftOut, ...(!isWhole && { damaged, missing }) });
-  output.line(`Wrote ${count(records.length)} ${records.length === 1 ? "record" : "records"} to ${plain(out)}.`);
+  say(
+    `Wrote ${count(records.length)} ${records.length === 1 ? "record" : "records"} to ${plain(out ?? "standard output")}.`,
+  );
   if (leftOut > 0) output.note(`${count(leftOut)} that are not ${inForce} were left out; --all includes them.`);
   if (isWhole) return 0;
-  for (const number of damaged)
-    output.line(`✗ Record ${plain(number)} differs from the notary's log, and is left out.`);
-  if (missing > 0) output.line(`✗ Records that the notary's log has, and its database lacks: ${count(missing)}.`);
-  output.line("The export is not complete. The notary's operator can mend that with attestry repair.");
+  for (const number of damaged) say(`✗ Record ${plain(number)} differs from the notary's log, and is left out.`);
+  if (missing > 0) say(`✗ Records that the notary's log has, and its database lacks: ${count(missing)}.`);
+  say("The export is not complete. The notary's operator can mend that with attestry repair.");
   return 1;
+}
+
+/** @throws USAGE */
+function writerFor(out: string | undefined, output: Output): typeof writeTable {
+  // A terminal would obey control characters in the cells, and with --json standard output has the result.
+  if (out === undefined && (output.json || process.stdout.isTTY))
+    throw new AttestryError("USAGE", "Name a file: --out FILE.csv. Without --json you can also redirect: > FILE.csv");
+  if (out === undefined || /\.csv$/i.test(out)) return writeTable;
+  if (/\.(geo)?json$/i.test(out)) return writeFeatures;
+  throw new AttestryError("USAGE", "--out takes a file that ends in .csv or .geojson.");
 }
 
 type Put = (text: string) => void;

@@ -5,13 +5,13 @@ import type { Stage } from "../stage/stage.ts";
 import { firstOwner, mariasHouse } from "./land.ts";
 import { type Parcel, parcels, type Scenery, scenery } from "./survey.ts";
 
-export type ParcelMark = "imported" | "sold" | "mortgaged" | "pending" | "frozen";
+export type ParcelMark = "imported" | "sold" | "mortgaged" | "pending" | "frozen" | "refused";
 
 export interface CountyMap extends Scenery {
   readonly parcels: readonly Parcel[];
   /** The parcel that is shown first. */
   readonly featured: string;
-  /** By record number. Absent while the notary is stopped, or refuses the export because a record was edited. */
+  /** By record number. Absent while the notary is stopped. */
   readonly marks?: Readonly<Record<string, ParcelMark>>;
 }
 
@@ -28,14 +28,17 @@ export async function readMap(stage: Stage): Promise<CountyMap> {
 async function readMarks(stage: Stage): Promise<Record<string, ParcelMark>> {
   const client = createRegisterDataClient(stage.connection());
   const records = new Map<string, OldRecord>();
+  const damaged: string[] = [];
   let after: string | undefined;
   do {
-    const page = await client.exportRecords("land", after);
+    const page = await client.exportRecords("land", after, { skipDamaged: true });
     for (const record of page.records) records.set(record.number, record);
+    damaged.push(...(page.damaged ?? []));
     after = page.next;
   } while (after !== undefined);
   const { applications } = await createRegisterClient(stage.connection()).applications("land", { state: "waiting" });
   const markOf = (parcel: Parcel): ParcelMark => {
+    if (damaged.includes(parcel.number)) return "refused";
     const { entries = [], holders = [] } = records.get(parcel.number) ?? {};
     if (entries.some(({ kind }) => kind === "freeze")) return "frozen";
     if (applications.some(({ record }) => record === parcel.number)) return "pending";

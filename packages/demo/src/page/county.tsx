@@ -18,6 +18,7 @@ const en = {
     mortgaged: "Mortgaged",
     pending: "Sale pending",
     frozen: "Frozen by a court",
+    refused: "Differs from the log",
   },
   owner: "Owner",
   mortgage: (amount: string, lender: string) => `Mortgage of ${amount}, for ${lender}`,
@@ -33,7 +34,7 @@ const en = {
   waiting: "waits for signatures",
   mismatch: "Refused: this record differs from the log. Repair it in chapter 3.",
   stopped: "The register does not answer while the notary is stopped.",
-  uncoloured: "No colors now: the notary is stopped, or a record needs repair.",
+  uncoloured: "The colors come from the register, which does not answer now.",
   portal: "Open it in the portal",
 };
 const es: typeof en = {
@@ -47,6 +48,7 @@ const es: typeof en = {
     mortgaged: "Hipotecada",
     pending: "Venta pendiente",
     frozen: "Bloqueo judicial",
+    refused: "Difiere de la bitácora",
   },
   owner: "Titular",
   mortgage: (amount, lender) => `Hipoteca de ${amount}, a favor de ${lender}`,
@@ -62,7 +64,7 @@ const es: typeof en = {
   waiting: "espera firmas",
   mismatch: "Rechazado: esta inscripción difiere de la bitácora. Repárela en el capítulo 3.",
   stopped: "El registro no responde mientras el servicio está detenido.",
-  uncoloured: "Ahora no hay colores: el servicio está detenido, o hay que reparar una inscripción.",
+  uncoloured: "Los colores vienen del registro, que ahora no responde.",
   portal: "Abrirla en el portal",
 };
 
@@ -75,6 +77,7 @@ export function County(): VNode {
   const { value: map } = useRemote<CountyMap>("map", changes);
   const [chosen, choose] = useState<string>();
   if (map === undefined) return <section ref={section} class="card county county--loading" />;
+  const inUse = Object.values(map.marks ?? {});
   const number = chosen ?? map.featured;
   return (
     <section ref={section} class="card county" aria-label={words.heading}>
@@ -84,11 +87,13 @@ export function County(): VNode {
           <p class="legend">{words.uncoloured}</p>
         ) : (
           <ul class="legend">
-            {(Object.keys(words.marks) as ParcelMark[]).map((mark) => (
-              <li key={mark} data-mark={mark}>
-                {words.marks[mark]}
-              </li>
-            ))}
+            {(Object.keys(words.marks) as ParcelMark[])
+              .filter((mark) => inUse.includes(mark))
+              .map((mark) => (
+                <li key={mark} data-mark={mark}>
+                  {words.marks[mark]}
+                </li>
+              ))}
           </ul>
         )}
       </div>

@@ -48,13 +48,14 @@ export function createStage(folder: string, notary: DemoNotary, run: (args: read
       if (code !== 0) throw new Error(`The county cannot be made: attestry ${commandLine(args)} says: ${printed}`);
     },
     stop: line("./notary stop", () => notary.stop().then(() => "Notary, witness and chain are stopped.")),
-    start: line("./notary start", () =>
-      notary
-        .start()
-        .then(notary.chain)
-        .then(() => "Notary, witness and chain are running."),
-    ),
+    start: line("./notary start", () => notary.start().then(notary.chain).then(describeStart)),
   };
+}
+
+function describeStart(chain: string | undefined): string {
+  return chain === undefined
+    ? "Notary and witness are running, without a chain."
+    : "Notary, witness and chain are running.";
 }
 
 export function notaryStopped(): AttestryError {
