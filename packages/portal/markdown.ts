@@ -10,7 +10,7 @@ export function renderMarkdown(text: string, resolve: Resolve): Content[] {
   const slugger = new GithubSlugger();
   const all = (tokens: readonly Token[]): Content[] => tokens.flatMap((token) => one(token as MarkedToken));
 
-  // An empty corner of a table names nothing, so it is no header.
+  // An empty corner of a table names nothing, so it is not a header.
   const cell = ({ header, tokens }: Tokens.TableCell): Element => [
     header && tokens.length > 0 ? "th" : "td",
     {},

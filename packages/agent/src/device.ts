@@ -54,7 +54,7 @@ export interface Recorded {
   readonly isRegistered: boolean;
 }
 
-/** What is to be recorded. */
+/** What to record. */
 export interface Source {
   readonly pieces: AsyncIterable<Piece>;
   readonly segment: SegmentSize;

@@ -66,7 +66,7 @@ export interface Trust extends WitnessRule {
   readonly evidence?: readonly TrustedCode[] | undefined;
   /** Which algorithms are considered weak, and whose renewals are accepted in their place. */
   readonly renewals?: readonly RenewalRule[] | undefined;
-  /** Seconds. With it, `verified` needs a status proof that is no older. */
+  /** Seconds. With it, `verified` needs a status proof of at most this age. */
   readonly maxStatusAge?: number | undefined;
 }
 

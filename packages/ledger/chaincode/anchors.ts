@@ -36,7 +36,8 @@ export class Anchors extends Contract {
 
   /**
    * Stores a checkpoint.
-   * @param size whole, in decimal digits @param root 64 hexadecimal digits
+   * @param size whole, in decimal digits
+   * @param root 64 hexadecimal digits
    * @param key the log's ES256 key: 04, x and y, in hexadecimal
    * @param signature the log's, over `anchorMessage`: r and s, in hexadecimal
    */

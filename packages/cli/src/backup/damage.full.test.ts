@@ -24,7 +24,7 @@ test("what an operator sees when rows of a register are gone", async (t) => {
   await createRegisterDataClient({ url, token }).erase("land", "1", { order: "8".repeat(64), reason: "by order" });
   await backUp({ data, location });
 
-  await t.test("a name that a restore leaves out because it was erased later is no inconsistency", async () => {
+  await t.test("a name that a restore leaves out because it was erased later is not an inconsistency", async () => {
     const { stdout } = await run(["restore", "--from", location, "--data", "older", "--snapshot", "1"], { home });
     assert.match(stdout, /Auditing the copy.*\n✓/);
     assert.match(

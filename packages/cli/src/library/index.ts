@@ -62,7 +62,7 @@ export function applyForStep(
   return call(async () => (await import("./registers.ts")).applyForStep([register, record, step], options));
 }
 
-/** Reads an application by its number, to show its `changes` to somebody who is to approve it. */
+/** Reads an application by its number, to show its `changes` to an approver. */
 export function readApplication(register: string, number: number, options: ReadOptions = {}): Promise<Application> {
   return call(async () => (await import("./registers.ts")).readApplication(register, number, options));
 }

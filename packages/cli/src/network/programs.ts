@@ -17,7 +17,10 @@ export const programs: Readonly<Record<ProgramName, { readonly about: string }>>
 
 export const isProgram = (name: unknown): name is ProgramName => Object.hasOwn(programs, String(name));
 
-/** @returns its folder @throws as `installProgram` */
+/**
+ * @returns its folder
+ * @throws as `installProgram`
+ */
 export async function install({ output }: Context, name: ProgramName, from: string | undefined): Promise<string> {
   const warning = useProxyFromEnvironment(from === undefined ? [] : [from]);
   if (warning !== undefined) output.note(warning);

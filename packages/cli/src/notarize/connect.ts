@@ -1,4 +1,4 @@
-/** What comes before the first file: checks of the options, the notary's keys, the clock and the issuer. */
+/** Preparation before the first file: checks the options, the notary's keys, the clock and the issuer. */
 import { AttestryError, checkClaims, type Relation } from "@attestry/core";
 import {
   checkClock,
@@ -22,7 +22,7 @@ interface Claims {
   readonly recordClass?: string | undefined;
 }
 
-/** Time-out for one part on a slow connection, in milliseconds. What arrived by then counts. */
+/** Time-out for one part on a slow connection, in milliseconds. Bytes that arrived by then are not sent again. */
 const vaultTimeout = 120_000;
 
 /** @throws as `contactNotary` and `checkClock`; USAGE or MALFORMED_STATEMENT for claims that would be refused */

@@ -35,7 +35,7 @@ export interface GroupResult {
   readonly took: number;
 }
 
-/** Whether statements are to be signed; `signing` then arrives once, before or after the first groups. */
+/** Whether statements will be signed; `signing` then arrives once, before or after the first groups. */
 export interface WorkerData {
   readonly states: boolean;
 }

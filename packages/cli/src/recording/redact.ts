@@ -66,7 +66,10 @@ export interface Composition {
   isWanted(span: Span): boolean;
 }
 
-/** @throws VERIFY_DIGEST when the recording was changed where it is to be original, USAGE_FILE; then nothing is left */
+/**
+ * @throws VERIFY_DIGEST when the recording was changed in a part that the copy presents as original, USAGE_FILE; no
+ * output is left behind
+ */
 export async function composeRedacted(composition: Composition, out: string): Promise<void> {
   const { path, all, header, chosen, redacted, changed, isWanted } = composition;
   await withContent(path, async (content) => {

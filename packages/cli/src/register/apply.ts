@@ -104,7 +104,7 @@ function barredOffices({ apart, officials }: Rules, { applicant }: Step): string
   return apart.filter((office) => officials[office]?.includes(applicant));
 }
 
-/** The record, or one that the step is to open. */
+/** The record, or one that the step will open. */
 async function findRecord(
   client: RegisterClient,
   register: string,

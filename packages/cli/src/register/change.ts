@@ -62,7 +62,7 @@ export interface Given {
   readonly others: readonly RecordNow[];
 }
 
-/** @throws USAGE when the options do not say what is to be done, or name nobody on the record */
+/** @throws USAGE when the options do not say what to do, or name nobody on the record */
 export function readChange(options: ChangeOptions, { name, rule, record, others }: Given): Asked {
   const values: RegisterValue[] = [];
   const hashed = (field: string, value: string): string => {

@@ -4,7 +4,7 @@
  */
 import { AttestryError } from "@attestry/core";
 
-/** Milliseconds after which the user is told what the program waits for. */
+/** Milliseconds after which the program says what it is waiting for. */
 const noticeable = 3000;
 
 /**

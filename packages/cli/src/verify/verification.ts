@@ -26,7 +26,7 @@ export interface VerifyContext {
   /** The trust file's content; without one, logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: NotedLogs;
-  /** Undefined when no notary is to be asked. */
+  /** Undefined to ask no notary. */
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file again, for a renewal. */
   readonly rehash?: JudgeContext["rehash"];

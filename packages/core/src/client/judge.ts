@@ -43,7 +43,7 @@ export interface JudgeContext {
   /** What a trust file says; without it logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: Pins;
-  /** Left out when no notary is to be asked. */
+  /** Omit it to ask no notary. */
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** As for `verify`. */
   readonly rehash?: VerifyOptions["rehash"];

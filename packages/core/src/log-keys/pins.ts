@@ -1,4 +1,7 @@
-/** `@attestry/core/pins`: how pinned keys follow a log's key changes. It loads no cryptography, so a page can. */
+/**
+ * `@attestry/core/pins`: how pinned keys follow a log's key changes. It loads no cryptography, so it is cheap for a
+ * page to import.
+ */
 import type { TrustedLog } from "../trust.ts";
 import type { Generation, KeyHistory } from "./history.ts";
 
@@ -27,7 +30,7 @@ export function keysToPin({ origin, verifierKeys, receiptKey, earlierKeys }: Key
   return { origin, verifierKeys, receiptKey, ...(earlierKeys && { earlierKeys }) };
 }
 
-/** Whether nothing says that the keys were replaced or stolen. */
+/** True unless the keys are known to be replaced or stolen. */
 export function isInUse({ lastSize, stolenSince }: TrustedLog | Generation): boolean {
   return lastSize === undefined && stolenSince === undefined;
 }

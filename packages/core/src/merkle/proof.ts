@@ -179,7 +179,9 @@ function shift(walk: Walk): void {
   walk.level += 1;
 }
 
-/** Moves to the parent; true when the sibling just used is to the left. Levels on which the node has none are passed over. */
+/**
+ * Moves to the parent; true when the sibling just used is to the left. Levels on which the node has none are skipped.
+ */
 function stepUp(walk: Walk): boolean {
   const siblingIsLeft = walk.fn % 2 === 1 || walk.fn === walk.sn;
   if (siblingIsLeft) while (walk.fn % 2 === 0 && walk.fn !== 0) shift(walk);

@@ -132,7 +132,7 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
   return [...people, ...parts, ...members.map((name): RulesDifference => ({ about: "file", name, how: "changed" }))];
 }
 
-/** The same, a line each, for those who are to approve it. */
+/** The same, a line each, for its approvers. */
 export function describeAmendment(before: Rules, next: Rules): string[] {
   return compareRules(before, next).map((one) => {
     if (one.about === "office")

@@ -16,7 +16,7 @@ const freeze = "freeze";
 /** The steps that end an order. */
 const endings = ["set-aside", "satisfy", "expire"];
 
-/** What is to be done to a record of another register. */
+/** The ordered change to a record of another register. */
 export interface OrderedStep {
   /** As that register's rules name it. */
   readonly name: "freeze" | "unfreeze";

@@ -64,7 +64,7 @@ export function decide(question: Question): Decision {
   return orRefusal(() => answer(question));
 }
 
-/** What a step would do, for those who are to approve it. */
+/** What a step would do, for its approvers. */
 export interface Preview {
   readonly decision: "possible";
   /** As the step would leave it. */

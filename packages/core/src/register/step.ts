@@ -199,7 +199,7 @@ export function stepHash(value: Step): Hash {
   return encodeHex(sha256(encodeStep(value)));
 }
 
-/** What a court's order names when it says what is to be done: SHA-256 of the change alone. @throws MALFORMED_STEP */
+/** The hash by which a court's order names the ordered change: SHA-256 of the change alone. @throws MALFORMED_STEP */
 export function changeHash(value: readonly Change[]): Hash {
   return encodeHex(sha256(encodeCbor(list(change).write(value) as CborValue)));
 }

@@ -7,13 +7,13 @@ export interface TimeStampRequest {
   readonly imprint: Imprint;
   /** Big-endian. It is echoed in the token, which shows that the token is fresh. */
   readonly nonce?: Uint8Array | undefined;
-  /** Whether the token is to carry the authority's certificates; without them it cannot be checked. Default true. */
+  /** Whether the token should include the authority's certificates; without them it cannot be checked. Default true. */
   readonly certReq?: boolean | undefined;
-  /** Object identifier of the policy that the authority is to work by. */
+  /** Object identifier of the policy that the authority should apply. */
   readonly policy?: string | undefined;
 }
 
-/** @throws USAGE when the digest has not the length of its algorithm, or the policy is no object identifier */
+/** @throws USAGE if the digest has the wrong length for its algorithm, or the policy is not an object identifier */
 export function encodeTimeStampRequest({ imprint, nonce, certReq = true, policy }: TimeStampRequest): Uint8Array {
   return derSequence(
     derInteger(1),

@@ -286,7 +286,7 @@ test("a leaf that names its purposes must name one of signing data", async () =>
   await refuses([await leafFor(serverAuth)], [root], "key_usage", { opensslToo: false });
 });
 
-test("critical extensions that are unknown are refused anywhere in the chain, others passed over", async () => {
+test("unknown extensions are refused anywhere in the chain if critical, and otherwise ignored", async () => {
   const strange = (critical: boolean) => [extension("1.2.3.4.5", critical, Uint8Array.of(5, 0))];
   const strangeRoot = await issue({ subject: "CN=Strange root", ca: {}, extensions: strange(true) });
   const strangeCa = await issue({ subject: "CN=Strange CA", by: root, ca: {}, extensions: strange(true) });

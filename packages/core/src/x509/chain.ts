@@ -24,7 +24,7 @@ type Signs = "statements" | "media" | "transactions";
 export interface CheckChainOptions {
   /** DER certificates as in COSE x5chain (RFC 9360 §2): the leaf, then each one's issuer; the root may be left out. */
   readonly chain: readonly Uint8Array[];
-  /** Trusted certificates, DER: roots, or any certificate that is to be trusted as such. */
+  /** Trusted certificates, DER: roots, or any certificate to be trusted directly. */
   readonly roots: readonly Uint8Array[];
   /** The time that the chain must have been valid at, in seconds since the epoch. */
   readonly at: number;

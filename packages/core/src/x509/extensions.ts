@@ -122,7 +122,7 @@ function parseBasicConstraints(outer: DerReader): { isCa: boolean; pathLength: n
   return { isCa, pathLength: isCa ? pathLength : undefined };
 }
 
-// §4.2.1.6. Names of other kinds (directory names, addresses, ...) are passed over.
+// §4.2.1.6. Names of other kinds (directory names, addresses, ...) are ignored.
 function parseSubjectAltNames(outer: DerReader): SubjectAltNames {
   const reader = outer.inside();
   const names = { email: [] as string[], dns: [] as string[], uri: [] as string[] };

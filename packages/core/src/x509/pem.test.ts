@@ -21,7 +21,7 @@ test("every certificate of a file is given, in order", () => {
   );
 });
 
-test("text around the certificates, blank lines, Windows line ends and lines of any width are passed over", () => {
+test("text around the certificates, blank lines, Windows line ends and lines of any width are tolerated", () => {
   assert.deepEqual(parsePemCertificates(`# Kent County\n\n${pem(one)}\nsubject=CN=Two\n${pem(two)}done`), [one, two]);
   assert.deepEqual(parsePemCertificates(pem(two).replaceAll("\n", "\r\n")), [two]);
   assert.deepEqual(parsePemCertificates(pem(two).trimEnd()), [two]);

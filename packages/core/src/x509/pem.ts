@@ -9,8 +9,8 @@ export function certificateThumbprint(der: Uint8Array): Uint8Array {
 }
 
 /**
- * The certificates of a PEM file, DER, in their order. Text between them is passed over; blocks of any other kind, such as keys,
- * and text without a certificate are refused.
+ * The certificates of a PEM file, DER, in their order. Text between them is ignored; blocks of any other kind, such as
+ * keys, and text without a certificate are refused.
  * @throws MALFORMED_CERTIFICATE
  */
 export function parsePemCertificates(text: string): Uint8Array[] {

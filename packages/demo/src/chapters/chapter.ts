@@ -11,7 +11,8 @@ export interface Chapter<View = unknown> {
   readonly files?: Readonly<Record<string, string>>;
   /**
    * Reads the present state, and changes nothing. A chapter remembers nothing itself, so its steps can be taken in any
-   * order, again, or in a terminal. @throws USAGE for bad input
+   * order, again, or in a terminal.
+   * @throws USAGE for bad input
    */
   read(stage: Stage, input: Input): Promise<Scene<View>>;
 }

@@ -16,7 +16,10 @@ import { notaryStopped, type Stage } from "../stage/stage.ts";
 import { type Answer, json } from "./answer.ts";
 
 export interface Api extends AsyncDisposable {
-  /** @param route the method and the path, as "GET map" @throws NOT_FOUND, USAGE, UNAVAILABLE_* */
+  /**
+   * @param route the method and the path, as "GET map"
+   * @throws NOT_FOUND, USAGE, UNAVAILABLE_*
+   */
   answer(route: string, input: Input): Promise<Answer>;
 }
 

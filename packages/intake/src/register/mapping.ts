@@ -119,7 +119,7 @@ export function columnsOf({ fields = {}, isOwn: _, ...rest }: Mapping): string[]
 export type Read = (cells: readonly string[]) => string;
 export type TextOf = (source: Source | undefined) => Read;
 
-/** The name of the source's column; empty where it has several, or none. */
+/** The name of the source's column; empty if it has several, or none. */
 export function headOf(source: Source | undefined): string {
   return Array.isArray(source) && source.length === 1 ? source[0] : "";
 }

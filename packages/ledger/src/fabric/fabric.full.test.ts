@@ -215,7 +215,7 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.throws(() => heightWith({ tlsCertificate, tlsKey: options.key }), /key for TLS does not belong/);
   });
 
-  test("a transaction that got into a block and did not take effect is made anew", async () => {
+  test("a transaction that got into a block and did not take effect is sent again", async () => {
     const { network } = setting;
     const ledger = setting.ledger();
     const target = nextTarget();

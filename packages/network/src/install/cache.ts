@@ -60,7 +60,11 @@ export const untar =
   (archive: string, folder: string): Promise<void> =>
     runIn(folder, "tar", ["-xzf", archive, "--no-same-owner", `--strip-components=${depth}`]);
 
-/** Downloads, checks and unpacks a release, unless it is installed. @returns its folder @throws as `download`, USAGE_FILE */
+/**
+ * Downloads, checks and unpacks a release, unless it is installed.
+ * @returns its folder
+ * @throws as `download`, USAGE_FILE
+ */
 export function installRelease(
   release: Release,
   unpack: (file: string, folder: string) => Promise<void>,

@@ -22,7 +22,7 @@ export const versions = { geth: "1.13.15", besu: "26.8.0", fabric: "3.1.5", cord
 const platforms = ["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64"] as const;
 type Platform = (typeof platforms)[number];
 
-/** Undefined where the makers have no release that a trial can run. */
+/** Undefined if the makers have no release that a trial can run. */
 export const thisPlatform: Platform | undefined = platforms.find(
   (one) => one === `${process.platform}-${process.arch}`,
 );

@@ -16,7 +16,7 @@ export interface ExtractOptions {
   /** The register's title, as its rule file has it. */
   readonly title: string;
   readonly force: Force;
-  /** Applications on the record; undefined where they are not public. */
+  /** Applications on the record; undefined if they are not public. */
   readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
   /** The log's origin. */
   readonly origin: string;

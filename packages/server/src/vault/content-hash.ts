@@ -11,7 +11,7 @@ import type { HashAnswer, HashRequest } from "./hash-thread.ts";
 /** Errors: FATAL_INTERNAL when the thread died; a new hash gets a new thread. */
 export interface ContentHash {
   /**
-   * Memory for the next chunk of content: `segmentLength` bytes, or all that is to come. Different memory after each
+   * Memory for the next chunk of content: `segmentLength` bytes, or the remaining length. Different memory after each
    * `update`.
    */
   readonly memory: Uint8Array;

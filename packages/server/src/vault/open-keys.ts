@@ -113,7 +113,7 @@ function prefixOf(config: KeysConfig): string {
   return config.kind === "pkcs11" ? "pkcs11:" : "local:";
 }
 
-/** @param isEarlier whether it no longer wraps, so that no key is to be created there */
+/** @param isEarlier whether it no longer wraps, so that no key should be created there */
 async function openKeyStore(
   config: KeysConfig,
   { folder, passphrase }: KeysLocation,

@@ -23,7 +23,10 @@ export interface Scan {
 /** What browsers, file managers and transfer programs call a file until they have all of it. */
 const temporary = /\.(part|partial|filepart|crdownload|tmp)$/i;
 
-/** @param proofs the folder of the proofs, which may lie within @throws when the folder itself cannot be listed */
+/**
+ * @param proofs the folder of the proofs, which may lie within
+ * @throws when the folder itself cannot be listed
+ */
 export async function scanFolder(folder: string, proofs: string): Promise<Scan> {
   const files: DockedFile[] = [];
   const passedOver = new Map<string, string>();

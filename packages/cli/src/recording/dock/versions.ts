@@ -16,7 +16,10 @@ export type Comparison =
   /** The file contains most of an earlier version, but not all. `changes` describes the differences. */
   | { readonly kind: "edited"; readonly version: number; readonly changes: string };
 
-/** @param folder of the proofs @throws as `hashFile` */
+/**
+ * @param folder of the proofs
+ * @throws as `hashFile`
+ */
 export async function compareWithSigned({ path, name }: DockedFile, folder: string): Promise<Comparison> {
   const paths: string[] = [];
   while (existsSync(proofPathOf(folder, name, paths.length + 1)))

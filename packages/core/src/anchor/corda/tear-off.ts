@@ -27,7 +27,7 @@ const shown: readonly number[] = Object.values(componentGroup);
 /** The root of an empty group. */
 const noComponents = new Uint8Array(32).fill(0xff);
 
-/** @throws MALFORMED_ANCHOR when a group that is to be shown has several components */
+/** @throws MALFORMED_ANCHOR when a group that must be disclosed has several components */
 export function tearOff({ privacySalt, groups, signatures }: WholeTransaction): TornTransaction {
   const last = Math.max(...groups.map(({ index }) => index));
   return {

@@ -85,7 +85,7 @@ class ProofNodes {
     return decodeRlp(node, this.code);
   }
 
-  /** An empty value is no value. */
+  /** An empty value counts as absent. */
   finish(value: Uint8Array | undefined): Uint8Array | undefined {
     if (this.used !== this.proof.length) throw this.refuse("it has nodes that are not on the key's path");
     return value?.length === 0 ? undefined : value;

@@ -62,7 +62,7 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
       }
     } catch (error) {
       const code = isAttestryError(error) ? error.code : "";
-      // Thousands of files reach the notary's rate limit, which slows the sending but is no error.
+      // Thousands of files reach the notary's rate limit, which slows the sending but is not an error.
       failures = code === "POLICY_RATE" ? 1 : failures + 1;
       if (code !== "POLICY_RATE") onTrouble(code.startsWith("VERIFY_") ? "keys" : "away");
       if (!closed) timer = setTimeout(sendAll, backOff(failures, 1000, longestPause));

@@ -85,7 +85,7 @@ test("mismatches are mailed once, and survive a restart until they are repaired"
   );
 });
 
-test("after a failed audit people are told and no snapshot is removed, until an audit passes", async (t) => {
+test("after a failed audit the people on duty are alerted and no snapshot is removed, until an audit passes", async (t) => {
   const [smtp, data, location] = [await startMailServer(t), temporaryFolder(t), temporaryFolder(t)];
   smtp.configure(data);
   const server = await startTestServer(t, { data, noticeTimes });

@@ -1,4 +1,4 @@
-/** Reads the databases of a copy as they are: their drivers would migrate those of an earlier version. */
+/** Reads a copy's databases directly, since their drivers would migrate those of an earlier version. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

@@ -15,7 +15,7 @@ export interface OlderLocation extends BackupLocation {
 
 export interface Older extends Disposable {
   readonly snapshot: number;
-  /** The snapshots that were passed over, the newest first. */
+  /** The snapshots that were skipped, the newest first. */
   readonly newer: readonly number[];
   /** Its tables. */
   readonly storage: Storage;

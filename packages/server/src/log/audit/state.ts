@@ -1,4 +1,4 @@
-/** The map of current state for an audit: built anew in a temporary file, and following a notary that runs meanwhile. */
+/** The map of current state for an audit: rebuilt in a temporary file, and kept up to date if the notary is running. */
 import { emptyRoot, type PublicKey } from "@attestry/core";
 import type { HeadVerifier } from "../heads.ts";
 import { openLogState } from "../map/log-state.ts";

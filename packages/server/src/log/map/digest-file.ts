@@ -14,7 +14,10 @@ export interface Block {
 }
 
 export interface DigestFile {
-  /** @param covered a tree that has all its entries @throws the system's errors */
+  /**
+   * @param covered a tree that has all its entries
+   * @throws the system's errors
+   */
   write(number: number, records: Buffer, covered: Covered): Promise<Block>;
   /** Undefined if it is missing, or not signed by this key. */
   load(number: number): Promise<(Block & { readonly covered: Covered }) | undefined>;

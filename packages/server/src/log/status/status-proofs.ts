@@ -25,7 +25,10 @@ import type { RegisteredRoot, Roots } from "./roots.ts";
 
 /** Both may register an entry. They throw UNAVAILABLE_LOG when the notary is behind, and as `Notary.register`. */
 export interface StatusProofs {
-  /** @param maxAge seconds @throws NOT_FOUND, POLICY_ISSUER_REVOKED */
+  /**
+   * @param maxAge seconds
+   * @throws NOT_FOUND, POLICY_ISSUER_REVOKED
+   */
   statusProof(index: number, maxAge: number): Promise<Uint8Array>;
   /** Lists the steps of a record, and so proves which is the newest, or that there is no such record. */
   recordStatusProof(name: RecordName, maxAge: number): Promise<Uint8Array>;

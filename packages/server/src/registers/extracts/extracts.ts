@@ -79,7 +79,10 @@ export async function issueExtract(
   }
 }
 
-/** @param file SHA-256 of the extract @throws NOT_FOUND */
+/**
+ * @param file SHA-256 of the extract
+ * @throws NOT_FOUND
+ */
 export async function findExtract(
   { reader, rules, issuer, earlierIssuers }: ReadContext,
   notary: IssueExtractOptions["notary"],

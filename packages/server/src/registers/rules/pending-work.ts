@@ -9,7 +9,7 @@ import { listProposals } from "./proposals.ts";
 export interface StartSettings {
   /** The origin of the notary's public address, if it has one. */
   readonly page: string | undefined;
-  /** Registers that are to be on a ledger. */
+  /** Registers that are configured to use a ledger. */
   readonly ledgerRegisters: readonly string[];
 }
 

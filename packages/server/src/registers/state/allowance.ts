@@ -1,7 +1,7 @@
 /**
  * What strangers may make a notary store (docs/limits.md). Keys cost nothing, so the bounds are on networks: each has
  * room of its own that no other can fill. None applies to an official or to somebody with a right in the record. The
- * counts are this process's own, and start anew with it.
+ * counts are this process's own, and are reset when it restarts.
  */
 import { isAttestryError } from "@attestry/core";
 import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-limit.ts";

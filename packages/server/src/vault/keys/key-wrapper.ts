@@ -10,7 +10,7 @@ import { dataKeyLength } from "../format/stream.ts";
 export interface KeyWrapper {
   /**
    * Id of the current key-encryption key: kind, ":", name of the key ("local:5f0c…"). It changes with a rotation; keys
-   * wrapped under another id are to be re-wrapped.
+   * wrapped under another id need re-wrapping.
    */
   readonly id: string;
   /**

@@ -57,7 +57,7 @@ export interface ObjectStore {
   hasRetention?(): Promise<boolean>;
   /** Every id with stored data, whole or not, in ascending order: those after the given one, up to `limit`. */
   list(after: string | undefined, limit: number): Promise<string[]>;
-  /** The storage's own check: one line for each problem. Incomplete objects are no problem. */
+  /** The storage's own check: one line for each problem. Incomplete objects are not reported. */
   check(): Promise<string[]>;
   /** Later calls reject. */
   close(): Promise<void>;

@@ -1,4 +1,4 @@
-/** Rows name the ciphertext that is to be removed, and rows are not trusted: every removal asks the log first. */
+/** Rows name the ciphertext to remove, and rows are not trusted: every removal asks the log first. */
 import type { ObjectStore } from "../objects/object-store.ts";
 import type { Reader } from "./reader.ts";
 

@@ -119,7 +119,7 @@ test("labels that were swapped are refused, and an erased record stays erased", 
   await assert.rejects(vault.read(other.id, access), mismatch);
 });
 
-test("an event that reached the log before a crash counts at once, and is no mismatch", async (t) => {
+test("an event that reached the log before a crash counts at once, and is not a mismatch", async (t) => {
   const { vault, other } = await setScene(t);
   const { submit } = vault.issuer;
   (vault.issuer as { submit: typeof submit }).submit = async (statement) => {

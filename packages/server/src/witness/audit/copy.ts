@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { systemReason } from "../../system/system-reason.ts";
 
-/** SQLite writes it anew whenever it starts the write-ahead file over (https://sqlite.org/fileformat.html#walformat). */
+/** SQLite rewrites it whenever it resets the write-ahead file (https://sqlite.org/fileformat.html#walformat). */
 const headerLength = 32;
 
 /**

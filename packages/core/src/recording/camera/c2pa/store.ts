@@ -90,7 +90,7 @@ async function inJpeg(content: Content): Promise<Store | undefined> {
       from += 1; // padding
       continue;
     }
-    // the picture itself begins, or this is no JPEG
+    // the picture itself begins, or this is not a JPEG
     if (mark !== 0xff || kind === 0xda || kind === 0xd9) break;
     const to = from + 2 + high * 256 + low;
     if (kind === 0xeb && to >= from + segmentHeader + 8 && to <= content.size) {
