@@ -3,7 +3,7 @@
  * of `notarize` loads it in place of the whole package.
  */
 export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
-export { type Algorithm, type PublicKey, publicKey, type Signer } from "./crypto/index.ts";
+export { type Algorithm, type PublicKey, publicKey, rsaPublicKey, type Signer } from "./crypto/index.ts";
 export { AttestryError, type ErrorCode } from "./errors.ts";
 export type { QuotedCheckpoint } from "./note/quoted.ts";
 export { decodeSavedProof } from "./saved-proof.ts";

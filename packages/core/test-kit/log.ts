@@ -1,7 +1,7 @@
 /** For tests: keys and a log in memory that hands out real proof files. */
 import { generateKeyPairSync, type KeyObject, sign } from "node:crypto";
+import type { FixedAlgorithm } from "../src/crypto/port.ts";
 import {
-  type Algorithm,
   createFrontier,
   createNoteSigner,
   type Evidence,
@@ -40,7 +40,7 @@ export interface TestSigner extends Signer {
   readonly privateKey: KeyObject;
 }
 
-export function testSigner(algorithm: Algorithm = "ES256"): TestSigner {
+export function testSigner(algorithm: FixedAlgorithm = "ES256"): TestSigner {
   const pair = kinds[algorithm]();
   const spki = pair.publicKey.export({ format: "der", type: "spki" });
   return {
@@ -74,7 +74,7 @@ export interface TestLog {
 export function testLog(
   origin: string,
   time: number,
-  signerOf: (algorithm: Algorithm) => Signer = testSigner,
+  signerOf: (algorithm: FixedAlgorithm) => Signer = testSigner,
 ): TestLog {
   const receiptSigner = signerOf("ES256");
   const noteSigners = [

@@ -1,6 +1,7 @@
 /** `vectors/map.json`: the entries of a small log, the map after each, and status proofs under its root statement. */
+
+import type { FixedAlgorithm } from "../src/crypto/port.ts";
 import {
-  type Algorithm,
   encodeBase64,
   encodeHex,
   encodeUtf8,
@@ -31,7 +32,7 @@ import {
 import { recordSubject, stepContentType } from "../src/register/index.ts";
 import { testLog } from "./log.ts";
 
-type SignerOf = (algorithm: Algorithm, word: string) => Signer;
+type SignerOf = (algorithm: FixedAlgorithm, word: string) => Signer;
 
 export async function makeMapVectors(origin: string, time: number, signerOf: SignerOf): Promise<object> {
   const log = testLog(origin, time, (algorithm) => signerOf(algorithm, `log ${algorithm}`));

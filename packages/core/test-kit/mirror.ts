@@ -9,7 +9,7 @@ const orders = {
 /** The same statement with the other valid signature: (r, n − s). */
 export function mirror(statement: Uint8Array): Uint8Array {
   const { algorithm } = parseStatement(statement);
-  if (algorithm === "EdDSA") throw new Error("Ed25519 has one signature.");
+  if (algorithm !== "ES256" && algorithm !== "ES384") throw new Error("Only ECDSA has a second signature.");
   const parts = parseSign1(statement);
   const half = parts.signature.length / 2;
   const s = orders[algorithm] - BigInt(`0x${parts.signature.subarray(half).toHex()}`);

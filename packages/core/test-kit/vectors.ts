@@ -5,8 +5,8 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { p256, p384 } from "@noble/curves/nist.js";
 import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
+import type { FixedAlgorithm } from "../src/crypto/port.ts";
 import {
-  type Algorithm,
   createNoteSigner,
   encodeBase64,
   encodeHex,
@@ -35,7 +35,7 @@ const origin = "log.example.gov/vectors";
 const content = "A deed of land, lot 4711.\n";
 
 /** A signer whose private key is the SHA-256 of a word. */
-function signerOf(algorithm: Algorithm, word: string): Signer {
+function signerOf(algorithm: FixedAlgorithm, word: string): Signer {
   const seed = sha256(encodeUtf8(`attestry vectors: ${word}`));
   switch (algorithm) {
     case "ES256":

@@ -54,7 +54,9 @@ export function createIssuer(kind: "P-256" | "P-384" | "ed25519" = "P-256"): Iss
 
 export function signerOf(key: KeyObject): Signer {
   const publicKey = publicKeyOf(key);
-  const digest = { ES256: "sha256", ES384: "sha384", EdDSA: null, "ML-DSA-44": null }[publicKey.algorithm];
+  const digest = { ES256: "sha256", ES384: "sha384", EdDSA: null, "ML-DSA-44": null, RS256: "sha256", PS256: "sha256" }[
+    publicKey.algorithm
+  ];
   return { publicKey, sign: async (data) => sign(digest, data, { key, dsaEncoding: "ieee-p1363" }) };
 }
 

@@ -1,13 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Algorithm, parseProofFile, type Signer, sha256, signStatement } from "@attestry/core";
+import { parseProofFile, type Signer, sha256, signStatement } from "@attestry/core";
+import type { FixedAlgorithm } from "../../../core/src/crypto/port.ts";
 import { testLog, testSigner } from "../../../core/test-kit/log.ts";
 import { noise, testRecording } from "../../../core/test-kit/recording.ts";
 import { hasMore, mergeProofs } from "./merge-proofs.ts";
 
 test("the receipt with the earliest time is kept", async () => {
-  const keys = new Map<Algorithm, Signer>();
-  const signerOf = (algorithm: Algorithm): Signer => {
+  const keys = new Map<FixedAlgorithm, Signer>();
+  const signerOf = (algorithm: FixedAlgorithm): Signer => {
     const signer = keys.get(algorithm) ?? testSigner(algorithm);
     keys.set(algorithm, signer);
     return signer;

@@ -1,7 +1,7 @@
 /** Builds the requested change from the options of `attestry register apply`. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { AttestryError, encodeBase64Url, encodeHex, keyThumbprint, parseThumbprintUri, tidyText } from "@attestry/core";
+import { AttestryError, encodeBase64Url, encodeHex, parseThumbprintUri, tidyText } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import {
   type Change,
@@ -14,6 +14,7 @@ import {
   type Parcel,
   type Party,
   parseMoney,
+  partyOf,
   type StepRule,
   type Successor,
   succeed,
@@ -243,8 +244,8 @@ function tryParty(text: string): Party | undefined {
 export function partyFrom(text: string, option: string): Party {
   if (/^[0-9a-f]{64}$/.test(text)) return text;
   try {
-    const thumbprint = parseThumbprintUri(text) ?? keyThumbprint(publicKeyFrom(text));
-    return encodeHex(thumbprint);
+    const thumbprint = parseThumbprintUri(text);
+    return thumbprint === undefined ? partyOf(publicKeyFrom(text)) : encodeHex(thumbprint);
   } catch (cause) {
     const cure = /\.pem$/i.test(text) && !existsSync(text) ? ` To create one: attestry key new --out ${text}` : "";
     const message = `${option} takes a public key: a PEM file, or what attestry key list shows. "${text}" is neither.${cure}`;

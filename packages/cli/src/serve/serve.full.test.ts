@@ -276,10 +276,10 @@ describe("up, witness, audit and key", { concurrency: 2 }, () => {
       home,
     });
     assert.deepEqual([imported.code, imported.values[0].algorithm], [0, "ES384"]);
-    execFileSync("openssl", ["genrsa", "-out", "rsa.pem", "2048"], { cwd: home, stdio: "ignore" });
+    execFileSync("openssl", ["genrsa", "-out", "rsa.pem", "1024"], { cwd: home, stdio: "ignore" });
     const rsa = await runJson(["key", "import", "rsa.pem", "--no-passphrase", "--out", "rsa-out.pem"], { home });
     assert.deepEqual([rsa.code, rsa.values[0].error.code], [2, "USAGE"]);
-    assert.match(rsa.values[0].error.message, /^rsa\.pem: The key is rsa; use P-256/);
+    assert.match(rsa.values[0].error.message, /^rsa\.pem: An RSA key must have 2,048 to 8,192 bits/);
     assert.equal(existsSync(join(home, "rsa-out.pem")), false);
     const { values } = await runJson(["key", "list", "--data", "d"], { home });
     assert.deepEqual(

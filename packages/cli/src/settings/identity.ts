@@ -36,7 +36,10 @@ export interface IdentityOptions {
 
 export function addIdentityOptions(command: Command): Command {
   return command
-    .option("--key <file>", "sign with this private key (default: keys/issuer.pem in the data folder)")
+    .option(
+      "--key <file>",
+      "sign with this private key, a file or a pkcs11: address (default: keys/issuer.pem in the data folder)",
+    )
     .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--issuer <name>", "issuer's name (default: the one that the key is enrolled under)", tidyText)
     .option("--chain <file>", "certificates of the key, up to its root (PEM, DER or PKCS #7)");
@@ -56,6 +59,23 @@ export async function openIdentity(
   output: Output,
 ): Promise<Identity> {
   checkText("--issuer", options.issuer);
+  const signer = options.key?.startsWith("pkcs11:")
+    ? await openTokenKey(options.key, options.passphraseFile)
+    : await openKeyFile(options, target, output);
+  return identityOf(signer, options, target.notary);
+}
+
+/** The passphrase is the PIN. Only one form of it is tried, since a card locks itself after a few wrong ones. */
+async function openTokenKey(uri: string, pinFile: string | undefined): Promise<Signer> {
+  const { openTokenSigner } = await loadKeys();
+  return openTokenSigner(uri, async () => newPassphraseFrom(pinFile) ?? askPassphrase("PIN of the token: "));
+}
+
+async function openKeyFile(
+  options: IdentityOptions,
+  target: { readonly data: string; readonly server: string },
+  output: Output,
+): Promise<Signer> {
   const path = options.key ?? issuerKeyPath(target.data);
   const { passphraseFile } = options;
   if (options.key === undefined && !existsSync(path))
@@ -70,8 +90,7 @@ export async function openIdentity(
     }
   };
   const opened = openWithPassphrase(passphraseFile, open);
-  const signer = await (options.key === undefined ? opened : opened.catch(wrongValue(`--key ${path}`)));
-  return identityOf(signer, options, target.notary);
+  return options.key === undefined ? opened : opened.catch(wrongValue(`--key ${path}`));
 }
 
 /** The key with its name: the given one, its certificate's, or the one that it is enrolled under. */

@@ -1,7 +1,15 @@
 /** Public keys as users give them: a PEM file, or the text from `attestry key list`. */
 import { createPublicKey } from "node:crypto";
 import { existsSync } from "node:fs";
-import { AttestryError, concatBytes, decodeBase64Url, type PublicKey, parseCoseKey, publicKey } from "@attestry/core";
+import {
+  AttestryError,
+  concatBytes,
+  decodeBase64Url,
+  type PublicKey,
+  parseCoseKey,
+  publicKey,
+  rsaPublicKey,
+} from "@attestry/core";
 import { readPem } from "./settings.ts";
 
 /** @throws MALFORMED_KEY, USAGE_FILE */
@@ -16,11 +24,16 @@ export function publicKeyFrom(text: string): PublicKey {
   const block = /-----BEGIN (?:PUBLIC KEY|CERTIFICATE)-----[^-]*-----END [A-Z ]+-----/.exec(pem)?.[0] ?? pem;
   try {
     const key = createPublicKey(block);
-    const { crv = "", x = "", y = "" } = key.export({ format: "jwk" });
+    const { crv = "", x = "", y = "", n, e = "" } = key.export({ format: "jwk" });
     const part = (text: string): Uint8Array => decodeBase64Url(text, "MALFORMED_KEY");
+    if (n !== undefined) return rsaPublicKey(part(n), part(e));
     if (crv === "Ed25519") return publicKey("EdDSA", part(x));
     return publicKey(crv === "P-384" ? "ES384" : "ES256", concatBytes(Uint8Array.of(4), part(x), part(y)));
   } catch (cause) {
-    throw new AttestryError("MALFORMED_KEY", `${text} has no public key of P-256, P-384 or Ed25519.`, { cause });
+    throw new AttestryError(
+      "MALFORMED_KEY",
+      `${text} has no public key of P-256, P-384 or Ed25519, or of RSA from 2,048 bits.`,
+      { cause },
+    );
   }
 }

@@ -1,6 +1,7 @@
 /** COSE_Key (RFC 9052 §7, RFC 9053 §7), its thumbprint (RFC 9679), and key sets. */
 import { decodeBase64Url, encodeBase64Url } from "../bytes.ts";
-import { type Algorithm, type PublicKey, publicKey, sha256 } from "../crypto/index.ts";
+import { type Algorithm, type PublicKey, publicKey, rsaPublicKey, sha256 } from "../crypto/index.ts";
+import { isRsa, rsaExponent } from "../crypto/port.ts";
 import { AttestryError } from "../errors.ts";
 import { asArray, asBytes, asMap, type CborMap, decodeCbor, encodeCbor } from "./cbor.ts";
 
@@ -10,12 +11,16 @@ const alg = 3;
 const crv = -1;
 const x = -2;
 const y = -3;
+/** RFC 8230 §4. */
+const rsa = { kty: 3, n: -1, e: -2 } as const;
 
-/** COSE algorithm identifiers (RFC 9053 §2). Their fully specified forms -9, -51 and -19 (RFC 9864 §2) are read too. */
+/** COSE algorithm identifiers (RFC 9053 §2, RFC 8812 §2, RFC 8230 §2). The fully specified forms -9, -51 and -19 (RFC 9864 §2) are read too. */
 export const coseAlgorithm: Readonly<Record<Exclude<Algorithm, "ML-DSA-44">, number>> = {
   ES256: -7,
   ES384: -35,
   EdDSA: -8,
+  RS256: -257,
+  PS256: -37,
 };
 
 /** @throws VERIFY_ALGORITHM for one that Attestry does not accept */
@@ -23,7 +28,12 @@ export function algorithmFromCose(id: unknown): Exclude<Algorithm, "ML-DSA-44"> 
   if (id === -7 || id === -9) return "ES256";
   if (id === -35 || id === -51) return "ES384";
   if (id === -8 || id === -19) return "EdDSA";
-  throw new AttestryError("VERIFY_ALGORITHM", `Algorithm ${String(id)} is not accepted; ES256, ES384 and EdDSA are.`);
+  if (id === -257) return "RS256";
+  if (id === -37) return "PS256";
+  throw new AttestryError(
+    "VERIFY_ALGORITHM",
+    `Algorithm ${String(id)} is not accepted; ES256, ES384, EdDSA, RS256 and PS256 are.`,
+  );
 }
 
 const curves = {
@@ -36,6 +46,12 @@ const curves = {
 function requiredMembers(key: PublicKey): CborMap {
   if (key.algorithm === "ML-DSA-44")
     throw new AttestryError("MALFORMED_KEY", "An ML-DSA-44 key signs notes, not statements.");
+  if (isRsa(key.algorithm))
+    return new Map<number, number | Uint8Array>([
+      [kty, rsa.kty],
+      [rsa.n, key.bytes],
+      [rsa.e, rsaExponent],
+    ]);
   const curve = curves[key.algorithm];
   const members: CborMap = new Map<number, number | Uint8Array>([
     [kty, curve.kty],
@@ -62,6 +78,7 @@ export function coseKeyToMap(key: PublicKey): CborMap {
 
 /** As `parseCoseKey`, for a key embedded in other CBOR. @throws MALFORMED_KEY */
 export function coseKeyFromMap(map: CborMap): PublicKey {
+  if (map.get(kty) === rsa.kty) return rsaKeyFromMap(map);
   for (const algorithm of ["ES256", "ES384", "EdDSA"] as const) {
     const curve = curves[algorithm];
     if (map.get(kty) !== curve.kty || map.get(crv) !== curve.crv) continue;
@@ -77,7 +94,16 @@ export function coseKeyFromMap(map: CborMap): PublicKey {
     point.set(yBytes, 1 + curve.size);
     return publicKey(algorithm, point);
   }
-  throw new AttestryError("MALFORMED_KEY", "The COSE key is of none of the kinds P-256, P-384 and Ed25519.");
+  throw new AttestryError("MALFORMED_KEY", "The COSE key is of none of the kinds P-256, P-384, Ed25519 and RSA.");
+}
+
+function rsaKeyFromMap(map: CborMap): PublicKey {
+  if (map.has(alg) && !isRsa(algorithmFromKeyMember(map.get(alg))))
+    throw new AttestryError("MALFORMED_KEY", "The COSE key's algorithm does not go with RSA.");
+  return rsaPublicKey(
+    asBytes(map.get(rsa.n), "The key's n", "MALFORMED_KEY"),
+    asBytes(map.get(rsa.e), "The key's e", "MALFORMED_KEY"),
+  );
 }
 
 function algorithmFromKeyMember(id: unknown): Algorithm {

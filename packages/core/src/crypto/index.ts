@@ -1,8 +1,16 @@
 /** The cryptography of this runtime, and the one way to make a `PublicKey`. */
 import { provider } from "#crypto";
-import { encodeBase64 } from "../bytes.ts";
+import { encodeBase64, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
-import { type Algorithm, type Hasher, type PublicKey, publicKeyLength } from "./port.ts";
+import {
+  type Algorithm,
+  type Hasher,
+  isRsa,
+  isRsaModulus,
+  type PublicKey,
+  publicKeyLength,
+  rsaExponent,
+} from "./port.ts";
 
 export type { Algorithm, Hasher, PublicKey, Signer } from "./port.ts";
 
@@ -25,7 +33,7 @@ const keyCacheSize = 256;
  * @throws MALFORMED_KEY
  */
 export function publicKey(algorithm: Algorithm, bytes: Uint8Array): PublicKey {
-  if (bytes.length !== publicKeyLength[algorithm]) {
+  if (!isRsa(algorithm) && bytes.length !== publicKeyLength[algorithm]) {
     const message = `An ${algorithm} key has ${publicKeyLength[algorithm]} bytes, not ${bytes.length}.`;
     throw new AttestryError("MALFORMED_KEY", message);
   }
@@ -40,6 +48,21 @@ export function publicKey(algorithm: Algorithm, bytes: Uint8Array): PublicKey {
   if (recentKeys.size >= keyCacheSize && oldest !== undefined) recentKeys.delete(oldest);
   recentKeys.set(name, key);
   return key;
+}
+
+/** An RSA key, from its unsigned big-endian numbers. @throws MALFORMED_KEY unless it has 2,048 to 8,192 bits and the exponent 65,537 */
+export function rsaPublicKey(modulus: Uint8Array, exponent: Uint8Array): PublicKey {
+  if (isRsaModulus(modulus) && equalBytes(exponent, rsaExponent)) return publicKey("RS256", modulus);
+  throw new AttestryError("MALFORMED_KEY", "An RSA key must have 2,048 to 8,192 bits, and the exponent 65537.");
+}
+
+/**
+ * The key for a signature that names this algorithm; undefined when the key does not allow it. The algorithm is the
+ * key's, never just the header's claim (RFC 9053 §2). Only an RSA key has two.
+ */
+export function keyForAlgorithm(key: PublicKey, algorithm: Algorithm): PublicKey | undefined {
+  if (key.algorithm === algorithm) return key;
+  return isRsa(key.algorithm) && isRsa(algorithm) ? publicKey(algorithm, key.bytes) : undefined;
 }
 
 /** True only when `signature` (raw, r ‖ s for ECDSA) is the key's signature over `data`. Never rejects for bad input. */

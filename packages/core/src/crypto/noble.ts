@@ -6,6 +6,7 @@ import { sha512 } from "@noble/hashes/sha2.js";
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { hashing, verifyMlDsa } from "./noble-common.ts";
 import type { CryptoProvider, PublicKey } from "./port.ts";
+import { verifyRsa } from "./rsa.ts";
 import { strictProvider } from "./strict.ts";
 
 /**
@@ -34,6 +35,9 @@ export const provider: CryptoProvider = strictProvider({
         return verifyEd25519(key.bytes, data, signature);
       case "ML-DSA-44":
         return verifyMlDsa(key, data, signature);
+      case "RS256":
+      case "PS256":
+        return verifyRsa(key, data, signature, hashing.sha256);
     }
   },
   isValidPublicKey(key: PublicKey): boolean {
@@ -43,7 +47,7 @@ export const provider: CryptoProvider = strictProvider({
       case "ES384":
         return p384.utils.isValidPublicKey(key.bytes, false);
       default:
-        return true; // every 1,312 bytes are an ML-DSA-44 key; Ed25519 points are checked for all providers alike
+        return true; // every 1,312 bytes are an ML-DSA-44 key; Ed25519 and RSA keys are checked for all providers alike
     }
   },
 });

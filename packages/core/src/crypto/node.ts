@@ -2,8 +2,8 @@
  * `node:crypto` behind the crypto port. Signatures are checked on the calling thread: the round trip to the thread pool
  * would add up to a third. Callers with thousands of checks run their own threads.
  */
-import { createHash, createPublicKey, getFips, hash, type KeyObject, verify } from "node:crypto";
-import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";
+import { constants, createHash, createPublicKey, getFips, hash, type KeyObject, verify } from "node:crypto";
+import { type CryptoProvider, type Hasher, isRsa, type PublicKey } from "./port.ts";
 import { strictProvider } from "./strict.ts";
 
 // SubjectPublicKeyInfo up to the key itself (RFC 5480 §2, RFC 8410 §4, RFC 9881 §4).
@@ -14,18 +14,28 @@ const spkiPrefix = {
   "ML-DSA-44": Buffer.from("30820532300b06096086480165030403110382052100", "hex"),
 } as const;
 
-const digestOf = { ES256: "sha256", ES384: "sha384", EdDSA: null, "ML-DSA-44": null } as const;
+const digestOf = {
+  ES256: "sha256",
+  ES384: "sha384",
+  EdDSA: null,
+  "ML-DSA-44": null,
+  RS256: "sha256",
+  PS256: "sha256",
+} as const;
+/** RFC 8230 §2: the salt is as long as the hash. */
+const pss = { padding: constants.RSA_PKCS1_PSS_PADDING, saltLength: 32 };
 
 const keyObjects = new WeakMap<PublicKey, KeyObject>();
 
 function keyObject(key: PublicKey): KeyObject {
   let object = keyObjects.get(key);
   if (object === undefined) {
-    object = createPublicKey({
-      key: Buffer.concat([spkiPrefix[key.algorithm], key.bytes]),
-      format: "der",
-      type: "spki",
-    });
+    object = isRsa(key.algorithm)
+      ? createPublicKey({
+          key: { kty: "RSA", n: Buffer.from(key.bytes).toString("base64url"), e: "AQAB" },
+          format: "jwk",
+        })
+      : createPublicKey({ key: Buffer.concat([spkiPrefix[key.algorithm], key.bytes]), format: "der", type: "spki" });
     keyObjects.set(key, object);
   }
   return object;
@@ -71,7 +81,12 @@ export const provider: CryptoProvider = strictProvider({
   async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
     if (needsNoble(key)) return (await import("./noble-common.ts")).verifyMlDsa(key, data, signature);
     const options = { key: keyObject(key), dsaEncoding: "ieee-p1363" as const };
-    return verify(digestOf[key.algorithm], data, options, signature);
+    return verify(
+      digestOf[key.algorithm],
+      data,
+      key.algorithm === "PS256" ? { ...options, ...pss } : options,
+      signature,
+    );
   },
 
   isValidPublicKey: (key: PublicKey): boolean => canImport(key) || needsNoble(key),

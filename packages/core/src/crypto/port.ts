@@ -5,12 +5,29 @@
 
 /**
  * ES256, ES384 (RFC 9053 §2.1), EdDSA with Ed25519 (RFC 9053 §2.2) and ML-DSA-44 (FIPS 204), the last for notes only.
+ * RS256 (RFC 8812 §2) and PS256 (RFC 8230 §2) are for statements only.
  */
-export type Algorithm = "ES256" | "ES384" | "EdDSA" | "ML-DSA-44";
+export type Algorithm = FixedAlgorithm | RsaAlgorithm;
+/** Their keys and signatures have one length. */
+export type FixedAlgorithm = "ES256" | "ES384" | "EdDSA" | "ML-DSA-44";
+export type RsaAlgorithm = "RS256" | "PS256";
+
+export function isRsa(algorithm: Algorithm): algorithm is RsaAlgorithm {
+  return algorithm === "RS256" || algorithm === "PS256";
+}
+
+/** The one exponent of RSA keys, 65,537: that of every card, and the least that FIPS 186-5 §5.4 allows. */
+export const rsaExponent: Uint8Array = Uint8Array.of(1, 0, 1);
+
+/** Whether the bytes are an odd number of 2,048 to 8,192 bits, in whole bytes. */
+export function isRsaModulus(bytes: Uint8Array): boolean {
+  return bytes.length >= 256 && bytes.length <= 1024 && (bytes[0] ?? 0) >= 0x80 && (bytes.at(-1) ?? 0) % 2 === 1;
+}
 
 /**
  * A public key that was checked to be well formed. `bytes`: for ES256 and ES384 the uncompressed point (04 ‖ x ‖ y; 65 or 97
- * bytes), for EdDSA the 32-byte Ed25519 key, for ML-DSA-44 the 1,312-byte key. Make one with `publicKey()`.
+ * bytes), for EdDSA the 32-byte Ed25519 key, for ML-DSA-44 the 1,312-byte key, for RSA the modulus. Make one
+ * with `publicKey()`.
  */
 export interface PublicKey {
   readonly algorithm: Algorithm;
@@ -45,13 +62,13 @@ export interface CryptoProvider {
   isValidPublicKey(key: PublicKey): boolean;
 }
 
-export const publicKeyLength: Readonly<Record<Algorithm, number>> = {
+export const publicKeyLength: Readonly<Record<FixedAlgorithm, number>> = {
   ES256: 65,
   ES384: 97,
   EdDSA: 32,
   "ML-DSA-44": 1312,
 };
-export const signatureLength: Readonly<Record<Algorithm, number>> = {
+export const signatureLength: Readonly<Record<FixedAlgorithm, number>> = {
   ES256: 64,
   ES384: 96,
   EdDSA: 64,

@@ -2,14 +2,15 @@
  * Input checks shared by all providers. Their libraries differ in which bad input they throw on and which they accept.
  */
 import { isOnEd25519, isStrongEd25519 } from "./ed25519.ts";
-import { type CryptoProvider, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";
+import { type CryptoProvider, isRsa, isRsaModulus, type PublicKey, publicKeyLength, signatureLength } from "./port.ts";
 
 /** Wraps a provider so that `verifySignature` never rejects and no key is accepted that the port rules out. */
 export function strictProvider(inner: CryptoProvider): CryptoProvider {
   return {
     ...inner,
     async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
-      if (!isPlausible(key) || signature.length !== signatureLength[key.algorithm]) return false;
+      const length = isRsa(key.algorithm) ? key.bytes.length : signatureLength[key.algorithm];
+      if (!isPlausible(key) || signature.length !== length) return false;
       // An honest nonce point has a large order. OpenSSL 3.5 refuses others, earlier versions and noble do not.
       if (key.algorithm === "EdDSA" && !isStrongEd25519(signature.subarray(0, 32))) return false;
       try {
@@ -25,6 +26,7 @@ export function strictProvider(inner: CryptoProvider): CryptoProvider {
 }
 
 function isPlausible({ algorithm, bytes }: PublicKey): boolean {
+  if (isRsa(algorithm)) return isRsaModulus(bytes);
   if (bytes.length !== publicKeyLength[algorithm]) return false;
   if (algorithm === "EdDSA") return isStrongEd25519(bytes);
   return algorithm === "ML-DSA-44" || bytes[0] === 0x04; // SEC 1 §2.3.3: OpenSSL would take the hybrid forms 06 and 07 too

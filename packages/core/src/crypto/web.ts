@@ -4,7 +4,8 @@
  */
 import { decodeHex } from "../bytes.ts";
 import { hashing, verifyMlDsa } from "./noble-common.ts";
-import type { CryptoProvider, PublicKey } from "./port.ts";
+import { type CryptoProvider, isRsa, type PublicKey } from "./port.ts";
+import { verifyRsa } from "./rsa.ts";
 import { strictProvider } from "./strict.ts";
 import { isOnCurve } from "./weierstrass.ts";
 
@@ -29,6 +30,7 @@ const probe = {
 
 async function verify(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
   if (key.algorithm === "ML-DSA-44") return verifyMlDsa(key, data, signature);
+  if (isRsa(key.algorithm)) return verifyRsa(key, data, signature, hashing.sha256);
   const algorithm = parameters[key.algorithm];
   // Copies, since Web Crypto refuses shared memory.
   const imported = await crypto.subtle.importKey("raw", new Uint8Array(key.bytes), algorithm, false, ["verify"]);

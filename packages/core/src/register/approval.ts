@@ -6,6 +6,7 @@ import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { asMap } from "../cose/cbor.ts";
 import { coseKeyFromMap, coseKeyToMap, keyThumbprint } from "../cose/key.ts";
 import { type PublicKey, type Signer, verifySignature } from "../crypto/index.ts";
+import { isRsa } from "../crypto/port.ts";
 import { AttestryError } from "../errors.ts";
 import { liftingHash } from "./abi/lifting.ts";
 import { bytes, choice, code, constant, type Form, list, map, optional, text } from "./form.ts";
@@ -52,6 +53,8 @@ export function liftsOf(approvals: readonly Approval[]): Map<Party, readonly str
 const parties = new WeakMap<PublicKey, Party>();
 
 export function partyOf(key: PublicKey): Party {
+  if (isRsa(key.algorithm))
+    throw new AttestryError("MALFORMED_KEY", "A party to a register needs a key of P-256, P-384 or Ed25519, not RSA.");
   const party = parties.get(key) ?? encodeHex(keyThumbprint(key));
   parties.set(key, party); // officers sign thousands of steps with one key
   return party;

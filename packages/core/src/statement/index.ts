@@ -4,7 +4,7 @@
  */
 export { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
 export { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
-export { type PublicKey, publicKey, sha256, verifySignature } from "../crypto/index.ts";
+export { keyForAlgorithm, type PublicKey, publicKey, sha256, verifySignature } from "../crypto/index.ts";
 export { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
 export { leafHash } from "../merkle/hash.ts";
 export { parseStatement, type Statement, type StatementClaims } from "./statement.ts";

@@ -117,7 +117,7 @@ export async function signStatement(
   checkClaims(claims);
   const { algorithm } = signer.publicKey;
   if (algorithm === "ML-DSA-44")
-    throw new AttestryError("VERIFY_ALGORITHM", "Statements are signed with ES256, ES384 or EdDSA.");
+    throw new AttestryError("VERIFY_ALGORITHM", "Statements are signed with ES256, ES384, EdDSA or RSA.");
   const leaf = options.chain?.[0];
   const header: CborMap = new Map<number | string, CborValue>([
     [label.alg, coseAlgorithm[algorithm]],

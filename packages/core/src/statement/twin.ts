@@ -18,7 +18,8 @@ const groups = {
 /** Leaf hashes of all entries with the issuer's signature: the statement's own, and its twin's if it has one. */
 export function entryHashes({ entry, algorithm, signature }: Statement): [Uint8Array, ...Uint8Array[]] {
   const own = leafHash(entry);
-  if (algorithm === "EdDSA") return [own]; // RFC 8032 §5.1.7: S is below the order
+  // RFC 8032 §5.1.7: Ed25519's S is below the order. RFC 8017 §5.2.2: an RSA signature is below the modulus.
+  if (algorithm !== "ES256" && algorithm !== "ES384") return [own];
   const { length, order } = groups[algorithm];
   if (signature.length !== 2 * length) return [own];
   const s = BigInt(`0x${encodeHex(signature.subarray(length))}`);

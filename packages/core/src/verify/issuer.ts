@@ -1,7 +1,7 @@
 /** Who signed the statement, and does anything trusted confirm that the key is theirs? */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { keyThumbprint, parseThumbprintUri, thumbprintUri } from "../cose/key.ts";
-import { type PublicKey, sha256, verifySignature } from "../crypto/index.ts";
+import { keyForAlgorithm, type PublicKey, sha256, verifySignature } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Statement } from "../statement/statement.ts";
@@ -64,11 +64,12 @@ async function issuerKeyOf({ statement, evidence }: ProofFile): Promise<PublicKe
 
 async function checkStatementSignature(statement: Statement, key: PublicKey | undefined): Promise<Finding> {
   if (key === undefined) return missing("Without the issuer's key the signature cannot be checked.");
-  if (key.algorithm !== statement.algorithm) {
+  const allowed = keyForAlgorithm(key, statement.algorithm);
+  if (allowed === undefined) {
     const data = { header: statement.algorithm, key: key.algorithm };
     throw new AttestryError("VERIFY_ALGORITHM", undefined, { data });
   }
-  if (!(await verifySignature(key, statement.toBeSigned, statement.signature)))
+  if (!(await verifySignature(allowed, statement.toBeSigned, statement.signature)))
     throw new AttestryError("VERIFY_SIGNATURE");
   const rest = statement.issuedAt === undefined ? " and the record" : ", the record and the time";
   return {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type TestLog, type TestSigner, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
+import type { FixedAlgorithm } from "../crypto/port.ts";
 import {
-  type Algorithm,
   type Check,
   encodeProofFile,
   encodeUtf8,
@@ -160,7 +160,7 @@ test("a quoted checkpoint that is of another tree, badly signed, unsigned or mal
  */
 async function quotingAhead(ahead: number, origin: string, witnesses: readonly NoteSigner[] = []): Promise<Report> {
   const keys = new Map<string, TestSigner>();
-  const signerOf = (algorithm: Algorithm): TestSigner => {
+  const signerOf = (algorithm: FixedAlgorithm): TestSigner => {
     const key = keys.get(algorithm) ?? testSigner(algorithm);
     keys.set(algorithm, key);
     return key;

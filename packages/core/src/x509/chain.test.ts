@@ -400,7 +400,7 @@ test("an RSA key that is too long to check quickly is refused", async () => {
 });
 
 test("a leaf whose key does not sign statements is refused", async () => {
-  for (const kind of ["RSA 2048", "P-521"] as const) {
+  for (const kind of ["RSA 1024", "P-521"] as const) {
     const other = await issue({ subject: "CN=Other", kind, by: root });
     assert.equal(parseCertificate(other.der).publicKey, undefined);
     await refuses([other], [root], "unsupported_algorithm", { subject: "CN=Other", opensslToo: false });

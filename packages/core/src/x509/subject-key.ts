@@ -1,6 +1,7 @@
 /** The key that a certificate is about: SubjectPublicKeyInfo (RFC 5280 §4.1.2.7, RFC 5480, RFC 8410, RFC 8017 §A.1.1). */
-import { encodeHex } from "../bytes.ts";
+import { encodeHex, equalBytes } from "../bytes.ts";
 import { type PublicKey, publicKey } from "../crypto/index.ts";
+import { isRsaModulus, rsaExponent } from "../crypto/port.ts";
 import { isAttestryError } from "../errors.ts";
 import { type DerElement, DerReader, malformed, tag } from "./der.ts";
 import { derBits, derNull, derOid, derSequence } from "./der-writer.ts";
@@ -10,7 +11,7 @@ export interface SubjectKey {
   readonly kind: "P-256" | "P-384" | "P-521" | "Ed25519" | "RSA" | "RSA-PSS" | "other";
   /** SubjectPublicKeyInfo, DER; that of an `RSA-PSS` key as of any other RSA key, since runtimes import no other. */
   readonly spki: Uint8Array;
-  /** For the kinds that sign statements: P-256, P-384, Ed25519. */
+  /** For the kinds that sign statements: P-256, P-384, Ed25519, and `RSA` as `rsaPublicKey` takes it. */
   readonly publicKey: PublicKey | undefined;
   /** Lengths in bits of an RSA key; `undefined` for other kinds. */
   readonly rsa: { readonly modulus: number; readonly exponent: number } | undefined;
@@ -42,7 +43,7 @@ export function parseSubjectKey(element: DerElement): SubjectKey {
   return {
     kind,
     spki: kind === "RSA-PSS" ? derSequence(rsaEncryption, derBits(bytes)) : element.whole,
-    publicKey: signs ? parsePublicKey(algorithms[kind], bytes) : undefined,
+    publicKey: signs ? parsePublicKey(algorithms[kind], bytes) : kind === "RSA" ? statementRsaKey(bytes) : undefined,
     rsa: kind === "RSA" || kind === "RSA-PSS" ? parseRsa(bytes) : undefined,
   };
 }
@@ -55,14 +56,27 @@ function parsePublicKey(algorithm: PublicKey["algorithm"], bytes: Uint8Array): P
   }
 }
 
+/** Other RSA keys may still sign certificates and time stamps. */
+function statementRsaKey(bytes: Uint8Array): PublicKey | undefined {
+  const { modulus, exponent } = rsaNumbers(bytes);
+  const unsigned = modulus.subarray(1);
+  const isUsual = modulus[0] === 0 && isRsaModulus(unsigned) && equalBytes(exponent, rsaExponent);
+  return isUsual ? publicKey("RS256", unsigned) : undefined;
+}
+
 function parseRsa(bytes: Uint8Array): SubjectKey["rsa"] {
+  const { modulus, exponent } = rsaNumbers(bytes);
+  return { modulus: bitLength(modulus), exponent: bitLength(exponent) };
+}
+
+function rsaNumbers(bytes: Uint8Array): Record<"modulus" | "exponent", Uint8Array> {
   const outer = new DerReader(bytes);
   const reader = outer.inside();
   outer.end();
   // Some old certificates lack the leading zero octet, which makes a number negative.
   const [modulus, exponent] = [reader.element(tag.integer), reader.element(tag.integer)];
   reader.end();
-  return { modulus: bitLength(modulus.value), exponent: bitLength(exponent.value) };
+  return { modulus: modulus.value, exponent: exponent.value };
 }
 
 function bitLength(number: Uint8Array): number {

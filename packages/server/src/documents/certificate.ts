@@ -120,6 +120,8 @@ const algorithms = {
   ES256: "ES256: ECDSA, P-256, SHA-256",
   ES384: "ES384: ECDSA, P-384, SHA-384",
   EdDSA: "EdDSA: Ed25519",
+  RS256: "RS256: RSA, PKCS #1 v1.5, SHA-256",
+  PS256: "PS256: RSA, PSS, SHA-256",
 } as const;
 
 function signerRows({ statement, certificate }: CertificateFacts, { words: { signer }, date }: Text): Row[] {

@@ -141,7 +141,7 @@ export type IssuerBody =
 export const issuerBody: TSchema = Type.Union(
   [
     Type.Object(
-      { issuer: Type.Optional(issuerName), key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }) },
+      { issuer: Type.Optional(issuerName), key: Type.String({ maxLength: 2000, description: "COSE_Key, base64url" }) },
       strict,
     ),
     Type.Object(

@@ -18,6 +18,8 @@ const digestOf: Readonly<Record<Algorithm, string | null>> = {
   ES384: "sha384",
   EdDSA: null,
   "ML-DSA-44": null,
+  RS256: "sha256",
+  PS256: "sha256",
 };
 
 /**

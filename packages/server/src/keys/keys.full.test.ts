@@ -105,7 +105,7 @@ test("keys of other types and files without a key are refused", async (t) => {
   const others = [
     generateKeyPairSync("ec", { namedCurve: "P-521" }),
     generateKeyPairSync("ec", { namedCurve: "secp256k1" }),
-    generateKeyPairSync("rsa", { modulusLength: 2048 }),
+    generateKeyPairSync("rsa", { modulusLength: 1024 }),
     generateKeyPairSync("ed448"),
     generateKeyPairSync("x25519"),
     generateKeyPairSync("ml-dsa-65"),

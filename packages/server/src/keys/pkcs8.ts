@@ -22,6 +22,7 @@ import {
   encodeBase64,
   type PublicKey,
   publicKey,
+  rsaPublicKey,
 } from "@attestry/core/signing";
 import { checkScryptAllowed, deriveKey, newCost } from "./derivation.ts";
 import { normalPassphrase, passphraseForms } from "./passphrase-forms.ts";
@@ -45,6 +46,9 @@ export async function generatePrivateKey(algorithm: Algorithm): Promise<KeyObjec
       return (await promisify(generateKeyPair)("ed25519")).privateKey;
     case "ML-DSA-44":
       return (await promisify(generateKeyPair)("ml-dsa-44")).privateKey;
+    case "RS256":
+    case "PS256":
+      return (await promisify(generateKeyPair)("rsa", { modulusLength: 3072 })).privateKey;
   }
 }
 
@@ -85,16 +89,20 @@ export function parseKeyPem(text: string, passphrase?: string): KeyObject {
     : new AttestryError("MALFORMED_KEY", "The text has no PKCS#8 private key.");
 }
 
+/** The members of a public JWK that hold numbers. */
+type Member = "x" | "y" | "pub" | "n" | "e";
+
 /**
  * The public half of a private or public key, in core's form.
- * @throws MALFORMED_KEY for anything but P-256, P-384, Ed25519 and ML-DSA-44
+ * @throws MALFORMED_KEY for anything but P-256, P-384, Ed25519, ML-DSA-44, and RSA from 2,048 bits
  */
 export function publicKeyOf(key: KeyObject): PublicKey {
   const algorithm = algorithmOf(key);
-  const jwk: { x?: unknown; y?: unknown; pub?: unknown } = (key.type === "public" ? key : createPublicKey(key)).export({
+  const jwk: Partial<Record<Member, unknown>> = (key.type === "public" ? key : createPublicKey(key)).export({
     format: "jwk",
   });
-  const part = (name: "x" | "y" | "pub"): Uint8Array => decodeBase64Url(String(jwk[name]), "MALFORMED_KEY");
+  const part = (name: Member): Uint8Array => decodeBase64Url(String(jwk[name]), "MALFORMED_KEY");
+  if (algorithm === "RS256") return rsaPublicKey(part("n"), part("e"));
   if (algorithm === "EdDSA") return publicKey(algorithm, part("x"));
   if (algorithm === "ML-DSA-44") return publicKey(algorithm, part("pub"));
   return publicKey(algorithm, concatBytes(Uint8Array.of(4), part("x"), part("y")));
@@ -107,12 +115,13 @@ function usesScrypt(text: string): boolean {
 
 function algorithmOf(key: KeyObject): Algorithm {
   const curve = key.asymmetricKeyDetails?.namedCurve;
+  if (key.asymmetricKeyType === "rsa") return "RS256";
   if (key.asymmetricKeyType === "ed25519") return "EdDSA";
   if (key.asymmetricKeyType === "ml-dsa-44") return "ML-DSA-44";
   if (key.asymmetricKeyType === "ec" && curve === "prime256v1") return "ES256";
   if (key.asymmetricKeyType === "ec" && curve === "secp384r1") return "ES384";
   const found = curve ?? key.asymmetricKeyType ?? "an unknown kind";
-  throw new AttestryError("MALFORMED_KEY", `The key is ${found}; use P-256, P-384, Ed25519 or ML-DSA-44.`);
+  throw new AttestryError("MALFORMED_KEY", `The key is ${found}; use P-256, P-384, Ed25519, RSA or ML-DSA-44.`);
 }
 
 async function encryptPkcs8(der: Uint8Array, passphrase: string): Promise<Uint8Array> {

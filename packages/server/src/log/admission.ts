@@ -6,6 +6,7 @@ import {
   AttestryError,
   encodeBase64Url,
   equalBytes,
+  keyForAlgorithm,
   keyThumbprint,
   type PublicKey,
   parseEvidence,
@@ -69,8 +70,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
     bytes: Uint8Array,
     key: PublicKey,
   ): AdmittedEntry | Promise<AdmittedEntry> {
-    // RFC 9053 §2: the algorithm is the key's, never just the header's claim.
-    if (key.algorithm !== checked.algorithm) throw new AttestryError("VERIFY_ALGORITHM");
+    if (keyForAlgorithm(key, checked.algorithm) === undefined) throw new AttestryError("VERIFY_ALGORITHM");
     if (checked.isSigned === undefined) return checkAgain(checked, bytes, key);
     if (!checked.isSigned) throw new AttestryError("VERIFY_SIGNATURE");
     return checked;

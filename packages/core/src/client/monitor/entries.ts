@@ -1,7 +1,7 @@
 /** Reads new entries: checks each statement's own signature, and lists those under watched names. */
 import { encodeHex, equalBytes } from "../../bytes.ts";
 import { keyThumbprint, thumbprintUri } from "../../cose/key.ts";
-import { type PublicKey, verifySignature } from "../../crypto/index.ts";
+import { keyForAlgorithm, type PublicKey, verifySignature } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
 import { parseStatement, type Statement } from "../../statement/statement.ts";
 import type { Trust } from "../../trust.ts";
@@ -57,7 +57,8 @@ export function createEntryReader(log: ServedLog, trust: Trust, observed: Observ
         problem: finding("unknown", "entry", "cannot be checked: the notary does not show its key."),
       };
     const { publicKey, uri: key } = found;
-    const isSigned = publicKey.algorithm === algorithm && (await verifySignature(publicKey, toBeSigned, signature));
+    const allowed = keyForAlgorithm(publicKey, algorithm);
+    const isSigned = allowed !== undefined && (await verifySignature(allowed, toBeSigned, signature));
     const examined = { index, statement, key, isSigned };
     if (!isSigned)
       return { ...examined, problem: finding("alarm", "entry", `names ${issuer}, and its signature is not valid.`) };

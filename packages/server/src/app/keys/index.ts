@@ -12,3 +12,4 @@ export {
   type Passphrase,
   threadKey,
 } from "../../keys/file-signer.ts";
+export { openTokenSigner } from "./token-signer.ts";

@@ -7,6 +7,7 @@ import {
   encodeCbor,
   encodeHex,
   isAttestryError,
+  keyForAlgorithm,
   leafHash,
   type PublicKey,
   parseStatement,
@@ -81,9 +82,8 @@ function parseOrRefuse(bytes: Uint8Array): Statement | Refused {
 
 function checkSignature(statement: Statement, known: KnownKeys): Promise<boolean> | undefined {
   const publicKey = known.get(statement.key.thumbprint);
-  // RFC 9053 §2: the algorithm is the key's, never just the header's claim.
-  if (publicKey?.algorithm !== statement.algorithm) return undefined;
-  return verifySignature(publicKey, statement.toBeSigned, statement.signature);
+  const allowed = publicKey && keyForAlgorithm(publicKey, statement.algorithm);
+  return allowed && verifySignature(allowed, statement.toBeSigned, statement.signature);
 }
 
 function toChecked(statement: Statement, isSigned: boolean | undefined): CheckedStatement {

@@ -35,6 +35,8 @@ export interface Cryptoki {
   C_DestroyObject(session: Handle, object: Handle): void;
   C_EncryptInit(session: Handle, mechanism: Mechanism, key: Handle): void;
   C_EncryptAsync(session: Handle, data: Buffer, into: Buffer): Promise<Buffer>;
+  C_SignInit(session: Handle, mechanism: Mechanism, key: Handle): void;
+  C_SignAsync(session: Handle, data: Buffer, into: Buffer): Promise<Buffer>;
   C_DecryptInit(session: Handle, mechanism: Mechanism, key: Handle): void;
   C_DecryptAsync(session: Handle, data: Buffer, into: Buffer): Promise<Buffer>;
 }
@@ -44,9 +46,11 @@ type Constant =
   | `CKA_${"ENCRYPT" | "DECRYPT" | "WRAP" | "UNWRAP"}`
   | `CKF_${"OS_LOCKING_OK" | "SERIAL_SESSION" | "RW_SESSION"}`
   | `CKM_${"AES_KEY_GEN" | "AES_GCM"}`
-  | "CKK_AES"
-  | "CKO_SECRET_KEY"
-  | "CKU_USER"
+  | `CKA_${"SIGN" | "ALWAYS_AUTHENTICATE" | "MODULUS" | "PUBLIC_EXPONENT" | "EC_POINT" | "EC_PARAMS"}`
+  | `CKM_${"RSA_PKCS" | "ECDSA"}`
+  | `CKK_${"AES" | "RSA"}`
+  | `CKO_${"SECRET" | "PRIVATE" | "PUBLIC"}_KEY`
+  | `CKU_${"USER" | "CONTEXT_SPECIFIC"}`
   | "CK_PARAMS_AES_GCM";
 
 export interface Pkcs11Library {

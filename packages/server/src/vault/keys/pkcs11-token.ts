@@ -22,8 +22,13 @@ export interface Pkcs11Token {
   close(): Promise<void>;
 }
 
-/** @param label of the token */
-export function openToken({ cryptoki, constants }: Pkcs11Library, label: string, pin: string): Pkcs11Token {
+/** @param label of the token @param writes whether keys are created; a staff card may refuse such a session */
+export function openToken(
+  { cryptoki, constants }: Pkcs11Library,
+  label: string,
+  pin: string,
+  writes = true,
+): Pkcs11Token {
   let session: Pkcs11Session | undefined;
   const lock = createLock();
   let refused: AttestryError | undefined;
@@ -38,7 +43,10 @@ export function openToken({ cryptoki, constants }: Pkcs11Library, label: string,
   function logIn(): Pkcs11Session {
     if (refused !== undefined) throw refused;
     unless("CKR_CRYPTOKI_ALREADY_INITIALIZED", () => cryptoki.C_Initialize({ flags: constants.CKF_OS_LOCKING_OK }));
-    const handle = cryptoki.C_OpenSession(findSlot(), constants.CKF_SERIAL_SESSION | constants.CKF_RW_SESSION);
+    const handle = cryptoki.C_OpenSession(
+      findSlot(),
+      constants.CKF_SERIAL_SESSION | (writes ? constants.CKF_RW_SESSION : 0),
+    );
     try {
       unless("CKR_USER_ALREADY_LOGGED_IN", () => cryptoki.C_Login(handle, constants.CKU_USER, pin));
     } catch (error) {

@@ -1,0 +1,39 @@
+/** The address of a key on a card or in a hardware module: a PKCS#11 URI (RFC 7512). */
+import { AttestryError } from "@attestry/core/errors";
+
+export interface TokenAddress {
+  /** Path of the module's shared library. */
+  readonly library: string;
+  /** Label of the token. */
+  readonly token: string;
+  /** Label of the key. */
+  readonly label: string | undefined;
+  readonly id: Buffer | undefined;
+}
+
+const form =
+  "Write it as pkcs11:token=LABEL;object=LABEL?module-path=LIBRARY, with id=%01 beside or in place of object.";
+
+/** An attribute that is not used is refused, since ignoring it could select another key. @throws USAGE */
+export function parseTokenAddress(uri: string): TokenAddress {
+  const parts = uri.slice("pkcs11:".length).split(/[;?&]/).filter(Boolean);
+  const attributes = new Map(parts.map((part) => [part.split("=", 1)[0], part.slice(part.indexOf("=") + 1)]));
+  const take = (name: string): Buffer | undefined => {
+    const value = attributes.get(name);
+    attributes.delete(name);
+    return value === undefined ? undefined : decode(value);
+  };
+  const [library, token, label, id] = ["module-path", "token", "object", "id"].map(take);
+  if (attributes.get("type") === "private") attributes.delete("type");
+  // The message leaves out the address, which may have a PIN.
+  const [unknown] = attributes.keys();
+  if (unknown !== undefined) throw new AttestryError("USAGE", `The key's address has "${unknown}". ${form}`);
+  if (!library?.length || !token?.length) throw new AttestryError("USAGE", `The key's address is incomplete. ${form}`);
+  return { library: library.toString(), token: token.toString(), label: label?.toString(), id };
+}
+
+/** An id is any bytes, so this is not `decodeURIComponent`. */
+function decode(value: string): Buffer {
+  const pieces = value.split(/%([0-9a-f]{2})/i);
+  return Buffer.concat(pieces.map((piece, at) => Buffer.from(piece, at % 2 === 1 ? "hex" : "utf8")));
+}

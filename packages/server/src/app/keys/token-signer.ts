@@ -1,0 +1,122 @@
+/** The `Signer` whose key never leaves a card or hardware module (PKCS#11 v2.40): RSA, P-256 or P-384. */
+import { hash } from "node:crypto";
+import { AttestryError, type PublicKey, publicKey, rsaPublicKey, type Signer } from "@attestry/core/signing";
+import {
+  type Attribute,
+  type Handle,
+  openLibrary,
+  type Pkcs11Library,
+  returnValue,
+} from "../../vault/keys/pkcs11-binding.ts";
+import { openToken } from "../../vault/keys/pkcs11-token.ts";
+import { parseTokenAddress, type TokenAddress } from "./token-address.ts";
+
+/** DigestInfo of SHA-256 up to the hash (RFC 8017 §9.2). Many cards cannot hash, so they get the digest. */
+const digestInfo = Buffer.from("3031300d060960864801650304020105000420", "hex");
+
+/** By CKA_EC_PARAMS, the curve's object identifier. */
+const curves = new Map([
+  ["06082a8648ce3d030107", { algorithm: "ES256", pointLength: 65 }],
+  ["06052b81040022", { algorithm: "ES384", pointLength: 97 }],
+] as const);
+
+/**
+ * @param uri RFC 7512
+ * @param askPin called once, after the address and the library were found good; a wrong PIN is not tried again
+ * @throws USAGE, USAGE_PASSPHRASE (the PIN), UNAVAILABLE_KEYS, MALFORMED_KEY
+ */
+export async function openTokenSigner(uri: string, askPin: () => Promise<string>): Promise<Signer> {
+  const address = parseTokenAddress(uri);
+  const library = openLibrary(address.library);
+  const { cryptoki, constants: ck } = library;
+  const pin = await askPin();
+  const token = openToken(library, address.token, pin, false);
+  const key = await token.use(async ({ handle }) => readPublicKey(library, handle, findKey(library, handle, address)));
+  const isRsa = key.algorithm === "RS256";
+  let refused: AttestryError | undefined;
+
+  /** The signing key of a PIV card wants the PIN for each signature (§4.9). */
+  function confirm(session: Handle, object: Handle): void {
+    if (!needsPinEachTime(library, session, object)) return;
+    try {
+      cryptoki.C_Login(session, ck.CKU_CONTEXT_SPECIFIC, pin);
+    } catch (error) {
+      if (!returnValue(error)?.startsWith("CKR_PIN_")) throw error;
+      refused = new AttestryError("USAGE_PASSPHRASE", `The key refuses the PIN (${returnValue(error)}).`);
+      throw refused;
+    }
+  }
+
+  return {
+    publicKey: key,
+    sign: (data) =>
+      token.use(async ({ handle, keys }) => {
+        if (refused !== undefined) throw refused; // cards lock themselves after a few wrong PINs
+        const object = keys.get("signing") ?? findKey(library, handle, address);
+        keys.set("signing", object);
+        const digest = hash(key.algorithm === "ES384" ? "sha384" : "sha256", data, "buffer");
+        cryptoki.C_SignInit(handle, { mechanism: isRsa ? ck.CKM_RSA_PKCS : ck.CKM_ECDSA, parameter: null }, object);
+        confirm(handle, object);
+        const signed = isRsa ? Buffer.concat([digestInfo, digest]) : digest;
+        return Uint8Array.from(await cryptoki.C_SignAsync(handle, signed, Buffer.alloc(1024)));
+      }),
+  };
+}
+
+function find({ cryptoki }: Pkcs11Library, session: Handle, template: readonly Attribute[]): Handle[] {
+  cryptoki.C_FindObjectsInit(session, template);
+  try {
+    return cryptoki.C_FindObjects(session, 2);
+  } finally {
+    cryptoki.C_FindObjectsFinal(session);
+  }
+}
+
+function findKey(library: Pkcs11Library, session: Handle, { token, label, id }: TokenAddress): Handle {
+  const ck = library.constants;
+  const [key, other] = find(library, session, [
+    { type: ck.CKA_CLASS, value: ck.CKO_PRIVATE_KEY },
+    { type: ck.CKA_SIGN, value: true },
+    ...(label === undefined ? [] : [{ type: ck.CKA_LABEL, value: label }]),
+    ...(id === undefined ? [] : [{ type: ck.CKA_ID, value: id }]),
+  ]);
+  if (key !== undefined && other === undefined) return key;
+  const what = key === undefined ? "no such signing key" : "several such keys";
+  throw new AttestryError("USAGE", `The token "${token}" has ${what}. Name one with object=LABEL or id=%01.`);
+}
+
+function read({ cryptoki }: Pkcs11Library, session: Handle, object: Handle, type: number): Buffer {
+  return cryptoki.C_GetAttributeValue(session, object, [{ type }])[0]?.value ?? Buffer.alloc(0);
+}
+
+function needsPinEachTime(library: Pkcs11Library, session: Handle, key: Handle): boolean {
+  try {
+    return read(library, session, key, library.constants.CKA_ALWAYS_AUTHENTICATE)[0] === 1;
+  } catch (error) {
+    if (returnValue(error) === "CKR_ATTRIBUTE_TYPE_INVALID") return false; // modules before v2.20
+    throw error;
+  }
+}
+
+/** From the public key with the same CKA_ID; an RSA key has it in itself too. */
+function readPublicKey(library: Pkcs11Library, session: Handle, key: Handle): PublicKey {
+  const ck = library.constants;
+  const id = { type: ck.CKA_ID, value: read(library, session, key, ck.CKA_ID) };
+  const [only, other] = find(library, session, [{ type: ck.CKA_CLASS, value: ck.CKO_PUBLIC_KEY }, id]);
+  const open = other === undefined ? only : undefined;
+  if (read(library, session, key, ck.CKA_KEY_TYPE).readUInt32LE() === ck.CKK_RSA) {
+    const number = (type: number): Uint8Array => {
+      const bytes = read(library, session, open ?? key, type);
+      return bytes.subarray(bytes.findIndex((byte) => byte !== 0));
+    };
+    return rsaPublicKey(number(ck.CKA_MODULUS), number(ck.CKA_PUBLIC_EXPONENT));
+  }
+  if (open === undefined)
+    throw new AttestryError("MALFORMED_KEY", "The token must have one public key with the id of the private one.");
+  const curve = [...curves].find(
+    ([oid]) => oid === read(library, session, open, ck.CKA_EC_PARAMS).toString("hex"),
+  )?.[1];
+  if (curve === undefined) throw new AttestryError("MALFORMED_KEY", "The token's key is not RSA, P-256 or P-384.");
+  // Most modules wrap the point in an OCTET STRING, and some do not.
+  return publicKey(curve.algorithm, read(library, session, open, ck.CKA_EC_POINT).subarray(-curve.pointLength));
+}
