@@ -142,10 +142,11 @@ function addApplications(command: Command): void {
   apply.description(
     "Applies for a step and signs it with your key. It is registered once all required parties have signed.",
   );
-  apply.option("--from <holder>", "who gives a share: a holder's name or key");
+  apply.option("--from <holder>", "who gives a share, or is identified: a name or key");
   apply.option("--to <key>", "the recipient, or the beneficiary of an entry: a public key");
   apply.option("--share <fraction>", "the fraction of the whole (default: all that the giver holds)");
   apply.option("--name <name>", "the name that belongs to --to; it is kept encrypted");
+  apply.option("--and <key=share=name...>", "further recipients, such as other heirs: 'ben.pem=1/2=Ben Diaz'");
   apply.option("--add <kind>", "adds an entry: mortgage, easement, restriction, …");
   apply.option("--for <key>", "the added entry's beneficiary if --to receives a share, such as the buyer's lender");
   apply.option("--for-name <name>", "the name that belongs to --for; it is kept encrypted");

@@ -97,7 +97,13 @@ export async function submitApplication(
       "The notary returned a different step than requested. Nothing was signed.",
     );
   const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
-  return { state: await sign(client, register, lodged, signer), words };
+  return { state: await sign(client, register, lodged, signer), words: { ...words, ...stateAfter(rules, step) } };
+}
+
+/** A birth whose declaration is registered is only declared. */
+function stateAfter({ held, steps }: Rules, { name }: Step): Pick<ApplicationWords, "leaves"> {
+  const leaves = steps[name]?.to;
+  return held.length === 0 && leaves !== undefined && leaves !== "registered" ? { leaves } : {};
 }
 
 function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
@@ -159,7 +165,7 @@ export async function describeApplication(
     rules.steps[step.name]?.needs,
     barredOffices(rules, step),
   );
-  return { application, step, words };
+  return { application, step, words: { ...words, ...stateAfter(rules, step) } };
 }
 
 export async function sign(
@@ -186,6 +192,8 @@ export function print(state: ApplicationState, output: Output, words: Applicatio
     output.line(
       `  ${words.isChoice(one, missing[at - 1]) ? "or instead" : "still to approve"}: ${plain(words.missing(one))}`,
     );
+  if (is === "registered" && words.leaves !== undefined)
+    output.line(`  ${plain(record)} is now ${plain(words.leaves)}.`);
   if (is !== "waiting" && is !== "received") return is === "refused" ? 1 : 0;
   if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
   const { register } = parseStep(decodeBase64Url(step));

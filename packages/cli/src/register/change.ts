@@ -28,6 +28,7 @@ export interface ChangeOptions {
   readonly from?: string;
   readonly to?: string;
   readonly share?: string;
+  readonly and?: readonly string[];
   readonly add?: string;
   readonly for?: string;
   readonly forName?: string;
@@ -73,7 +74,9 @@ export function readChange(options: ChangeOptions, { name, rule, record, others 
   };
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
-    ...(record.version === 0 ? readOpened(options, hashed) : readMove(options, record, hashed)),
+    ...(record.version === 0
+      ? readOpened(options, hashed)
+      : readMove(options, rule.replaces ? asReplaceable(record) : record, hashed)),
     ...(closes ? readSuccession(options, [record, ...others]) : []),
     ...readAdded(options, hashed),
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
@@ -164,20 +167,45 @@ function readOpened({ from, to, add, name, parcel }: ChangeOptions, hashed: Hash
     : [open, { verb: "set", field: nameFieldOf(party), digest: hashed(nameFieldOf(party), name) }];
 }
 
-function readMove({ from, to, share, add, name }: ChangeOptions, record: RecordNow, hashed: Hashed): Change[] {
+/** A key replaces a party in all their shares and entries. Somebody with only an entry counts as holding the whole. */
+function asReplaceable(record: RecordNow): RecordNow {
+  const parties = new Set(record.holders.map(({ party }) => party));
+  const others = record.entries.flatMap(({ party, name }) =>
+    party === undefined || parties.size === parties.add(party).size
+      ? []
+      : { party, share: "1/1", ...(name !== undefined && { name }) },
+  );
+  const holders = record.holders.map(({ joint: _, ...holder }) => holder);
+  return { ...record, holders: [...holders, ...others] };
+}
+
+function readMove(
+  { from, to, share, and = [], add, name }: ChangeOptions,
+  record: RecordNow,
+  hashed: Hashed,
+): Change[] {
   if (from === undefined) {
-    if (to === undefined || add !== undefined) return [];
+    if (and.length === 0 && (to === undefined || add !== undefined)) return [];
     throw new AttestryError("USAGE", "--to says who receives a share; --from says who gives it.");
   }
   if (to === undefined) throw new AttestryError("USAGE", "--from says who gives a share; --to says who receives it.");
   const giver = findHolder(record, from);
-  const taker = partyFrom(to, "--to");
-  const moved = share === undefined ? giver.share : parseShare(share);
-  if (typeof moved === "string") throw new AttestryError("USAGE", `--share: ${moved}.`);
-  const move: Change = { verb: "move", from: giver.holding, to: { party: taker }, share: moved };
-  if (name === undefined) return [move];
-  const field = nameFieldOf(taker);
-  return [move, { verb: "set", field, digest: hashed(field, name) }];
+  if (and.length > 0 && share === undefined)
+    throw new AttestryError("USAGE", "With --and, give the share that --to receives: --share 1/2.");
+  const give = (option: string, key: string, part: Share | string, called: string | undefined): Change[] => {
+    if (typeof part === "string")
+      throw new AttestryError("USAGE", `${option === "--to" ? "--share" : option}: ${part}.`);
+    const party = partyFrom(key, option);
+    const move: Change = { verb: "move", from: giver.holding, to: { party }, share: part };
+    const field = nameFieldOf(party);
+    return called === undefined ? [move] : [move, { verb: "set", field, digest: hashed(field, called) }];
+  };
+  const others = and.flatMap((text) => {
+    const [key, rest] = readPair("--and", "KEY=SHARE or KEY=SHARE=NAME", text);
+    const [part = "", called] = rest.split(/=(.*)/s);
+    return give("--and", key, parseShare(part), called);
+  });
+  return [...give("--to", to, share === undefined ? giver.share : parseShare(share), name), ...others];
 }
 
 function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {

@@ -108,3 +108,56 @@ test("a birth is declared, registered and noted on, and an applicant takes an ap
   const unknown = await register("apply", "births", "B17", "marry", "--key", "owner.pem");
   assert.match(unknown.error.message, /no step "marry".*declare/);
 });
+
+test("from imported records: a sale pays off the old loan, two heirs inherit, and a birth gets a certificate", async () => {
+  const rows = ["11,C. Roe,1/2,a,Old Bank,5 EUR", "11,D. Roe,1/2,a,Old Bank,5 EUR", "12,E. Old,1,,,"];
+  writeFileSync(join(home, "loans.csv"), ["number,holder,share,joint,mortgagee,amount", ...rows].join("\n"));
+  await register("import", "land", "loans.csv");
+  for (const [name, key] of [
+    ["C. Roe", "owner"],
+    ["D. Roe", "surveyor"],
+    ["Old Bank", "bank"],
+  ] as const) {
+    const identified = await apply(
+      ["land", "11", "identify"],
+      [key, "officer", "senior"],
+      "--from",
+      name,
+      "--to",
+      `${key}.pem`,
+    );
+    assert.equal(identified.state, "registered", name);
+  }
+  const [loan] = (await register("show", "land", "11")).entries;
+  assert.equal(loan.name, "Old Bank");
+  await apply(["land", "11", "leave-joint"], ["owner", "officer"], "--from", "owner.pem", "--to", "owner.pem");
+  const sale = ["--from", "owner.pem", "--to", "buyer.pem", "--end", loan.id];
+  await apply(["land", "11", "transfer"], ["owner", "buyer", "bank", "officer"], ...sale);
+  assert.deepEqual((await register("show", "land", "11")).entries, []);
+
+  const heirs = [
+    "--from",
+    "E. Old",
+    "--to",
+    "owner.pem",
+    "--share",
+    "1/3",
+    "--name",
+    "Ana",
+    "--and",
+    "buyer.pem=2/3=Ben",
+  ];
+  const { application, state } = await apply(["land", "12", "inherit"], ["owner"], ...heirs);
+  assert.equal(state, "waiting", "it is on the work list, and outlasts a weekend");
+  for (const key of ["officer.pem", "senior.pem"]) await register("approve", "land", String(application), "--key", key);
+  const { holders } = await register("show", "land", "12");
+  assert.deepEqual(
+    holders.map(({ name, share }: Json) => `${name} ${share}`),
+    ["Ana 1/3", "Ben 2/3"],
+  );
+
+  writeFileSync(join(home, "births.csv"), "number,name\nB50,Eva Old\n");
+  await register("import", "births", "births.csv");
+  await apply(["births", "B50", "entitle"], ["surveyor"], "--add", "entitled", "--to", "buyer.pem");
+  assert.equal((await apply(["births", "B50", "certify"], ["buyer", "surveyor"])).state, "registered");
+});

@@ -9,6 +9,8 @@ type Missing = NonNullable<ApplicationState["missing"]>[number];
 export interface ApplicationWords {
   /** A line for each change. */
   readonly changes: readonly string[];
+  /** The record's state once the step is registered, where that is not obvious. */
+  readonly leaves?: string;
   /** Who still has to approve. */
   missing(one: Missing): string;
   /** Whether one of the two is enough. */
@@ -50,6 +52,12 @@ export function wordsFor(
   function changeText(one: Change): string {
     switch (one.verb) {
       case "move":
+        if (
+          holders.length > 0 &&
+          !holders.some(({ party }) => party === one.from.party) &&
+          entries.some(({ party }) => party === one.from.party)
+        )
+          return `gives the entries of ${person(one.from.party)} to the key ${person(one.to.party)}`;
         return `moves ${one.share.join("/")} from ${person(one.from.party)} to ${person(one.to.party)}`;
       case "add": {
         const amount = one.amount === undefined ? "" : ` of ${moneyText({ ...one, amount: one.amount })}`;
@@ -82,7 +90,8 @@ export function wordsFor(
       if (party !== undefined && isByName(party))
         return `${person(party)}, ${why}, but has no key yet: withdraw this, have them identified, and apply again`;
       if (party !== undefined) return `${person(party)}, ${why}`;
-      if (barred.includes(as)) return `somebody else in office as ${as}: the applicant cannot also approve`;
+      if (barred.includes(as))
+        return `somebody else in office as ${as}: the applicant cannot also approve. If there is nobody else, withdraw this, and let a party apply`;
       return as === "order" ? "a court" : (reasons[as] ?? `somebody in office as ${as}`);
     },
   };

@@ -101,6 +101,7 @@ function rowReader(
   return ({ row, cells }) => {
     const named = number(cells);
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
+    if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
     if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {

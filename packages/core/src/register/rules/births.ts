@@ -65,7 +65,8 @@ export const birthRules: string = `{
     },
     "reinstate": {
       "from": ["revoked"], "to": "registered", "needs": [["senior", "order"]], "change": ["set note"], "instrument": true
-    }
+    },
+    "entitle": { "from": ["registered"], "needs": [["clerk", "officer"]], "change": ["add entitled"], "instrument": true }
   }
 }
 `;

@@ -14,3 +14,12 @@ export function askedFor(
   const office = officials[as === "order" ? "court" : as] ?? [];
   return apart.includes(as) ? office.filter((one) => one !== applicant) : office;
 }
+
+/** Whether an approval is missing that the applicant could give, had somebody else applied. */
+export function barsApplicant(
+  missing: readonly Missing[],
+  { officials, apart }: Pick<Rules, "officials" | "apart">,
+  applicant: Party,
+): boolean {
+  return missing.some(({ as }) => apart.includes(as) && officials[as]?.includes(applicant));
+}

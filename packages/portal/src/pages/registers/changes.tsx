@@ -37,12 +37,15 @@ function ChangeLine({ terms, people, before, change }: ChangeLineProps): VNode {
     const entry = before?.entries.find((one) => one.id === id);
     return entry === undefined ? id : <EntryLine {...telling} entry={entry} />;
   };
+  const hasOnlyEntries = (party: string): boolean =>
+    before?.entries.some((one) => one.party === party) === true && !before.holders.some((one) => one.party === party);
   switch (change.verb) {
     case "move":
       return (
         <>
-          <strong>{said.share(change.share.join("/"))}</strong> {said.from}{" "}
-          <Who {...telling} party={change.from.party} /> {said.to} <Who {...telling} party={change.to.party} />
+          <strong>{hasOnlyEntries(change.from.party) ? said.entriesOf : said.share(change.share.join("/"))}</strong>{" "}
+          {said.from} <Who {...telling} party={change.from.party} /> {said.to}{" "}
+          <Who {...telling} party={change.to.party} />
         </>
       );
     case "add":

@@ -195,11 +195,18 @@ function waitingForOthers(asked: Question): Decision | undefined {
   const { rules, record, step, approvals, now } = asked;
   const rule = rules.steps[step.name];
   const concerned = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
-  const outlook = approvals.some((one) => concerned.has(one)) && rule !== undefined ? preview(asked) : undefined;
+  const isHeard = approvals.some((one) => concerned.has(one)) || isByHeir(asked);
+  const outlook = isHeard && rule !== undefined ? preview(asked) : undefined;
   if (rule === undefined || outlook?.decision !== "possible") return undefined;
   const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
   if (now > until)
     return { decision: "refuse", reason: "LAPSED", message: "Nobody has approved it in time. Make it again." };
   const message = `Still to approve: ${listMissing(outlook.missing, rule)}.`;
   return { decision: "wait", reason: "APPROVALS", message, missing: outlook.missing, until };
+}
+
+/** Officials alone decide on an inheritance, but it is the heir who asks them. */
+function isByHeir({ rules, step, approvals }: Question): boolean {
+  const gains = step.change.some((one) => one.verb === "move" && one.to.party === step.applicant);
+  return rules.steps[step.name]?.ground === "death" && gains && approvals.includes(step.applicant);
 }

@@ -13,7 +13,7 @@ import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { fetchSession } from "../../../session.ts";
 import { Approvals } from "../approvals.tsx";
-import { askedFor } from "../awaiting.ts";
+import { askedFor, barsApplicant } from "../awaiting.ts";
 import { Changes } from "../changes.tsx";
 import { afterwards, Compared } from "../compared.tsx";
 import type { ApplicationWords } from "../context.ts";
@@ -115,7 +115,9 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
   const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
-  const whoSigns = own.length === 0 || isYours(missing) ? "yours" : isYours(needed) ? "done" : "others";
+  const isBarred = people.isYou(step.applicant) && barsApplicant(missing, rules, step.applicant);
+  const whoSigns =
+    own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
   return (
     <>
       <Progress words={words} application={application} isYours={isYours(missing)} heading={heading} />

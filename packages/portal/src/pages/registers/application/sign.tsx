@@ -14,8 +14,8 @@ export interface SignProps {
   readonly shown: Loaded;
   /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly concerned: ReadonlySet<Party>;
-  /** Whether the person at this device must approve, has approved, or is not involved. */
-  readonly whoSigns: "yours" | "done" | "others";
+  /** Whether the person at this device must approve, may not as its applicant, has approved, or is not involved. */
+  readonly whoSigns: "yours" | "barred" | "done" | "others";
   onSigned(): Promise<void>;
 }
 

@@ -97,6 +97,15 @@ function readMove({ form, draft, applicant, record, change, wrong, hashed }: She
   if (share === undefined) wrong.add("share");
   if (to !== undefined && share !== undefined)
     change.push({ verb: "move", from, to: { party: to }, share }, ...named(to, draft.to.name, hashed));
+  for (const typed of taker === "named" ? draft.alsoTo : []) {
+    const [other] = readHolders([typed]);
+    if (other !== undefined)
+      change.push(
+        { verb: "move", from, to: { party: other.party }, share: other.share },
+        ...named(other.party, typed.person.name, hashed),
+      );
+    else if (`${typed.person.code}${typed.person.name}${typed.share}`.trim() !== "") wrong.add("alsoTo");
+  }
 }
 
 function readEntry({ form, draft, rules, applicant, change, wrong, hashed }: Sheet): void {

@@ -37,6 +37,8 @@ export interface Draft {
   /** The share as typed: "1/2". */
   readonly share: string;
   readonly to: PersonTyped;
+  /** Further recipients of the same giver, such as other heirs. */
+  readonly alsoTo: readonly HolderTyped[];
   /** Kind of a new entry; empty: none. */
   readonly kind: string;
   readonly whose: PersonTyped;
@@ -70,6 +72,7 @@ export const emptyDraft: Draft = {
   from: "",
   share: "",
   to: nobody,
+  alsoTo: [],
   kind: "",
   whose: nobody,
   amount: "",

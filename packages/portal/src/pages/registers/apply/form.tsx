@@ -4,6 +4,7 @@ import { AttestryError, decodeBase64Url } from "@attestry/core";
 import { type ApplicationState, recordStateOf } from "@attestry/core/client";
 import {
   type AskedFor,
+  commitStep,
   encodeStep,
   isAsAsked,
   isPublicRegister,
@@ -19,6 +20,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
+import { barsApplicant } from "../awaiting.ts";
 import { applicationHref } from "../hrefs.ts";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, signPass } from "../pass.ts";
@@ -67,14 +69,9 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const now = Math.floor(Date.now() / 1000);
   const before = record && recordStateOf(record);
   const joined = draft.joined.map(recordStateOf);
-  const outlook = preview({
-    rules,
-    record: before,
-    others: joined,
-    step: { ...step, at: { number: 0, time: now } },
-    approvals: [],
-    now,
-  });
+  const lodging = { rules, record: before, others: joined, step: { ...step, at: { number: 0, time: now } }, now };
+  const outlook = preview({ ...lodging, step: commitStep(lodging), approvals: [] });
+  const isBarred = outlook.decision === "possible" && barsApplicant(outlook.missing, rules, applicant);
   // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
   const isRight =
@@ -152,6 +149,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
           isEmpty={asked.wrong.has("nothing")}
           hasGaps={asked.wrong.size > 0}
         />
+        {isBarred && <p>{words.sign.barred.text}</p>}
         {passkey === undefined ? (
           <section aria-labelledby="who">
             <h2 id="who">{apply.passkey}</h2>

@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
+import { say } from "../terms.ts";
 import { shortCode } from "../who.tsx";
 import { type HolderTyped, nobody } from "./draft.ts";
 import { takerOf } from "./options.ts";
@@ -23,9 +24,9 @@ export function MovePart({ words, form, people, draft, wrong, change }: PartWith
         label={apply.from}
         options={[
           ["", apply.nobody],
-          ...form.givers.map(({ party, name, share }, at): [string, string] => [
+          ...form.givers.map(({ party, name, share, kind }, at): [string, string] => [
             String(at),
-            `${share}: ${name ?? (people.isYou(party) ? terms.people.you : terms.people.unnamed(shortCode(party)))}`,
+            `${kind === undefined ? share : say(terms.entries, kind)}: ${name ?? (people.isYou(party) ? terms.people.you : terms.people.unnamed(shortCode(party)))}`,
           ]),
         ]}
         value={draft.from}
@@ -47,6 +48,13 @@ export function MovePart({ words, form, people, draft, wrong, change }: PartWith
             isWrong={wrong.has("to")}
             person={draft.to}
             onChange={(to) => change({ to })}
+          />
+          <HolderFields
+            words={{ ...apply, holder: (number) => apply.alsoTo(number + 1), another: apply.anotherTo }}
+            id="also"
+            holders={draft.alsoTo}
+            isWrong={wrong.has("alsoTo")}
+            onChange={(alsoTo) => change({ alsoTo })}
           />
         </>
       )}

@@ -33,7 +33,8 @@ export interface StepForm {
   readonly isForParties: boolean;
 }
 
-export type Giver = RegisterRecord["holders"][number];
+/** `kind`: that of their entry, if they have no share. */
+export type Giver = RegisterRecord["holders"][number] & { readonly kind?: string };
 
 /** Who receives a share that is given in this step. */
 export type Taker = "named" | "applicant" | "survivors";
@@ -66,7 +67,7 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     holds: record === undefined && rules.held.includes(rule.to ?? ""),
     closes: all("close"),
     succession,
-    givers: all("move") ? giversOf(rule, holders) : [],
+    givers: all("move") ? giversOf(rule, rule.replaces && record ? replaceable(record) : holders) : [],
     adds: all("add") ? Object.keys(rules.entries) : about(rule, "add"),
     // Entries that do not pass on to a successor are chosen in the successor's part of the form.
     ends: succession ? [] : entries.flatMap(({ id, kind }) => (all("end") || ended.includes(kind) ? [id] : [])),
@@ -102,6 +103,17 @@ function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | un
   return [...new Set([...kept, ...named, ...usual])].filter(
     (field) => isParticular(field) && field !== "outline" && field !== "geometry",
   );
+}
+
+/** A key replaces a party in all their shares and entries. Somebody with only an entry counts as holding the whole. */
+export function replaceable({ holders, entries }: RegisterRecord): Giver[] {
+  const parties = new Set(holders.map(({ party }) => party));
+  const others = entries.flatMap(({ party, name, kind }) =>
+    party === undefined || parties.size === parties.add(party).size
+      ? []
+      : { party, share: "1/1", kind, ...(name !== undefined && { name }) },
+  );
+  return [...holders.map(({ joint: _, ...holder }) => holder), ...others];
 }
 
 function giversOf({ checks }: StepRule, holders: readonly Giver[]): readonly Giver[] {

@@ -5,7 +5,17 @@ import type { Draft } from "./draft.ts";
 import type { StepForm } from "./options.ts";
 
 /** Validation errors, by form part. */
-export type Wrong = "to" | "whose" | "share" | "amount" | "holders" | "parts" | "joined" | "links" | "nothing";
+export type Wrong =
+  | "to"
+  | "alsoTo"
+  | "whose"
+  | "share"
+  | "amount"
+  | "holders"
+  | "parts"
+  | "joined"
+  | "links"
+  | "nothing";
 
 export interface Asked {
   readonly change: readonly Change[];

@@ -2,6 +2,7 @@
 import type { RegisterRecord } from "@attestry/core/client";
 import { isByName, type RecordState, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { replaceable } from "../apply/options.ts";
 import type { DisplayContext, RegisterWords } from "../context.ts";
 import { HandOver } from "../hand-over.tsx";
 import { applyHref } from "../hrefs.ts";
@@ -18,7 +19,8 @@ export interface HoldsProps extends DisplayContext {
 export function Holds({ words, terms, people, record, rules, state, isStaff }: HoldsProps): VNode {
   const { record: said } = words;
   const { register, number, holders } = record;
-  const unidentified = isStaff ? holders.filter(({ party }) => isByName(party)) : [];
+  const unidentified =
+    isStaff && rules?.steps["identify"] !== undefined ? replaceable(record).filter(({ party }) => isByName(party)) : [];
   const isHeld = holders.length > 0 || (rules?.held.length ?? 0) > 0;
   const isLand = register === "land";
   const isOver = rules !== undefined && !rules.held.includes(state.state);
