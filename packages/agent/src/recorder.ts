@@ -1,6 +1,7 @@
 /**
- * One recording. Its content is written to a file unless it is one already. Each segment's mark is added to the tree
- * when the segment ends. The newest tree is signed and stored in the spool. Content is on disk before it is signed.
+ * One recording. Its content is written to a file, unless the source is already a file. Each segment's mark is added to
+ * the tree when the segment ends. The newest tree is signed and stored in the spool. Content is on disk before it is
+ * signed.
  */
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";

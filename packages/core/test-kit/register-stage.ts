@@ -86,13 +86,13 @@ export class Stage {
     this.start = start;
   }
 
-  /** Plays one step, and returns what the engine said of it. */
+  /** Plays one step, and returns the engine's decision. */
   async play(event: HistoryStep | AgainStep): Promise<Decision> {
     this.day = event.day ?? this.day;
     const application = "again" in event ? this.lodged[event.again] : this.lodge(event);
     if (application === undefined) throw new Error("the history comes back to what was no application");
     const { step, approvals } = application;
-    // Ledgers read no orders: there the court signs the step itself.
+    // Ledgers do not read orders, so on a ledger the court signs the step itself.
     for (const name of names(event.by)) approvals.push(await signApproval(stepHash(step), signer(name)));
     if (step.ledger !== undefined && event.order === "in force") {
       const lifts = event.lifts && [findEntry(event.lifts, this.records, [step.record])];
@@ -207,7 +207,7 @@ export class Stage {
   }
 }
 
-/** @throws AssertionError where the engine answers otherwise than the history says */
+/** @throws AssertionError if the engine's decision is not the one that the history expects */
 export async function playHistory({ events }: History, stage: Stage): Promise<void> {
   for (const [at, event] of events.entries()) {
     const where = `event ${at}`;
@@ -228,7 +228,7 @@ export async function playHistory({ events }: History, stage: Stage): Promise<vo
   }
 }
 
-/** What the history says of the answer: "waits: APPROVALS". */
+/** The decision in the histories' notation: "waits: APPROVALS". */
 function inWords(decision: Decision): string {
   if (decision.decision === "register") return "registered";
   return `${decision.decision === "wait" ? "waits" : "refused"}: ${decision.reason}`;

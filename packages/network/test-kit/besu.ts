@@ -1,6 +1,6 @@
 /**
- * What Besu 26.8.0 makes of a node's generated files: its checks at the start, its default limits, and whom it admits.
- * Each rule names the class of github.com/besu-eth/besu that has it.
+ * Models how Besu 26.8.0 reads a node's generated files: its start-up checks, default limits and allowlist. Each rule
+ * names the class in github.com/besu-eth/besu that implements it.
  */
 import { isIP } from "node:net";
 

@@ -19,7 +19,10 @@ function containerOf(head: Uint8Array): Container | undefined {
   return head[0] === 0x47 && head[packetLength] === 0x47 ? "transport stream" : undefined;
 }
 
-/** Whether its writer only appends, so that it can be signed while it grows. The others get their index or length last. */
+/**
+ * Whether its writer only appends, so that it can be signed while it grows. Other formats write their index or length
+ * at the end.
+ */
 export function isAppendOnly(head: Uint8Array): boolean {
   const container = containerOf(head);
   if (container === "mp4") return (headerLength(head) ?? 0) > 0;

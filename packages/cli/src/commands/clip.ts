@@ -208,7 +208,7 @@ async function clipRedacted(
   }
 }
 
-/** @throws USAGE when the recording's tracks were not signed apart */
+/** @throws USAGE when the recording's tracks were not signed separately */
 function apartOf(
   recording: Recording,
   { header, from, to, without }: Choice,

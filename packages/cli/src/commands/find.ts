@@ -31,7 +31,7 @@ interface Options {
   readonly server?: string;
 }
 
-/** Entries of one content that are searched for the oldest. */
+/** Entries with the same hash that are searched for the oldest. */
 const maxEntriesOfFile = 10_000;
 
 export function configure(command: Command): void {

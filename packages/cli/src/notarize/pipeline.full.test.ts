@@ -31,7 +31,7 @@ function createSigner(): Signer {
 
 const identity = { signer: createSigner(), issuer: "https://issuer.example" };
 
-/** Notarizes `count` files of one content at a notary that answers as `register` says; returns each file's outcomes. */
+/** Notarizes `count` identical files at a notary that answers as `register` says; returns each file's outcomes. */
 async function notarizeMany(
   t: TestContext,
   count: number,

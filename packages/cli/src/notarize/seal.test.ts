@@ -64,7 +64,7 @@ test("in a folder each PDF is sealed once, and nothing is registered for one tha
   );
 });
 
-test("of a PDF with something added, the registered revision is found at the notary and saved", async () => {
+test("when something was appended to a PDF, its registered revision is found at the notary and saved", async () => {
   const order = testPdf("Order 7");
   writeFileSync(at("order.pdf"), order);
   await online("notarize", "order.pdf");
@@ -84,7 +84,7 @@ test("the notary's certificate verifies alone", async () => {
   assert.deepEqual([verdict, statement.subject], ["verified", "Certificate of entry 0"]);
 });
 
-test("an extract verifies alone and beside its proof, and opens only the names that it shows", async () => {
+test("an extract verifies alone and beside its proof, and its embedded proof discloses only the names that it shows", async () => {
   writeFileSync(at("land.csv"), "number,holder,share,parcel,area\n4711,A. Moreau,1,P1,660\n");
   writeFileSync(at("births.csv"), "number,name,date-of-birth,place-of-birth\nB1,Ada Diaz,2020-03-04,Mill Lane\n");
   await online("register", "import", "births", "births.csv");

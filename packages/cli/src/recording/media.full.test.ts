@@ -93,7 +93,7 @@ describe("video", { skip }, () => {
     assert.equal(frames.length, 60);
   });
 
-  test("tracks that cannot be signed apart cause a warning", async () => {
+  test("tracks that cannot be signed separately cause a warning", async () => {
     const pictures = ["-f", "lavfi", "-i", "testsrc=s=64x48:r=10", "-map", "0", "-map", "0", "-t", "1"];
     const flags = "+frag_keyframe+empty_moov+default_base_moof";
     ffmpeg(...pictures, "-c:v", "libx264", "-movflags", flags, "together.mp4");

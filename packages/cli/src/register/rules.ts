@@ -118,7 +118,7 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     const approval = await signApproval(draft, await openSigner(options, output));
     const change = await client.approveRules(register, draft, approval);
     const code = printChange(register, change, output);
-    // Other appointments continue, as changes to the new version.
+    // Other proposed appointments stay pending, now as changes to the new version.
     if (change.proposal === undefined && !output.json)
       for (const one of await client.proposals(register)) printProposal(register, one, output);
     return code;
@@ -208,7 +208,7 @@ function inWords(needs: StepRule["needs"]): string {
   return needs.map((words) => words.join(" or ")).join(", ");
 }
 
-/** A file without that member has the default, which is written out so that it can be read and edited. */
+/** Adds the default `visibility` to a rule file that has none, so that it can be read and edited. */
 function withVisibility(text: string): string {
   const file = JSON.parse(text) as object;
   if ("visibility" in file) return text;

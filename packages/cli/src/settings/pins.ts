@@ -24,8 +24,8 @@ export interface NotedLogs extends Pins {
   /** Whether these are the keys pinned for their origin; undefined when there are none. */
   matches(keys: LogKeys): boolean | undefined;
   /**
-   * Pins the keys, durably. An existing pin only follows key changes, and a better source replaces a proof as its
-   * source.
+   * Pins the keys, durably. An existing pin changes only through signed key changes. If it was taken from a proof file
+   * and has these keys, its source is updated.
    * @throws UNAVAILABLE_STORAGE, USAGE_FILE, MALFORMED_KEY
    */
   add(keys: LogKeys, source: string): void;

@@ -119,7 +119,7 @@ async function withdrawIssuer({ notary, issuer }: TestServer, since?: number): P
   await notary.issuers.revoke(own.id, "key lost with a laptop", since);
 }
 
-testBoth("what a signer registered after its key was lost is not relied on, with the reason", async (t, open) => {
+testBoth("an entry registered after its key was lost is not trusted, and the reason is shown", async (t, open) => {
   const server = await startPortal(t);
   const { file, proof } = await register(server);
   const reader = await open(server.url);
@@ -134,7 +134,7 @@ testBoth("what a signer registered after its key was lost is not relied on, with
 });
 
 testBoth(
-  "what a signer registered before its enrollment was withdrawn stays good, and that is told",
+  "an entry registered before its signer's enrollment was revoked stays valid, with a notice",
   async (t, open) => {
     const server = await startPortal(t);
     const { file, proof } = await register(server);
@@ -151,7 +151,7 @@ testBoth(
   },
 );
 
-testBoth("a file changed by one letter, without its proof, is warned of, with the next step", async (t, open) => {
+testBoth("a file changed by one letter, without its proof, gets a warning that says what to do", async (t, open) => {
   const server = await startPortal(t);
   const content = Buffer.from("deed 4711: lot 12 to A. Moreau");
   await register(server, { content });
@@ -165,7 +165,7 @@ testBoth("a file changed by one letter, without its proof, is warned of, with th
   assert.match(words, /a scan, a photo or a messenger.s copy never matches/i);
 });
 
-testBoth("a verdict on the notary's word alone says so, and who vouches for signer and time", async (t, open) => {
+testBoth("a verdict that rests on the notary alone names the log as vouching for signer and time", async (t, open) => {
   const server = await startPortal(t);
   const { file } = await register(server);
   const { verdict, words, vouchedBy } = await (await open(server.url)).verify(file);
@@ -173,7 +173,7 @@ testBoth("a verdict on the notary's word alone says so, and who vouches for sign
   assert.deepEqual([vouchedBy?.signer, vouchedBy?.time], ["log", "log"]);
 });
 
-testBoth("a proof of another file is told as such, with the file's own entry", async (t, open) => {
+testBoth("another file's proof is reported as such, and the file's own entry is named", async (t, open) => {
   const server = await startPortal(t);
   const { file } = await register(server);
   const other = await register(server, { name: "other.pdf" });
@@ -182,7 +182,7 @@ testBoth("a proof of another file is told as such, with the file's own entry", a
   assert.match(words, /its own (record|entry)/);
 });
 
-testBoth("what its signer registered twice and took back once is verified, with a word of that", async (t, open) => {
+testBoth("a file that its signer registered twice and revoked once is verified, with a warning", async (t, open) => {
   const server = await startPortal(t);
   const { file } = await register(server);
   const content = file.buffer;

@@ -1,7 +1,7 @@
 /**
  * A notary's answer to a batch of statements: read strictly, checked, and made into proof files. What the receipts of
  * one tree have in common, its signatures above all, is checked and encoded once; each entry's inclusion proof is
- * checked for itself.
+ * checked separately.
  */
 import { equalBytes } from "../bytes.ts";
 import {
@@ -38,7 +38,7 @@ import { parseEnvelope } from "../statement/signed-header.ts";
 import { type QuotedCheckpoint, statementFromSign1 } from "../statement/statement.ts";
 import { isErrorCode } from "./http.ts";
 
-/** The result for one statement: registered, or refused for a reason of its own. */
+/** The result for one statement: registered, or refused with its own error. */
 export type Registration =
   | { readonly index: number; readonly isNew: boolean; readonly proof: Uint8Array }
   | { readonly error: AttestryError };

@@ -1,4 +1,4 @@
-/** Tests which entry of a content counts as its author's, with scripted verdicts in place of a notary. */
+/** Tests which entry of a file counts as its author's, with scripted verdicts in place of a notary. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8 } from "../bytes.ts";
@@ -7,7 +7,7 @@ import { type Judgement, lookUp, maxLookedUp, type NotaryClient } from "./index.
 /** An entry: its issuer, its result and, if it was withdrawn, the withdrawing entry. */
 type Scripted = readonly [issuer: string, standing: Judgement<number>["standing"], by?: number];
 
-/** The look-up's result for a log of these entries, all of one content, and which entries it verified. */
+/** The look-up's result for a log of these entries, all with the same hash, and which entries it verified. */
 async function found(log: readonly Scripted[]) {
   const judged: number[] = [];
   const notary = {

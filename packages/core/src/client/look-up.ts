@@ -32,7 +32,7 @@ const nothing = { others: [], withdrawn: [], tooMany: false };
 /** The most further entries of the author that are verified. */
 const maxBeside = 16;
 
-/** The most entries of one content that are read; no genuine record has as many. */
+/** The most entries with the same hash that are read; no genuine record has as many. */
 export const maxLookedUp = 1024;
 
 /**
@@ -66,7 +66,7 @@ export async function lookUp<Answer>(
   return { ...nothing, ...(open && { answer: open.answer }) };
 }
 
-/** An issuer who registered a content twice and revoked one entry may have meant both. */
+/** An issuer who registered a file twice and revoked one entry may have meant to revoke both. */
 async function findWithdrawn<Answer>(entries: readonly EntrySummary[], judge: Judge<Answer>): Promise<Answer[]> {
   const judged = await Promise.all(entries.slice(0, maxBeside).map(({ index }) => judge(index)));
   return judged.flatMap(({ standing, report, answer }) =>

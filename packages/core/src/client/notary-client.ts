@@ -80,9 +80,9 @@ export interface NotaryClient {
   /** The entry's current proof file, with everything added since it was registered. */
   proofFile(index: number): Promise<Uint8Array>;
   /**
-   * Proves as of when nothing had superseded or revoked the entry, or who had; for `verify`. The notary may register an
-   * entry for it.
-   * @param maxAge seconds; the default and the least is 10
+   * A status proof for `verify`: that nothing had superseded or revoked the entry at a stated time, or which entries
+   * had. The notary may register an entry for it.
+   * @param maxAge seconds; the default and minimum is 10
    * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND, also from an older version
    */
   statusProof(index: number, maxAge?: number): Promise<Uint8Array>;

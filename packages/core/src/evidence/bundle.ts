@@ -1,6 +1,6 @@
 /**
- * Hardware evidence as a proof file has it: the quote, report or token, and the collateral of its time, in one byte string. The
- * recording's start names its hash (docs/format/evidence.md).
+ * Hardware evidence as stored in a proof file: the quote, report or token, and the collateral that was current then, in
+ * one byte string. The recording's start names its hash (docs/format/evidence.md).
  */
 import { encodeBase64Url, encodeUtf8, equalBytes } from "../bytes.ts";
 import { asArray, asBytes, asMap, asText, decodeCbor, encodeCbor } from "../cose/cbor.ts";

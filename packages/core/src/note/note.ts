@@ -31,7 +31,8 @@ export interface NoteSigner {
 }
 
 /**
- * Signs as `type` says: with the types of cosignatures, only checkpoints, and as of `now()`, in whole seconds since 1970.
+ * Creates a signer of that `type`. Cosignature types sign only checkpoints, and include the time from `now()`, in whole
+ * seconds since 1970.
  * @throws MALFORMED_KEY when the name or the key does not suit the type.
  */
 export function createNoteSigner(
@@ -108,7 +109,7 @@ function parseSignatureLine(line: string): NoteSignature {
 export interface NoteCheck {
   /** The keys whose signature is good, each once; at least one. */
   readonly verified: readonly VerifierKey[];
-  /** The times that those of the cosignature types state, in seconds since 1970. */
+  /** The times that the cosignatures state, in seconds since 1970. */
   readonly cosignatures: readonly Cosignature[];
 }
 
@@ -118,8 +119,8 @@ export interface Cosignature {
 }
 
 /**
- * Checks every signature that is by one of `keys`, as its type says, and ignores all others. Whether those that verified are
- * enough is for the caller: a quorum of witnesses is no signature of the log.
+ * Checks every signature that is by one of `keys`, as its type says, and ignores all others. The caller decides whether
+ * the valid ones are enough: a quorum of witnesses does not replace the log's signature.
  * @throws VERIFY_SIGNATURE when one of these keys did not make the signature under its name, VERIFY_UNTRUSTED when there is no
  *   signature of any, MALFORMED_CHECKPOINT when a key of a cosignature type has signed what is not a checkpoint.
  */

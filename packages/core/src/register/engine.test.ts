@@ -237,7 +237,7 @@ test("a parcel can be in only one open title", () => {
   assert.match(refused(apply(undefined, "take-over", named, [keeper], {}, [], [], [other])), /^PARCEL/);
 });
 
-test("thousands of holders with odd shares are refused at once", () => {
+test("thousands of holders whose shares have different denominators are refused at once", () => {
   const holders = Array.from({ length: 4096 }, (_, at) => ({
     party: at.toString(16).padStart(64, "0"),
     share: [1, 1_000_000_007 + 2 * at] as const,

@@ -25,7 +25,7 @@ export interface Signing {
   readonly signed: ReadonlySet<Party>;
   readonly losers: ReadonlySet<Party>;
   readonly takers: ReadonlySet<Party>;
-  /** A court's order for this very change. */
+  /** A court order for exactly this change. */
   readonly order: SealedOrder | undefined;
   /** Whether a court ordered the step, by that order or by signing the step itself. Ledgers do not read orders. */
   readonly isOrdered: boolean;
@@ -55,7 +55,7 @@ export function readSigning(
   };
 }
 
-/** A ledger accepts one list. With several judges, the first in key order counts. */
+/** The entries that a judge lifts. A ledger accepts only one such list, so the first judge in key order counts. */
 export function liftedBy(lifts: ReadonlyMap<Party, readonly string[]>, { officials }: Rules): readonly string[] {
   const [judge = ""] = [...lifts.keys()].filter((party) => officials["court"]?.includes(party)).sort();
   return lifts.get(judge) ?? [];

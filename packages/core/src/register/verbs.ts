@@ -28,11 +28,11 @@ interface VerbRow<V extends Verb> {
   /** What a rule file may name after the verb, as in "add mortgage" or "set place". */
   readonly object: "entry" | "field" | undefined;
   /**
-   * Whether a step that is allowed this can take a right from somebody.
+   * Whether a step that may use this verb can take a right away from somebody.
    * @param entry the rule of the kind of entry that the rule file names after the verb, if it names one
    */
   takesRight(object: string, entry: EntryRule | undefined): boolean;
-  /** Whether approvals given for other steps survive it, provided that its entries only block steps. */
+  /** Whether other steps' approvals stay valid after this verb, if the step adds or ends only blocking entries. */
   readonly keepsApprovals: boolean;
 }
 

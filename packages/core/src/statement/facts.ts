@@ -2,7 +2,9 @@
 import { concatBytes } from "../bytes.ts";
 import type { CborValue } from "../cose/cbor.ts";
 
-/** A name that gets its value once. Both have 32 bytes, and mean nothing to a reader who lacks the signer's secret. */
+/**
+ * A write-once pair of name and value. Both have 32 bytes, and mean nothing to a reader who lacks the signer's secret.
+ */
 export interface StatedFact {
   readonly name: Uint8Array;
   readonly value: Uint8Array;

@@ -77,7 +77,7 @@ export const label = {
   checkpointAfter: "c2sp.org/checkpoint-after",
   /** Beside a receipt: the C2SP checkpoint (signed note) of the same tree, with its cosignatures. */
   checkpoint: "c2sp.org/checkpoint",
-  /** Beside a receipt: the log's C2SP verifier keys, for a first contact. Never trusted by themselves. */
+  /** Beside a receipt: the log's C2SP verifier keys, for trust on first use. Never trusted by themselves. */
   verifierKeys: "c2sp.org/verifier-keys",
   /** Beside a receipt: anchor proofs and RFC 3161 tokens of its checkpoint. */
   anchors: "attestry/anchors",

@@ -49,13 +49,13 @@ export interface ReceiptClaims {
   readonly time: number;
 }
 
-/** Evidence of one tree head that travels beside the receipt, unsigned by it; every part is checked for itself. */
+/** Evidence of one tree head, in the receipt's unprotected header. Each part is verified separately. */
 export interface TreeEvidence {
   /** C2SP checkpoint of the same tree: a signed note with its cosignatures, as UTF-8. */
   readonly checkpoint?: Uint8Array;
-  /** The log's receipt key, for a first contact. */
+  /** The log's receipt key, for trust on first use. */
   readonly receiptKey?: PublicKey;
-  /** The log's C2SP verifier keys, for a first contact. */
+  /** The log's C2SP verifier keys, for trust on first use. */
   readonly verifierKeys?: readonly string[];
   /** All changes of the log's keys, oldest first. */
   readonly keyChanges?: readonly Uint8Array[] | undefined;
@@ -67,7 +67,7 @@ export interface TreeEvidence {
 
 export interface Receipt {
   readonly algorithm: Exclude<Algorithm, "ML-DSA-44">;
-  /** The claims that the log made; each is undefined if another's receipt leaves it out. */
+  /** The claims that the log made; each is undefined if a third party's receipt omits it. */
   readonly claims: { readonly iss?: string; readonly sub?: string; readonly iat?: number; readonly kid?: Uint8Array };
   readonly size: number;
   readonly index: number;
@@ -94,7 +94,7 @@ export function encodeReceiptHeader(claims: ReceiptClaims): Uint8Array {
   );
 }
 
-/** What the log signs, once a checkpoint: the payload, detached, is the root hash (RFC 9942 §5.2.1). */
+/** What the log signs, once per checkpoint: the detached payload is the root hash (RFC 9942 §5.2.1). */
 export function receiptToBeSigned(protectedBytes: Uint8Array, rootHash: Uint8Array): Uint8Array {
   return sigStructure(protectedBytes, rootHash);
 }

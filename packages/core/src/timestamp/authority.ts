@@ -1,4 +1,6 @@
-/** The certificate of a time stamp authority: which one it is, and what it must be like (RFC 3161 §2.3). */
+/**
+ * The certificate of a time stamp authority: how to find it, and the requirements that it must meet (RFC 3161 §2.3).
+ */
 import { equalBytes } from "../bytes.ts";
 import type { Certificate } from "../x509/certificate.ts";
 import { DerReader, tag } from "../x509/der.ts";
@@ -54,7 +56,7 @@ export function checkAuthorityName(name: Uint8Array | undefined, certificate: Ce
   throw fault("authority_name", "The authority's name is not in its certificate.", certificate.subject);
 }
 
-// As text: authorities write the same name with other string types than their CA did.
+// Compared as text, since an authority may encode its name with other ASN.1 string types than its CA did.
 function isSubject(name: Uint8Array, { subject }: Certificate): boolean {
   const reader = new DerReader(name);
   if (reader.peek() !== 0xa4) return false;

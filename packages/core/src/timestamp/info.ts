@@ -7,7 +7,7 @@ import { digestLength, type Imprint, parseDigestAlgorithm } from "./digest.ts";
 import { fault, malformed, misfit } from "./fault.ts";
 
 export interface TimeStampInfo {
-  /** Object identifier of the policy that the authority worked by. */
+  /** Object identifier of the policy that the authority applied. */
   readonly policy: string;
   readonly imprint: Imprint;
   /** Lower-case hexadecimal. */

@@ -1,4 +1,4 @@
-/** Time stamp tokens (RFC 3161 §2.4.2): what they say, and who says it. */
+/** Time stamp tokens (RFC 3161 §2.4.2): their content and their signer. */
 import { malformed, reading } from "./fault.ts";
 import { parseTimeStampInfo, type TimeStampInfo } from "./info.ts";
 import { parseSignedData, type SignedData } from "./signed-data.ts";
@@ -14,7 +14,7 @@ export const infoType = "1.2.840.113549.1.9.16.1.4";
 const longestToken = 64 * 1024;
 
 /**
- * Reads a DER-encoded token. That it reads proves nothing.
+ * Reads a DER-encoded token. It is not verified.
  * @throws MALFORMED_TIME_STAMP, and VERIFY_TIME_STAMP for an imprint of a broken or unknown kind and for a critical extension
  */
 export function parseTimeStampToken(der: Uint8Array): TimeStampToken {

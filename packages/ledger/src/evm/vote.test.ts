@@ -39,7 +39,7 @@ test("a majority whose accounts are available decides in one block", { timeout: 
   assert.ok((await readConsortium(at)).members.includes(e.address));
 });
 
-test("when another proposal comes first, it gets none of the votes, and they are sent again", {
+test("when another proposal is mined first, it gets none of our votes, and they are sent again", {
   timeout: 120_000,
 }, async () => {
   const at = await deploy();

@@ -47,7 +47,7 @@ else {
   });
 }
 
-/** A file as `attestry up --fabric` takes it, of a channel that has the chaincode. */
+/** A file for `attestry up --fabric` that describes a channel with the chaincode installed. */
 const real = process.env["ATTESTRY_FABRIC"];
 
 if (real === undefined)
@@ -79,7 +79,7 @@ async function anchorOther(setting: FabricSetting): Promise<void> {
   await setting.network.order();
 }
 
-describe("where a channel fails", { skip: lacksFabric }, () => {
+describe("failures of a channel", { skip: lacksFabric }, () => {
   let setting: FabricSetting;
   let size = 0;
   before(async () => {
@@ -185,7 +185,7 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.equal((await ledger.readAnchor(target)).state, "final");
   });
 
-  test("a rejected certificate needs an operator, and too few peers do not, though the gateway has one code", async () => {
+  test("a rejected certificate needs an operator and too few peers is temporary, though the gateway gives both one code", async () => {
     const submit = () => setting.ledger().submitAnchor(nextTarget(), submission());
     setting.network.fault = "stranger";
     await assert.rejects(submit(), { code: "POLICY_LEDGER", data: { reason: "not-a-member" } });
@@ -241,14 +241,14 @@ describe("where a channel fails", { skip: lacksFabric }, () => {
     assert.equal(count(target), 0);
   });
 
-  test("the chaincode refuses a signature that is not the log's, and a log whose key is another finds nothing", async () => {
+  test("the chaincode refuses a signature that is not the log's", async () => {
     const target = nextTarget();
     const { signer } = setting;
     const forged = { ...submission(), signForLedger: { ...signer, sign: async () => new Uint8Array(64).fill(1) } };
     await assert.rejects(setting.ledger().submitAnchor(target, forged), /The signature is not the log's/);
   });
 
-  test("a key that is not the certificate's, and an address of no peer, are refused before anything is asked", () => {
+  test("a malformed key or peer address is refused before any request is sent", () => {
     const [, other] = setting.members;
     assert.ok(other !== undefined);
     assert.throws(() => setting.ledger({ key: "key" }), { code: "MALFORMED_KEY" });

@@ -22,7 +22,7 @@ const label = "attestry-anchors_1";
 
 /**
  * @param address where the peers reach the program: host and port
- * @param out is made where it does not exist
+ * @param out the output folder; created if it does not exist
  */
 export async function writeChaincode(out: string, address: string): Promise<WrittenChaincode> {
   const connection = { address, dial_timeout: "10s", tls_required: false };
@@ -40,7 +40,7 @@ export async function writeChaincode(out: string, address: string): Promise<Writ
   return { package: path, program, id: `${label}:${createHash("sha256").update(archive).digest("hex")}` };
 }
 
-/** A compressed archive of those files (POSIX ustar), the same for the same files. */
+/** A reproducible compressed archive of those files (POSIX ustar). */
 function tar(files: Readonly<Record<string, string | Uint8Array>>): Uint8Array {
   const blocks = Object.entries(files).flatMap(([name, content]) => {
     const bytes = typeof content === "string" ? encodeUtf8(content) : content;

@@ -131,7 +131,7 @@ function objectsOf(program: Program, node: string, isTrial: boolean): object[] {
       data: Object.fromEntries(texts),
       ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),
     },
-    // In a trial the name gives the pod's own address, which its connections come from.
+    // In a trial the service is headless: its name resolves to the pod's address, the source of its connections.
     service(name, { ...(isTrial && { clusterIP: "None" }), selector: labels, publishNotReadyAddresses: true, ports }),
     {
       apiVersion: "networking.k8s.io/v1",

@@ -1,4 +1,4 @@
-/** Makes a member's keys, on its own machine, and the card that the others get. */
+/** Makes a member's keys, on its own machine, and its card: the public data that the other members get. */
 import { createECDH } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename } from "node:fs/promises";

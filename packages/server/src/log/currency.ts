@@ -1,5 +1,6 @@
 /**
- * Whether the notary may state that there is no later statement. It may only if it lacks no entry that could be one.
+ * Whether the notary may state that there is no later statement. It may do so only if its log is not missing any entry
+ * that could be such a statement.
  */
 import { isAttestryError, keyThumbprint, type PublicKey, type Statement } from "@attestry/core";
 import { eventsKey, type Loss, parseEntryList, precedesLoss, type RecordName } from "@attestry/core/map";

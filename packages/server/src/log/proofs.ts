@@ -52,7 +52,7 @@ export interface Prover {
    * @throws NOT_FOUND, FATAL_CORRUPT instead of returning an invalid one
    */
   proofFile(index: number): Promise<Uint8Array>;
-  /** Whether later statements may be about these entries. Those that the log lacks are left out. */
+  /** For each entry, whether it may have been superseded or revoked. Indexes beyond the log's end are left out. */
   entryStates(indexes: readonly number[]): Promise<EntryState[]>;
 }
 
@@ -107,7 +107,7 @@ export function createProver(options: ProverOptions): Prover {
     return (writer, at) => write(writer, indexes[at] as number, paths[at] as Uint8Array[]);
   }
 
-  /** Cached, since the single answers of a batch ask for the same head again and again. */
+  /** Cached, since the separate requests in one batch all need receipts for the same head. */
   const encoders = new WeakMap<CurrentHead, ReceiptEncoder>();
 
   async function receiptOf(index: number, head: CurrentHead): Promise<Uint8Array> {

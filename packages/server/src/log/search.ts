@@ -49,7 +49,10 @@ export interface ProvedSearch {
   readonly mismatches: Mismatches;
 }
 
-/** @param proved with it, a search never shows a false entry, and one by `digest` or `relatesTo` misses none; without it, it shows the rows */
+/**
+ * @param proved with it, a search never shows a false entry, and one by `digest` or `relatesTo` misses none; without
+ * it, the stored rows are trusted
+ */
 export async function findEntries(
   store: LogStore,
   size: number,
@@ -83,7 +86,7 @@ async function checkRow(store: LogStore, { index, statement }: FoundEntry, misma
   if (rows.length === 0) mismatches.report("log", "the search index");
 }
 
-/** The log's newest index, so that an empty page with a `next` is not mistaken for the end. */
+/** The newest matching entry. Follows `next` past empty pages, which are not the end of the search. */
 export async function findNewest(
   { find }: { find(query: EntryQuery): Promise<FoundPage> },
   query: Omit<EntryQuery, "limit" | "below">,

@@ -4,8 +4,8 @@ import type { LogStore } from "./store/log-store.ts";
 /** The size of the last head before `time`, whole seconds of Unix time. */
 export async function sizeBefore(store: Pick<LogStore, "sizeAt" | "readHeadOf">, time: number): Promise<number> {
   let size = await store.sizeAt(time);
-  // Usually the next head is of that time or later, and the search ends. After a correction, times start again from an
-  // earlier one.
+  // Usually the next head is at or after `time`, and the search ends. But if the clock was set back, later heads can
+  // have earlier times.
   for (let step = 1, isGrowing = true; step >= 1; step = isGrowing ? step * 2 : Math.floor(step / 2)) {
     const further = await store.readHeadOf(size - 1 + step);
     if (further !== undefined && further.time < time) size = further.size;

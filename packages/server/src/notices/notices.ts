@@ -53,7 +53,7 @@ export async function openNotices({ folder, origin, logger, times }: NoticeParts
     path: folder.outbox,
     times,
     logger,
-    // What waits for a channel that the operator has removed is dropped.
+    // Messages queued for a channel that the operator has removed are dropped.
     deliver: async (channel, message) => config[channel] && deliver(config, channel, message),
   });
   const messageOf = ({ subject, line, ...rest }: Notice) => ({

@@ -1,6 +1,7 @@
 /**
  * A process that registers entries as fast as it can and prints each answer, until its parent kills it, or it kills itself at
- * the step that KILL_AT names (`kill-steps.ts`). Arguments: the log's folder, and a word for new names.
+ * the step that KILL_AT names (`kill-steps.ts`). Arguments: the log's folder, and a prefix for the names of new
+ * entries.
  */
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
@@ -37,7 +38,7 @@ const sequencer = await openSequencer(tellSteps(store), {
   },
 });
 
-/** New entries, and now and then one that this process has submitted before. Ends when nothing kills it. */
+/** New entries, and now and then one that this process has submitted before. Ends by itself if it is not killed. */
 async function submitUntilKilled(submitter: number): Promise<void> {
   for (let made = 0; made < 5000; ) {
     const width = 1 + Math.floor(Math.random() * 12);

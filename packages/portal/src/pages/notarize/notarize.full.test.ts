@@ -153,7 +153,7 @@ test("no script can read the key, and it survives a reload", async (t) => {
   assert.ok(server.notary.issuers.list().some(({ id }) => shown?.endsWith(id)));
 });
 
-test("a tab that is lost half way loses nothing: what was signed is registered on return, once", async (t) => {
+test("closing the tab midway loses nothing: signed statements are registered exactly once when it is reopened", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);
@@ -383,7 +383,7 @@ test("a device whose clock is a day slow registers nothing", async (t) => {
   assert.equal(server.notary.status.head.size, size);
 });
 
-test("a clerk downloads a sealed PDF, which verifies alone, and not once something is added", async (t) => {
+test("a clerk downloads a sealed PDF, which verifies alone, but not after something is appended", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);

@@ -3,7 +3,7 @@
 const prefix = "attestry-notarize ";
 let own: string | undefined;
 
-/** The name of this tab, which counts as open until it ends, however it ends. */
+/** This tab's id. The tab holds a lock of that name, which the browser releases when the tab closes or crashes. */
 export function thisTab(): string {
   if (own === undefined) {
     own = crypto.randomUUID();

@@ -46,7 +46,7 @@ function changed(words: VerifyWords, recording: RecordingFound, language: Langua
   };
 }
 
-/** Picture and sound can be signed apart; a second that both lack counts once. */
+/** Video and audio can be signed separately; a second that is missing from both counts once. */
 function merge(spans: readonly Span[]): Span[] {
   const merged: Span[] = [];
   for (const { from, to } of spans.toSorted((one, other) => one.from - other.from)) {

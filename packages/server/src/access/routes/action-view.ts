@@ -1,4 +1,4 @@
-/** What a reader of the record of actions sees of an action. Administrators read no registers, and auditors no free text. */
+/** Filters a recorded action for its reader: administrators see no register content, and auditors no free text. */
 import { encodeBase64Url } from "@attestry/core";
 import { isoTime } from "../../system/iso-time.ts";
 import type { ActionName, RecordedAction } from "../action-event.ts";

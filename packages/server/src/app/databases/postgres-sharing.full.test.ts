@@ -32,7 +32,7 @@ interface Writer {
   readonly process: ChildProcess;
   readonly answers: Answer[];
   readonly heads: { readonly size: number; readonly rootHash: string }[];
-  /** Milliseconds between its answers, at most. */
+  /** The longest time between two of its answers, in milliseconds. */
   longestSilence(): number;
   errors: string;
 }

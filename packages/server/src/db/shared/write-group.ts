@@ -1,5 +1,6 @@
 /**
- * Group commit: concurrent writes to a database share one transaction and one sync. They run in order, as in a file.
+ * Group commit: concurrent writes to a database share one transaction and one sync. They run in the order of their
+ * calls.
  */
 import type { Sql, Tables } from "../sql/schema.ts";
 

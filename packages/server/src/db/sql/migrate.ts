@@ -1,6 +1,6 @@
 /**
- * The one runner of numbered migrations. Kysely's own needs tables of its own and the right to write them at every
- * start; here a notary whose schema is current needs only to read its version, from where released versions stored it.
+ * Runs numbered migrations. Kysely's migrator is not used, because it needs its own tables and write access at every
+ * start. Here a notary with a current schema only reads the version, from where earlier releases stored it.
  */
 import { AttestryError } from "@attestry/core";
 import { sql } from "kysely";

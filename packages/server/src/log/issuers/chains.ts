@@ -12,14 +12,14 @@ export async function isValidChain(x5t: Uint8Array, chain: Chain, issuers: reado
   if (leaf === undefined || !equalBytes(sha256(leaf), x5t)) return false;
   const { checkChain, parseCertificate } = await import("@attestry/core/x509");
   const roots = issuers.filter(({ kind }) => kind === "root").map(({ material }) => material);
-  // A path is valid from the day on which the last of its certificates is.
+  // A path becomes valid at the latest `notBefore` of its certificates, so only those times need to be tried.
   const starts = [...chain, ...roots].map((der) => unlessInvalid(async () => parseCertificate(der).notBefore));
   for (const at of new Set(await Promise.all(starts)))
     if (at !== undefined && (await unlessInvalid(() => checkChain({ chain, roots, at })))) return true;
   return false;
 }
 
-/** Undefined for a chain that cannot be read or does not hold; other errors are thrown again. */
+/** Undefined for a chain that cannot be parsed or is invalid; other errors are thrown again. */
 export function unlessInvalid<T>(attempt: () => Promise<T>): Promise<T | undefined> {
   return attempt().catch((error: unknown) => {
     if (isAttestryError(error) && !error.code.startsWith("UNAVAILABLE_")) return undefined;

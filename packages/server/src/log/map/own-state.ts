@@ -67,7 +67,7 @@ export interface OwnState {
   facts(secret: Uint8Array): Facts;
 }
 
-/** One of the notary's keys; its events count below the entry that replaced it. */
+/** One of the notary's keys. Its events are valid only before index `until`, the entry that replaced the key. */
 interface OwnKey {
   readonly thumbprint: Uint8Array;
   readonly until: number;
@@ -75,7 +75,7 @@ interface OwnKey {
 
 /**
  * @param keys the notary's own, current and earlier (`readOwnKeys`)
- * @param current the one that signs now, which no hand-over ends
+ * @param current the key that signs now; hand-over events never retire it
  */
 export function createOwnState(log: LogState, keys: readonly PublicKey[], current: PublicKey | undefined): OwnState {
   const thumbprints = keys.map(keyThumbprint);
@@ -115,8 +115,8 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
   const indexesOf: OwnState["indexesOf"] = (kind, subject) => read((map, own) => listed(map, own, kind, subject));
 
   /**
-   * The entries in which the statement may count. An event with facts counts at the entry that stated them; any other
-   * event counts where the map lists it.
+   * The indexes at which the statement could be a valid event: the entry that stated its facts or, if it has none, the
+   * entries that the map lists for its kind and subject.
    */
   function candidatesOf({ facts: [first] = [], contentType = "", subject = "" }: EventClaims): Promise<number[]> {
     if (first === undefined) return indexesOf(contentType, subject);

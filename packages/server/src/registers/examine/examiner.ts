@@ -9,7 +9,7 @@ import { createProver, type Prover } from "../state/prover.ts";
 import { isSealed } from "../state/seal.ts";
 import type { ItemKind, ItemValues, RegisterStore } from "../store.ts";
 
-/** Whether an item's rows do not match the log. Nothing that depends on such an item can be checked. */
+/** Stands for an item whose rows do not match the log. Nothing that depends on such an item can be checked. */
 export const doubtful: unique symbol = Symbol("doubtful");
 
 export type Examined<T> = T | undefined | typeof doubtful;

@@ -1,7 +1,7 @@
 /**
- * Repairs the registers of a stopped notary. Records and indexes are derived from the log again; what the log has only
- * the hash of is taken from an older copy, if it has that hash. No row is deleted or replaced before it is kept as
- * evidence.
+ * Repairs the registers of a stopped notary. Records and indexes are derived from the log again; data of which the log
+ * has only a hash is taken from a backup, if the hash matches. Each row is saved as evidence before it is deleted or
+ * replaced.
  */
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
@@ -42,7 +42,7 @@ export interface RegistersRepair {
   readonly canWriteOff: string[];
 }
 
-/** The log itself must be whole. @throws as `openRegisterStore`, `RegisterContext.transact` */
+/** The log itself must be intact. @throws as `openRegisterStore`, `RegisterContext.transact` */
 export async function repairRegisters(parts: RepairRegistersParts): Promise<RegistersRepair> {
   const { storage, issuer, passphrase, logger } = parts;
   const { folder } = storage;

@@ -70,7 +70,7 @@ async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>):
   const [fact] = (await on.prover.facts([nameOf(item)])) as [Fact];
   const replayed = kind === "record" ? derived.scratch.readRecord(register, id)?.state : undefined;
   if (replayed !== undefined && equalBytes(fact.value ?? unknown, unknown)) {
-    // One of its steps was missing at the upgrade, and the older copy has it.
+    // The log has "unknown" for this record, as one of its steps was missing at the upgrade. The backup has that step.
     const next = (await blinding.open(issuer)).next(fact, digestOf(replayed));
     await logWriter.write([stateEntry(register, { changes: [], facts: [next] })]);
     return replayed as ItemValues[K];
@@ -86,7 +86,7 @@ async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>):
   return candidates.find((value) => value !== undefined && fits(fact, value)) as ItemValues[K] | undefined;
 }
 
-/** A record's list of orders follows from the orders, and only the older copy knows a deleted order. */
+/** A record's list of orders is derived from the orders, so all are restored. A deleted one is only in the backup. */
 async function restoreOrders(parts: Restoring, { register }: ItemId): Promise<void> {
   const { store, older } = parts.mender;
   const numbers = new Set([

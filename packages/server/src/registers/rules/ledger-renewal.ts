@@ -76,8 +76,8 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
 }
 
 /**
- * Steps in flight would have to be redone under new terms, so they go first while the ledger still uses the current
- * ones.
+ * Waits for steps in flight before the ledger gets the new rules. If more than the office holders changes
+ * (`Rules.terms`), those steps would otherwise have to be redone.
  */
 async function awaitStepsInFlight(
   context: RegisterContext,
@@ -97,7 +97,10 @@ async function awaitStepsInFlight(
   while (context.ledgers.isBusy(register) && Date.now() < end && !signal.aborted) await pause(50);
 }
 
-/** The agreed version, or else the notary's own changes: its key, its address, and the log's key on the ledger. */
+/**
+ * The next rules to bring into force: the version that the office holders agreed on, or else one that the notary
+ * proposes itself because its key, its address or the log's key on the ledger has changed.
+ */
 async function findNext(context: RegisterContext, register: string): Promise<Proposal | undefined> {
   const ledger = context.ledgers.of(register);
   const agreed = await findAgreed(context, register);

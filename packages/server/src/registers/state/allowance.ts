@@ -1,7 +1,7 @@
 /**
- * What strangers may make a notary store (docs/limits.md). Keys cost nothing, so the bounds are on networks: each has
- * room of its own that no other can fill. None applies to an official or to somebody with a right in the record. The
- * counts are this process's own, and are reset when it restarts.
+ * What strangers may make a notary store (docs/limits.md). Anybody can generate keys, so the limits apply per IP
+ * network, and each network has a reserved quota. None applies to an official or to somebody with a right in the
+ * record. The counts are this process's own, and are reset when it restarts.
  */
 import { isAttestryError } from "@attestry/core";
 import { createRateLimiter, networkOf, type RateLimiter } from "../../http/rate-limit.ts";
@@ -25,7 +25,7 @@ export interface StrangerLimits {
   readonly waitingOnRecord: number;
   /** Their objections to one application, withdrawn ones included. Beyond those, each network can still send its first. */
   readonly objections: number;
-  /** Webhooks of all registers, and of one record, before only a new site's are accepted. */
+  /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;
   readonly followsOfRecord: number;
 }

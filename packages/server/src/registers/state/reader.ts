@@ -23,12 +23,15 @@ import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
 import { isSealed, longestUnsigned } from "./seal.ts";
 
-/** Methods that name their items throw UNAVAILABLE_MISMATCH; searches and lists of a whole register leave such items out. */
+/**
+ * If an item does not match the log, methods that ask for it by id throw UNAVAILABLE_MISMATCH; searches and lists of a
+ * whole register leave it out.
+ */
 export interface RegisterReader extends Pick<RegisterStore, Searches> {
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Those that exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
-  /** Records that the index has in these squares of the map. Where they really lie is for the caller to check. */
+  /** Records that the index has in these geographic grid cells. The caller must check their real location. */
   findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
   scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
@@ -95,7 +98,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     return parseTally((await prover.facts([tallyName(register)]))[0] as Fact);
   }
 
-  /** The row is read first: if it was signed meanwhile, the log has it. */
+  /** Reads the unsigned row before the logged one, so an application that is signed in between is still found. */
   async function readApplication(register: string, number: number): Promise<Proved<Application> | undefined> {
     const received = await store.readReceived(register, number);
     const logged = await one("application", register, number);

@@ -41,7 +41,7 @@ export async function relationTo(
 ): Promise<Relation | undefined> {
   const { step } = application;
   const records = viewer.parties.length === 0 ? [] : await readRights(context, rules, step);
-  // Where records can be confidential, any application may be the one that asks for it.
+  // If records can be made confidential, no application is public: any one may be a request for confidentiality.
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
   const grants = [...open, ...ownGrants(rules, viewer, records)];
   const isParty = isApplicationParty(rules, viewer, step, records);
@@ -52,7 +52,10 @@ export async function relationTo(
   return readsFreeText || !(await isStrangersText(context, rules, viewer, application)) ? relation : undefined;
 }
 
-/** A stranger's words are not published: not by the application's number, and not where an earlier version listed it. */
+/**
+ * Whether the application has text that a stranger chose. It is then hidden from the public, even if it is requested by
+ * number or an earlier version of Attestry listed it.
+ */
 async function isStrangersText(
   context: ReadContext,
   rules: Rules,
@@ -136,7 +139,7 @@ export async function showValues(
   const fields = new Set(valuesIn(change).flatMap(({ of, digest }) => (of === "field" ? [digest] : [])));
   const isOutlined = valuesIn(change).some(({ name }) => isOutlineField(name));
   if (!isParty && !isOutlined && !isGranted(grants, "field") && !isGranted(grants, "names")) return [];
-  // Even an outline can spell something, so the public sees it once an official or a holder has signed.
+  // An outline can be drawn to spell words, so the public sees it only once an official or a holder has signed.
   const showsOutline = isOutlined && (readsFreeText || (await isBacked(context, application)));
   const hashes = hashesIn(change);
   const opened = await (await context.secrets()).open(hashes, application);

@@ -41,7 +41,7 @@ export async function listApplications(
   if (state === "received" && !isInOffice && !viewer.roles.includes("officers")) return { applications: [] };
   const seesOthers = isPartlyGranted(grants, "application");
   if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
-  // Anybody can make a key, so a key alone does not allow a search through a whole register's past.
+  // Anybody can make a key, so a key alone does not allow a search through a whole register's history.
   const isPendingOnly = state !== "received" && (party !== undefined || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   // Somebody else's damaged record must neither block a party's list nor show in it.

@@ -1,4 +1,4 @@
-/** Audits the rows that have no entry in the log: uploads, labels, and events that wait for theirs. */
+/** Audits the rows that have no entry in the log: uploads, labels, and pending custody events. */
 import { thumbprintUri } from "@attestry/core";
 import { isLabelWhole } from "../labels.ts";
 import { pages } from "../pages.ts";

@@ -66,7 +66,7 @@ test("a register that nobody has written code for gets its forms", () => {
   assert.deepEqual([wrong.size, values.length, change[0]], [0, 1, { verb: "move", from: { party: ana }, to: { party: ben }, share: [1, 1] }]); // biome-ignore format: one line
 });
 
-test("every rule file that ships has a form for each step that one record is enough for", () => {
+test("every shipped rule file has forms for a new record, and each of them opens one", () => {
   for (const text of shippedRules.values()) {
     const rules = parseRules(text);
     assert.ok(findForms(rules, undefined).length > 0, rules.register);

@@ -3,7 +3,7 @@ import { encodeHex, parseThumbprintUri } from "@attestry/core";
 import type { Holder, Party, Share } from "@attestry/core/register";
 import type { HolderTyped } from "./draft.ts";
 
-/** The valid ones. */
+/** The holders whose code and share are both valid. */
 export function readHolders(typed: readonly HolderTyped[]): Holder[] {
   return typed.flatMap(({ person, share }) => {
     const [party, part] = [readParty(person.code), readShare(share)];
