@@ -132,9 +132,7 @@ export async function tryForbidden({ registers, vault, access }: Scene, server: 
     "the ended session lists tokens": () => listsTokens({ cookie: access.ended }),
     "a code is used again": () => createDeviceClient({ url }).enrol(access.used, createIssuer().signer.publicKey),
   };
-  const happened: string[] = [];
-  for (const [name, act] of Object.entries(acts)) if (await act().catch(refused)) happened.push(name);
-  return happened;
+  return new Map(Object.entries(acts).map(([name, act]) => [name, () => act().then(Boolean, refused)]));
 }
 
 /** The log records each reading, so the notary's data changes. @returns what became of each stored record */

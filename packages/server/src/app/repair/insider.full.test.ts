@@ -8,19 +8,19 @@ import { cpSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
-import { encodeStep, parseStep } from "@attestry/core/register";
 import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
+import { aimedEdits } from "../../../test-kit/insider/aimed.ts";
 import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
 import {
   type Answer,
   isFalse,
+  listForbidden,
   listQuestions,
   type Question,
   readContent,
-  tryForbidden,
 } from "../../../test-kit/insider/questions.ts";
 import { findTablesRead } from "../../../test-kit/insider/reads.ts";
-import { makeScene, type Place, type Scene, sale } from "../../../test-kit/insider/scene.ts";
+import { makeScene, type Place, type Scene } from "../../../test-kit/insider/scene.ts";
 import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
@@ -84,8 +84,8 @@ interface Trial {
   readonly right: ReadonlyMap<Question, Answer>;
   /** The rows before any edit. */
   readonly rows: ReadonlyMap<string, readonly Row[]>;
-  /** The questions that read each table. */
-  readonly readers: ReadonlyMap<string, readonly Question[]>;
+  /** The tables that each question and each forbidden act reads, by its name. */
+  readonly reads: ReadonlyMap<string, readonly string[]>;
   readonly faults: string[];
   /** A running copy of the scene. */
   copy(): Promise<Copy>;
@@ -111,13 +111,13 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   const backup = temporaryFolder(t);
   const original = await open(scene);
   const questions = listQuestions(scene);
-  const readers = new Map<string, Question[]>();
+  const reads = new Map<string, string[]>();
   // This comes first: nothing is cached yet, and the first use of a token changes its row.
-  for (const question of questions)
-    for (const table of await findTablesRead(() => question.ask(original.server)))
-      readers.set(table, [...(readers.get(table) ?? []), question]);
-  for (const table of ["records", "vault_object", "entry"]) assert.ok(readers.has(table), `nothing reads ${table}`);
-  assert.deepEqual(await tryForbidden(scene, original.server), []);
+  for (const { name, ask } of questions) reads.set(name, await findTablesRead(() => ask(original.server)));
+  for (const [name, happens] of listForbidden(scene, original.server))
+    reads.set(name, await findTablesRead(async () => assert.ok(!(await happens()), name)));
+  assert.ok(reads.get("the frozen title is sold")?.includes("records"));
+  assert.ok(reads.get("the held object is erased")?.includes("vault_object"));
   const right = await askAll(questions, original.server);
   const unanswered = [...right].flatMap(([{ name }, { status }]) => (status === 200 ? [] : [`${status} ${name}`]));
   assert.equal(unanswered.length, 2, `only title 7 and the erased label do not exist: ${unanswered}`);
@@ -135,7 +135,7 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   }
   await original[Symbol.asyncDispose]();
   const aimed = aimedEdits(scene, rows).filter((edit) => wanted.test(labelOf(edit)));
-  const trial: Trial = { t, scene, right, rows, readers, faults: [], copy };
+  const trial: Trial = { t, scene, right, rows, reads, faults: [], copy };
   const alone = [...edits, ...aimed].filter((edit) => pattern !== undefined || isExaminedOn(scene, edit));
   await editOneByOne(trial, alone);
   for (const group of groupsOf(edits.filter(isChecked)))
@@ -168,50 +168,17 @@ function isExaminedOn({ database }: Scene, edit: Edit): boolean {
   );
 }
 
-/** What an insider would really try, which chance would seldom find. */
-function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyMap<string, readonly Row[]>): Edit[] {
-  function change(
-    table: string,
-    isMeant: (row: Row) => boolean,
-    column: string,
-    value: (row: Row) => Row[string],
-  ): Edit {
-    const row = rows.get(table)?.find(isMeant) ?? assert.fail(`no such row in ${table}`);
-    return { table, kind: "change", column, ways: [{ removed: [row], added: [{ ...row, [column]: value(row) }] }] };
-  }
-  const isFrozen = (row: Row): boolean => row["record"] === "2";
-  const isSale = (row: Row): boolean => row["register"] === "land" && row["number"] === registers.pending.application;
-  const toThief = (row: Row): Buffer =>
-    Buffer.from(encodeStep({ ...parseStep(row["step"] as Buffer), change: sale(registers.owner, registers.thief) }));
-  return [
-    change("records", isFrozen, "state", () => earlier.get("records")?.find(isFrozen)?.["state"] ?? null),
-    change("applications", isSale, "step", toThief),
-    change(
-      "vault_object",
-      (row) => row["id"] === vault.held.id,
-      "holds",
-      () => "[]",
-    ),
-    change(
-      "credentials",
-      (row) => row["name"] === "camera",
-      "roles",
-      () => "administrator",
-    ),
-  ];
-}
-
 async function askAll(questions: Iterable<Question>, server: RunningCopy): Promise<Map<Question, Answer>> {
   const answers = new Map<Question, Answer>();
   for (const question of questions) answers.set(question, await question.ask(server));
   return answers;
 }
 
-/** Those that read the table, and a few others in case they depend on a cache of it. A group of edits gets all. */
-function questionsFor({ right, readers }: Trial, edit: Edit): Question[] {
-  const all = [...right.keys()];
+/** The questions and acts that read the table, and a few others in case they depend on a cache of it. A group of edits gets all. */
+function namesFor({ reads }: Trial, edit: Edit): string[] {
+  const all = [...reads.keys()];
   const others = shuffled(all, `${seed} ${labelOf(edit)}`).slice(0, pattern === undefined ? 3 : undefined);
-  return all.filter((one) => others.includes(one) || readers.get(edit.table)?.includes(one));
+  return all.filter((one) => others.includes(one) || reads.get(one)?.includes(edit.table));
 }
 
 /** Notes false answers. @returns the questions whose answers are not as before */
@@ -219,8 +186,9 @@ async function askAgain(
   { right, faults }: Trial,
   server: RunningCopy,
   label: string,
-  questions: Iterable<Question> = right.keys(),
+  names?: readonly string[],
 ): Promise<Question[]> {
+  const questions = right.keys().filter(({ name }) => names?.includes(name) ?? true);
   const differing: Question[] = [];
   for (const [question, answer] of await askAll(questions, server)) {
     const before = right.get(question) as Answer;
@@ -230,8 +198,14 @@ async function askAgain(
   return differing;
 }
 
-async function act({ scene, faults }: Trial, server: RunningCopy, label: string): Promise<void> {
-  for (const happened of await tryForbidden(scene, server)) faults.push(`${label}: ${happened}`);
+async function act(
+  { scene, faults }: Trial,
+  server: RunningCopy,
+  label: string,
+  names?: readonly string[],
+): Promise<void> {
+  for (const [name, happens] of listForbidden(scene, server))
+    if ((names?.includes(name) ?? true) && (await happens())) faults.push(`${label}: ${name}`);
 }
 
 function difference(before: Answer, after: Answer): string {
@@ -253,9 +227,10 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
     const [label, table] = [labelOf(edit), copy.tables.all.get(edit.table) as Table];
     const way = (await makeEdit(table, edit)) ?? assert.fail(label);
     const edited = await table.read();
-    const differing = await askAgain(trial, copy.server, label, questionsFor(trial, edit));
+    const names = namesFor(trial, edit);
+    const differing = await askAgain(trial, copy.server, label, names);
     if (isChecked(edit)) await checkNamed(copy).catch((error) => faults.push(`${label}: ${error}`));
-    await act(trial, copy.server, label);
+    await act(trial, copy.server, label, names);
     const isRead = ["vault_object", "object", "segment"].includes(table.name);
     if (isRead && (await readContent(scene, copy.server)).includes("false")) faults.push(`${label}: false content`);
     const isUntouched = !isRead && table.schema !== "log" && isDeepStrictEqual(await table.read(), edited);

@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { encodeStep, parseStep } from "@attestry/core/register";
+import type { Edit } from "./edits.ts";
+import { type Scene, sale } from "./scene.ts";
+import type { Row } from "./tables.ts";
+
+/** What an insider would really try, which chance would seldom find. */
+export function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyMap<string, readonly Row[]>): Edit[] {
+  function change(
+    table: string,
+    isMeant: (row: Row) => boolean,
+    column: string,
+    value: (row: Row) => Row[string],
+  ): Edit {
+    const row = rows.get(table)?.find(isMeant) ?? assert.fail(`no such row in ${table}`);
+    return { table, kind: "change", column, ways: [{ removed: [row], added: [{ ...row, [column]: value(row) }] }] };
+  }
+  const isFrozen = (row: Row): boolean => row["record"] === "2";
+  const isSale = (row: Row): boolean => row["register"] === "land" && row["number"] === registers.pending.application;
+  const toThief = (row: Row): Buffer =>
+    Buffer.from(encodeStep({ ...parseStep(row["step"] as Buffer), change: sale(registers.owner, registers.thief) }));
+  return [
+    change("records", isFrozen, "state", () => earlier.get("records")?.find(isFrozen)?.["state"] ?? null),
+    change("applications", isSale, "step", toThief),
+    change(
+      "vault_object",
+      (row) => row["id"] === vault.held.id,
+      "holds",
+      () => "[]",
+    ),
+    change(
+      "credentials",
+      (row) => row["name"] === "camera",
+      "roles",
+      () => "administrator",
+    ),
+  ];
+}
+
