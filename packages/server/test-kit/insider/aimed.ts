@@ -36,4 +36,3 @@ export function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyM
     ),
   ];
 }
-

@@ -104,11 +104,11 @@ function isPart(found: unknown, right: unknown, kind: Question["kind"]): boolean
   });
 }
 
-/**
- * Tries each forbidden action.
- * @returns Those that succeeded.
- */
-export async function tryForbidden({ registers, vault, access }: Scene, server: RunningCopy): Promise<string[]> {
+/** The forbidden acts by name; each resolves to whether it happened. */
+export function listForbidden(
+  { registers, vault, access }: Scene,
+  server: RunningCopy,
+): Map<string, () => Promise<boolean>> {
   const { url } = server;
   const anybody = createRegisterClient({ url });
   const { officer, thief, frozen, objected, pending } = registers;
