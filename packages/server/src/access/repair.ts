@@ -67,12 +67,13 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
     if (event !== undefined) wanted.set(index, event);
   }
   const entries = new Map([...wanted].map(([index, event]) => [encodeHex(sha256(event)), index]));
+  const newest = [...wanted.keys()].at(-1);
   const rows = await db.selectFrom("actions").selectAll().orderBy("sequence").execute();
   const kept = new Set<number>();
   for (const row of rows) {
     const index = entries.get(encodeHex(sha256(row.event)));
-    // An action without an entry was interrupted; the next start completes it.
-    if (index !== undefined && !kept.has(index) && (row.entry_index ?? index) === index) kept.add(index);
+    // The newest may lack its entry because it was interrupted; the next start completes it.
+    if (index !== undefined && !kept.has(index) && (row.entry_index ?? newest) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {
       await saveEvidence("actions", row);
       await db.deleteFrom("actions").where("sequence", "=", row.sequence).execute();
@@ -164,7 +165,10 @@ async function repairIssuers(
     const [row, copy] = [rows.get(id), copies.get(id)];
     const own = row && (await proveIssuer(parts, toIssuer(row), Number.POSITIVE_INFINITY));
     if (own !== undefined && own.row !== "edited") continue;
-    const proved = own?.proved ?? (copy && (await proveIssuer(parts, copy, Number.POSITIVE_INFINITY)).proved);
+    const earlier = copy && (await proveIssuer(parts, copy, Number.POSITIVE_INFINITY));
+    // Only a seal has the exact time of an enrollment.
+    const time = earlier?.row === "sealed" && copy !== undefined ? { addedAt: copy.addedAt } : {};
+    const proved = own?.proved ? { ...own.proved, ...time } : earlier?.proved;
     if (proved === undefined && known.has(id)) needsBackup.push(`the issuer ${id}`);
     if (proved === undefined && (row === undefined || known.has(id))) continue;
     const values = proved && fromIssuer({ ...proved, seal: await issuer.seal(issuerContent(proved)) });

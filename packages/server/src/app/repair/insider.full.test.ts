@@ -41,6 +41,7 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   ],
   [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],
   [/ (actions\.sequence|credentials\.place|issuers\.place|news\.id)$/, "a number that only orders a list"],
+  [/ vault_label\.part$/, "it only keeps a part from being set twice; the encrypted part has its own name"],
   [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
   [/ anchor\.(submitted_at|journal|problem)$/, "notes on the sending of an anchor, which no proof contains"],
 ];
