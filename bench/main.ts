@@ -19,6 +19,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   vault: async () => (await import("./vault.ts")).benchVault,
   registers: async () => (await import("./registers.ts")).benchRegisters,
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
+  county: async () => (await import("./county.ts")).benchCounty,
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,

@@ -36,15 +36,17 @@ async function benchRegister(data: string, name: string, count: number, database
   const notary = await startNotary(data, ["--no-ledger", ...(database === undefined ? [] : ["--database", database])]);
   try {
     const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
-    const ask = (what: string, path: (record: string) => string): Promise<Figure[]> =>
+    const ask = (what: string, path: (record: string) => string, expected?: string): Promise<Figure[]> =>
       benchQuestion(`${name}: ${what}`, count, async (record) => {
         const url = `${notary.url}/v1/registers/land${path(record)}`;
         const answer = await fetch(url, { headers: { authorization: `Bearer ${token}` } });
-        if (!answer.ok || !(await answer.text()).includes(record)) throw new Error(`${url} was not answered`);
+        if (!answer.ok || !(await answer.text()).includes(expected ?? record))
+          throw new Error(`${url} was not answered`);
       });
     return [
       { name: `${name}: import`, value: await importAll(notary, token, count), unit: "records/s" },
       ...(await ask("a record's page", (record) => `/records/${record}`)),
+      ...(await ask("the index map", (record) => `/records/${record}/map`, '"outline"')),
       ...(await ask("search by number", (record) => `/search?q=${record}`)),
       ...(await ask("search by the beginning of a parcel's number", (record) => `/search?q=P-${record.slice(0, -1)}`)),
       ...(await ask("search by a holder's name", (record) => `/records?holder=Holder+${record}`)),
@@ -60,7 +62,7 @@ async function benchRegister(data: string, name: string, count: number, database
   }
 }
 
-/** Each record has a holder, a parcel and a place. Returns records a second. */
+/** Each record has a holder, a parcel, a place and an outline. Returns records a second. */
 async function importAll({ url }: RunningNotary, token: string, count: number): Promise<number> {
   const client = createRegisterClient({ url, token, timeout: 600_000 });
   const start = performance.now();
@@ -69,12 +71,20 @@ async function importAll({ url }: RunningNotary, token: string, count: number): 
       number,
       holders: [{ name: `Holder ${number}`, share: [1, 1] as const }],
       parcels: [{ number: `P-${number}`, area: 500 }],
-      fields: { place: `Mill Lane ${number}` },
+      fields: { place: `Mill Lane ${number}`, outline: outlineOf(Number(number.slice(1))) },
     }));
     const { imported } = await client.importRecords("land", { records });
     if (imported !== batchLength) throw new Error(`only ${imported} records were imported`);
   }
   return count / ((performance.now() - start) / 1000);
+}
+
+/** Lots of about 25 by 33 m, a thousand in a row. */
+function outlineOf(at: number): string {
+  const corners = [[0, 0], [1, 0], [1, 1], [0, 1], [0, 0]] as const; // biome-ignore format: one line
+  const [column, row] = [at % 1000, Math.floor(at / 1000)];
+  const ring = corners.map(([x, y]) => [(-750_000 + 3 * (column + x)) / 1e4, (400_000 + 3 * (row + y)) / 1e4]);
+  return JSON.stringify({ type: "Polygon", coordinates: [ring] });
 }
 
 function numberOf(at: number): string {

@@ -27,7 +27,7 @@ export const viteConfig: InlineConfig & { readonly root: string } = {
 /** Hash of everything that `dist/` is built from. */
 function sourcesStamp(): string {
   const hash = createHash("sha256");
-  const patterns = ["packages/portal/{src,public}/**/*", "packages/portal/*.ts", "packages/core/src/**/*.ts"];
+  const patterns = ["packages/portal/{src,public}/**/*", "packages/portal/*.ts", "packages/{core,intake}/src/**/*.ts"];
   const single = ["packages/portal/index.html", "package-lock.json"];
   const files = globSync(patterns, { cwd: root, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.name.endsWith(".test.ts"))
@@ -91,6 +91,13 @@ function moveIfThere(from: string, to: string): void {
   }
 }
 
+const importModules = /packages[\\/]intake|registers[\\/]import|node_modules[\\/](proj4|fflate|sql\.js)/;
+
+/** The import's readers are large and need the notary anyway, so their names keep them out of the offline copy. */
+function fileNameOf({ moduleIds }: { readonly moduleIds: readonly string[] }): string {
+  return `assets/${moduleIds.some((id) => importModules.test(id)) ? "import-" : ""}[name]-[hash].js`;
+}
+
 /** What is loaded together is one file: shared modules would otherwise be twenty small ones, which compress badly. */
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
@@ -114,13 +121,17 @@ async function bundle(outDir: string): Promise<void> {
       plugins: () => [ownCopies(/crypto[\\/]noble-common\.ts$/)],
       rolldownOptions: {
         checks: { pluginTimings: false },
-        output: { codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] } },
+        output: {
+          codeSplitting: { groups: [{ name: "start", tags: ["$initial"] }] },
+          entryFileNames: fileNameOf,
+          chunkFileNames: fileNameOf,
+        },
       },
     },
     plugins: [styleSheets()],
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== "index.html")
+    .filter((entry) => entry.isFile() && entry.name !== "index.html" && !/^import-|^sql-wasm/.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name).slice(outDir.length).replaceAll("\\", "/"))
     .sort();
   const version = createHash("sha256")

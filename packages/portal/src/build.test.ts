@@ -21,6 +21,18 @@ test("the portal builds, and a notary serves its page with every file that the p
   const files = [...page.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map(([, path = ""]) => path);
   assert.ok(files.some((path) => path.endsWith(".js")) && files.some((path) => path.endsWith(".css")), page);
   for (const path of [...files, "/sw.js"]) assert.equal((await server.fetch(path)).status, 200, path);
+  const cached = await (await server.fetch("/sw.js")).text();
+  const readers = globSync("assets/*.{js,wasm}", { cwd: distFolder }).filter((path) =>
+    /gpkg_contents|EPSG:2272"|\+proj=|sharedStrings|sqlite3_|SQLite format/.test(
+      readFileSync(join(distFolder, path), "latin1"),
+    ),
+  );
+  assert.ok(readers.length > 3);
+  assert.deepEqual(
+    readers.filter((path) => cached.includes(path)),
+    [],
+    "only those who import load the readers of files",
+  );
 
   await t.test("and the whole manual, whose links lead to its pages, headings and pictures", async () => {
     const pages = (await (await server.fetch(`${filesPath}/pages.json`)).json()) as ManualPage[];

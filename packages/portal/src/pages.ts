@@ -78,6 +78,10 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/register-work.ts"),
     es: () => import("./words/es/register-work.ts"),
   }),
+  page("registers", /^\/registers\/(?<register>[^/]+)\/import$/, () => import("./pages/registers/import/index.tsx"), {
+    en: () => import("./words/en/register-import.ts"),
+    es: () => import("./words/es/register-import.ts"),
+  }),
   page("registers", extractPath, () => import("./pages/registers/extract/index.tsx"), {
     en: () => import("./words/en/register-extract.ts"),
     es: () => import("./words/es/register-extract.ts"),

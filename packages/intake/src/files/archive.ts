@@ -28,8 +28,7 @@ export function openArchive(bytes: Uint8Array): Archive {
     unpack(names) {
       // No file is unpacked beyond its declared size, so one that lies about it fails its checksum.
       const wanted = files.filter(({ name }) => names.includes(name));
-      const sizes = wanted.map(({ size, originalSize }) => Math.max(size, originalSize, originalSize >>> 0)); // it may be signed
-      const total = sizes.reduce((sum, size) => sum + size, 0);
+      const total = wanted.reduce((sum, { size, originalSize }) => sum + Math.max(size, originalSize), 0);
       if (total > mostUnpacked) throw tooLarge(`unpacks to more than ${mostUnpacked / 1e6} MB`);
       if (wanted.some(({ compression }) => compression !== 0 && compression !== 8))
         throw new AttestryError("USAGE_FILE", "The archive has an unusual compression. Pack it again with Deflate.");

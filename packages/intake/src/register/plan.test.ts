@@ -149,8 +149,8 @@ test("overlaps and crossed outlines are warned of; shared borders, slivers and e
 test("a file that cannot be imported is named for what it is, with the cure", async () => {
   const zip = (...names: string[]): Uint8Array =>
     zipSync(Object.fromEntries(names.map((name) => [name, strToU8("a,b")])));
-  const claiming = (size: number): Uint8Array => {
-    const archive = Buffer.from(zipSync({ "a.csv": strToU8("number\n".repeat(100)) }));
+  const claiming = (size: number, level: 0 | 9): Uint8Array => {
+    const archive = Buffer.from(zipSync({ "a.csv": strToU8("number\n".repeat(100)) }, { level }));
     archive.writeUint32LE(size, archive.lastIndexOf("PK\x01\x02") + 24);
     return archive;
   };
@@ -179,8 +179,8 @@ test("a file that cannot be imported is named for what it is, with the cure", as
     [sample("owners.xlsx").subarray(0, 3000), /truncated or damaged/],
     [edited("shapefile.zip", { "parcels.shp": (shp) => shp.subarray(0, -9) }), /4 shapes, and its \.dbf file 5 rows/],
     [edited("owners.xlsx", { "xl/worksheets/sheet2.xml": formula }), /formula in A6 has no result/],
-    [claiming(4e9), /unpacks to more than 500 MB/],
-    [claiming(70), /truncated or damaged/],
+    [claiming(6e8, 0), /unpacks to more than 500 MB/],
+    [claiming(70, 9), /truncated or damaged/],
     [edited("owners.xlsx", { "xl/worksheets/sheet2.xml": farCell }), /more than 50 million cells/],
     [titles(box(1000, 0)), /"EPSG:1" is not known/, { crs: "EPSG:1" }],
     ["APN,holder\n2022001,Al", /APN has "2022001", and the parcels' APN has "02-022-001"/, { parcels: geoPackage }],

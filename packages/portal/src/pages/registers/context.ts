@@ -1,10 +1,12 @@
 /** The context of the register pages' parts. */
 import type { words as application } from "../../words/en/register-application.ts";
+import type { words as importing } from "../../words/en/register-import.ts";
 import type { words } from "../../words/en/registers.ts";
 import type { People } from "./people.ts";
 import type { Terms } from "./terms.ts";
 
 export type RegisterWords = typeof words;
+export type ImportWords = typeof importing;
 export type ApplicationWords = typeof application;
 
 /** What is needed to describe records: terms for the names in rule files, and the people involved. */

@@ -49,6 +49,10 @@ export function workHref(register: string): string {
   return at(register, "work");
 }
 
+export function importHref(register: string): string {
+  return at(register, "import");
+}
+
 export const passkeyHref = "/registers/passkey";
 
 /** As short as can be, since it goes into QR codes. */

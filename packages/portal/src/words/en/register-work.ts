@@ -60,5 +60,6 @@ export const words = {
     hint: "To carry out a court’s order, correct a mistake, enter an inheritance",
     go: "Choose what to do",
     open: "Open a new record",
+    import: "Import records",
   },
 };

@@ -63,5 +63,6 @@ export const words: typeof en = {
     hint: "Para ejecutar una orden judicial, corregir un error o inscribir una herencia",
     go: "Elegir qué hacer",
     open: "Abrir una nueva inscripción",
+    import: "Importar inscripciones",
   },
 };

@@ -11,7 +11,16 @@ import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
-import { applicationHref, applyHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "../hrefs.ts";
+import {
+  applicationHref,
+  applyHref,
+  importHref,
+  passkeyHref,
+  readRoute,
+  recordHref,
+  searchHref,
+  workHref,
+} from "../hrefs.ts";
 import { ownPasskeys } from "../passkeys.ts";
 import { say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
@@ -172,6 +181,9 @@ function Begin({ words, register }: { readonly words: Words; readonly register: 
           </button>
           <a class="usa-button usa-button--outline" href={applyHref(register, undefined)}>
             {words.begin.open}
+          </a>
+          <a class="usa-button usa-button--outline" href={importHref(register)}>
+            {words.begin.import}
           </a>
         </div>
       </form>

@@ -1,0 +1,99 @@
+/** A county's parcels with outlines in feet, imported from one file by the command; then the index map among them. */
+import { execFile } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { createRegisterClient } from "@attestry/core/client";
+import { type Bench, type Figure, median, percentile, seconds } from "./figure.ts";
+import { startNotary } from "./notary.ts";
+
+const program = join(import.meta.dirname, "../node_modules/.bin/attestry");
+const perRow = 300;
+
+export const benchCounty: Bench = async ({ folder, quick }) => {
+  const count = quick ? 3000 : 100_000;
+  const [name, file, data] = [`county of ${count} parcels`, join(folder, "county.geojson"), join(folder, "county")];
+  const features = Array.from({ length: count }, (_, at) => featureOf(at));
+  const crs = { type: "name", properties: { name: "urn:ogc:def:crs:EPSG::2272" } };
+  writeFileSync(file, JSON.stringify({ type: "FeatureCollection", crs, features }));
+  const notary = await startNotary(data, ["--no-ledger"]);
+  try {
+    let commandPeak = 0;
+    const importing = await seconds(async () => {
+      const run = promisify(execFile)(program, [
+        "register",
+        "import",
+        "land",
+        file,
+        "--server",
+        notary.url,
+        "--data",
+        data,
+        "--json",
+      ]);
+      const timer = setInterval(() => {
+        commandPeak = Math.max(commandPeak, peakMegabytes(run.child.pid));
+      }, 100);
+      const { imported, warnings } = JSON.parse((await run.finally(() => clearInterval(timer))).stdout);
+      if (imported !== count || warnings !== undefined)
+        throw new Error(`${imported} parcels were imported, or with warnings`);
+    });
+    const stranger = createRegisterClient({ url: notary.url });
+    const times: number[] = [];
+    for (let at = 0; at < (quick ? 20 : 200); at++) {
+      const number = numberOf((at * 7919) % count);
+      const ask = async (): Promise<void> => {
+        if ((await stranger.neighbours("land", number)).length < 3) throw new Error(`${number} lacks neighbours`);
+      };
+      times.push(1000 * (await seconds(ask)));
+    }
+    const memory = (whose: string, value: number): Figure => ({
+      name: `${name}: most memory of ${whose}`,
+      value,
+      unit: "MB",
+      target: { of: "value", atMost: 500 },
+    });
+    return [
+      { name: `${name}: import`, value: count / importing, unit: "parcels/s", target: { of: "value", atLeast: 1500 } },
+      memory("the command", commandPeak),
+      memory("the notary", peakMegabytes(notary.pid)),
+      { name: `${name}: index map, median`, value: median(times), unit: "ms", target: { of: "value", atMost: 100 } },
+      { name: `${name}: index map, p99`, value: percentile(times, 0.99), unit: "ms" },
+    ];
+  } finally {
+    await notary.stop();
+  }
+};
+
+const numberOf = (at: number): string => `T${String(at).padStart(6, "0")}`;
+
+/** A lot of 80 by 120 feet with eight corners, askew as streets are. */
+function featureOf(at: number): object {
+  const corners = [[0, 0], [0.5, 0], [1, 0], [1, 0.5], [1, 1], [0.5, 1], [0, 1], [0, 0.5], [0, 0]] as const; // biome-ignore format: one line
+  const ring = corners.map(([x, y]) => {
+    const [east, north] = [80 * ((at % perRow) + x), 120 * (Math.floor(at / perRow) + y)];
+    return [2_700_000 + 0.96 * east - 0.28 * north, 275_000 + 0.28 * east + 0.96 * north];
+  });
+  const number = numberOf(at);
+  return {
+    type: "Feature",
+    properties: {
+      number,
+      holder: `Holder ${number}`,
+      share: "1",
+      parcel: `P-${number}`,
+      area: 892,
+      address: `${at} Mill Lane`,
+    },
+    geometry: { type: "Polygon", coordinates: [ring] },
+  };
+}
+
+/** 0 for a process that has ended. */
+function peakMegabytes(pid: number | undefined): number {
+  try {
+    return (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0) * 1024) / 1e6;
+  } catch {
+    return 0;
+  }
+}

@@ -1,0 +1,63 @@
+// A registrar imports a county from a workbook and a map; a stranger then walks from parcel to parcel.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
+import { look, openBrowser, openPage, startPortal } from "../../../../test-kit/browser.ts";
+import { testFile } from "../../../../test-kit/records.ts";
+import { sessionOf } from "../../../../test-kit/staff.ts";
+import { words } from "../../../words/en/register-import.ts";
+
+const sample = (name: string): string => join(import.meta.dirname, "../../../../../intake/samples", name);
+
+test("a registrar previews and imports a county, and its parcels are on the index map", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const notary = createRegisterClient({ url: server.url, token: server.token });
+  const page = await openPage(t, `${server.url}/registers/land/work`, await sessionOf(server, "Rita", "registrar"));
+  assert.ok(page);
+  await page.getByRole("link", { name: words.title }).click();
+  const [table, parcels] = [page.locator("input[type=file]").first(), page.locator("input[type=file]").nth(1)];
+  const heading = (name: string): Promise<void> => page.getByRole("heading", { name }).waitFor();
+  await table.setInputFiles(testFile("titles.xlsx", new TextEncoder().encode("%PDF-1.7")));
+  await page.getByRole("alert").getByText("This is a PDF document.").waitFor();
+  await table.setInputFiles(sample("owners.xlsx"));
+  await page.getByText("Choose one with --sheet: About, Owners.").waitFor();
+  await page.locator("#sheet").fill("Owners");
+  await page.getByRole("button", { name: words.check }).click();
+  await heading(words.possible(5));
+
+  await parcels.setInputFiles(sample("geopackage.zip"));
+  await heading(words.possible(4));
+  await parcels.setInputFiles(sample("shapefile.zip"));
+  await page.getByText("shapefile.zip, or").waitFor();
+  await heading(words.possible(4));
+  await page.getByText('the file of parcels has no APN "02-022-009"').waitFor();
+  await page.getByText("its outline overlaps that of 4713").waitFor();
+  await page.getByLabel(words.parts.parcel, { exact: true }).selectOption("APN");
+  await page.getByText("02-022-001, 4,994 m²").waitFor();
+  await page.getByLabel(words.parts.address).selectOption("ADDRESS");
+  await page.locator("dt", { hasText: /^Address$/ }).first().waitFor(); // biome-ignore format: one line
+  await look(page, "register-import");
+  await assert.rejects(notary.record("land", "4711"), { code: "NOT_FOUND" }, "a preview changes nothing");
+
+  await page.locator("#on").fill("APN");
+  assert.ok(await page.getByRole("button", { name: words.go(4) }).isDisabled(), "only what was previewed is imported");
+  await page.getByRole("button", { name: words.check }).click();
+  await page.getByRole("button", { name: words.go(4) }).click();
+  await heading(words.imported(4));
+  const record = await notary.record("land", "4711");
+  assert.deepEqual(record.holders.map(({ name }) => name).sort(), ["Ana Moreau", "José Müller"]);
+  assert.equal(record.fields.find(({ name }) => name === "address")?.value, "1 Cañada Road");
+
+  const stranger = await openPage(t, `${server.url}/registers/land/records/4711`);
+  assert.ok(stranger);
+  const neighbour = stranger.getByLabel("Map of parcel 02-022-001").getByRole("link", { name: "Record 4712" });
+  await neighbour.waitFor();
+  await look(stranger, "index-map");
+  await neighbour.click();
+  await stranger.getByRole("heading", { name: "Record 4712" }).waitFor();
+
+  const auditor = await openPage(t, `${server.url}/registers/land/import`, await sessionOf(server, "Al", "auditor"));
+  await auditor?.getByRole("heading", { name: words.forbidden.heading }).waitFor();
+});

@@ -1,0 +1,119 @@
+/** A registrar imports an older register: chooses its files, checks the records that they would make, and imports them. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { FileDrop } from "../../../parts/file-drop.tsx";
+import { Problem } from "../../../parts/problem.tsx";
+import { Progress } from "../../../parts/progress.tsx";
+import { Staff } from "../../../parts/staff.tsx";
+import type { Session } from "../../../session.ts";
+import type { ImportWords } from "../context.ts";
+import { readRoute, searchHref } from "../hrefs.ts";
+import { titleOf } from "../terms.ts";
+import { Findings, Sample } from "./report.tsx";
+import { SettingsForm } from "./settings.tsx";
+import { useImport } from "./use-import.ts";
+import type { ImportRequest, Settings } from "./worker.ts";
+import "../../../style/registers.scss";
+
+export function Page({ words, route }: PageProps<ImportWords>): VNode {
+  return (
+    <Staff words={words} needs={["register:decide"]} name="registers">
+      {(session) => <Import key={route.path} words={words} register={readRoute(route).register} session={session} />}
+    </Staff>
+  );
+}
+
+const detected: Settings = { on: "", sheet: "", layer: "", crs: "", encoding: "", decimal: "", mapping: "" };
+
+interface ImportProps {
+  readonly words: ImportWords;
+  readonly register: string;
+  readonly session: Session;
+}
+
+function Import({ words, register, session }: ImportProps): VNode {
+  const [request, setRequest] = useState<ImportRequest>();
+  const [settings, setSettings] = useState(detected);
+  const { read, sent, report, error } = useImport(request);
+  const preview = (table: File, parcels: File | undefined, next: Settings): void => {
+    setSettings(next);
+    setRequest({ register, session, table, parcels, settings: next, dryRun: true });
+  };
+  const isBusy = request !== undefined && report === undefined && error === undefined;
+  const isImporting = request?.dryRun === false;
+  const step = sent === undefined ? words.reading : isImporting ? words.importing : words.checking;
+  return (
+    <div class="registers">
+      <p class="registers__up">
+        <a href={searchHref(register)}>{titleOf(words.terms, { name: register, title: register })}</a>
+      </p>
+      <h1>{words.title}</h1>
+      <p>
+        {words.intro} <a href="/manual/register-tables">{words.manual}</a>
+      </p>
+      <fieldset class="import" disabled={isBusy && isImporting}>
+        <legend class="usa-sr-only">{words.files}</legend>
+        <FileDrop
+          label={request === undefined ? words.table.label : words.chosen(request.table.name)}
+          action={request === undefined ? words.choose : words.another}
+          hint={words.table.hint}
+          compact={request !== undefined}
+          onFiles={([file]) => file && preview(file, undefined, detected)}
+        />
+        {request && (
+          <>
+            <FileDrop
+              label={request.parcels === undefined ? words.parcels.label : words.chosen(request.parcels.name)}
+              action={request.parcels === undefined ? words.choose : words.another}
+              hint={words.parcels.hint}
+              compact
+              onFiles={([file]) => preview(request.table, file, { ...settings, mapping: "" })}
+            />
+            <SettingsForm
+              words={words}
+              read={read}
+              settings={settings}
+              isJoined={request.parcels !== undefined}
+              isOpen={error?.code.startsWith("USAGE") === true}
+              onInput={setSettings}
+              onCheck={(next) => preview(request.table, request.parcels, next)}
+            />
+          </>
+        )}
+      </fieldset>
+      {isBusy && <Progress label={step} share={sent && sent.done / Math.max(1, sent.total)} />}
+      {error?.code.startsWith("USAGE") ? (
+        <p class="stopped" role="alert" lang="en">
+          {error.message}
+        </p>
+      ) : (
+        error && <Problem error={error} />
+      )}
+      {error && isImporting && <p>{words.interrupted}</p>}
+      <div role="status">
+        {report && <h2>{isImporting ? words.imported(report.imported) : words.possible(report.imported)}</h2>}
+      </div>
+      {request && report && (
+        <>
+          {report.unchanged > 0 && <p>{words.unchanged(report.unchanged)}</p>}
+          <Findings words={words} report={report} />
+          <Sample words={words} records={report.sample} register={isImporting ? register : undefined} />
+          {!isImporting && report.imported > 0 && (
+            <>
+              <p>{settings === request.settings ? words.lasting : words.changed}</p>
+              <button
+                type="button"
+                class="usa-button"
+                disabled={settings !== request.settings}
+                onClick={() => setRequest({ ...request, dryRun: false })}
+              >
+                {words.go(report.imported)}
+              </button>
+            </>
+          )}
+        </>
+      )}
+    </div>
+  );
+}

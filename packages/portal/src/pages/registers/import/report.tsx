@@ -1,0 +1,132 @@
+/** What an import would do, or did: rejected rows, warnings, and some of its records. */
+import { formatMoney } from "@attestry/core/register";
+import type { GatheredRecord } from "@attestry/intake";
+import type { VNode } from "preact";
+import { Rows } from "../../../parts/rows.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
+import { useShell } from "../../../shell.ts";
+import type { ImportWords } from "../context.ts";
+import { recordHref } from "../hrefs.ts";
+import { ParcelMap } from "../map.tsx";
+import { say } from "../terms.ts";
+import type { Report } from "./worker.ts";
+
+const mostListed = 20;
+
+export function Findings({ words, report }: { readonly words: ImportWords; readonly report: Report }): VNode {
+  const { refused, warnings, notes, leftOut } = report;
+  const lists = [
+    { heading: words.refused(refused.length), language: "en", lines: refused },
+    {
+      heading: words.warned(warnings.length),
+      language: undefined,
+      lines: warnings.map((one) => ({ ...one, why: `${words.warnings[one.code]} ${one.other ?? ""}` })),
+    },
+  ].filter(({ lines }) => lines.length > 0);
+  const save = (): void => {
+    const all = lists.flatMap(({ heading, lines }) => [
+      heading,
+      ...lines.map((one) => `${words.row(one)} ${one.why}`),
+      "",
+    ]);
+    saveFile(new Blob([all.join("\r\n")], { type: "text/plain" }), "import.txt");
+  };
+  return (
+    <>
+      {notes.map((note) => (
+        <p key={note} lang="en">
+          {note}
+        </p>
+      ))}
+      {leftOut.length > 0 && <p>{words.leftOut(leftOut.join(", "))}</p>}
+      {lists.map(({ heading, language, lines }) => (
+        <section key={heading}>
+          <h3>{heading}</h3>
+          <ul>
+            {lines.slice(0, mostListed).map((one) => (
+              <li key={`${one.row} ${one.why}`}>
+                <strong>{words.row(one)}</strong> <span lang={language}>{one.why}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+      {lists.length > 0 && (
+        <button type="button" class="usa-button usa-button--outline" onClick={save}>
+          {words.save}
+        </button>
+      )}
+    </>
+  );
+}
+
+interface SampleProps {
+  readonly words: ImportWords;
+  readonly records: readonly GatheredRecord[];
+  /** Given once the records are in it. */
+  readonly register: string | undefined;
+}
+
+export function Sample({ words, records, register }: SampleProps): VNode | null {
+  const { language } = useShell();
+  const { terms, parts } = words;
+  if (records.length === 0) return null;
+  return (
+    <section>
+      <h2>{words.sample}</h2>
+      {records.map(({ rows, record: { number, holders, parcels = [], entries = [], fields = {} } }) => {
+        const { outline, ...others } = fields;
+        return (
+          <div key={number} class="import__record">
+            <div>
+              <h3>
+                {register === undefined ? (
+                  words.record(number)
+                ) : (
+                  <a href={recordHref(register, number)}>{words.record(number)}</a>
+                )}
+              </h3>
+              <Rows
+                rows={[
+                  { label: words.rows, value: rows.join(", ") },
+                  ...holders.map(({ name, key, share, joint }) => ({
+                    label: parts.holder,
+                    value: `${name ?? key}, ${share.join("/")}${joint === undefined ? "" : `, ${words.jointly}`}`,
+                  })),
+                  ...parcels.map(({ number: parcel, area }) => ({
+                    label: parts.parcel,
+                    value: area === undefined ? parcel : `${parcel}, ${area.toLocaleString(language)} m²`,
+                  })),
+                  ...entries.map(({ kind, name, key, amount, currency, until, text }) => ({
+                    label: say(terms.entries, kind),
+                    value: [
+                      name ?? key,
+                      amount !== undefined && formatMoney({ amount, currency }, language),
+                      until,
+                      text,
+                    ]
+                      .filter(Boolean)
+                      .join(", "),
+                  })),
+                  ...Object.entries(others).map(([name, value]) => ({
+                    label: say(terms.fields, name),
+                    value: value.slice(0, 200),
+                  })),
+                ]}
+              />
+            </div>
+            <ParcelMap words={terms.map} outline={geometryOf(outline)} parcel={number} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+function geometryOf(text = ""): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined; // it is a description in words
+  }
+}

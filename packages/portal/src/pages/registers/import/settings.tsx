@@ -1,0 +1,95 @@
+/** How the files are read, and which column means what. */
+import type { VNode } from "preact";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
+import type { ImportWords } from "../context.ts";
+import type { Read } from "./use-import.ts";
+import type { Settings } from "./worker.ts";
+
+interface SettingsProps {
+  readonly words: ImportWords;
+  /** Undefined until the files could be read. */
+  readonly read: Read | undefined;
+  readonly settings: Settings;
+  readonly isJoined: boolean;
+  /** Shows the settings that are rarely needed. */
+  readonly isOpen: boolean;
+  onInput(settings: Settings): void;
+  onCheck(settings: Settings): void;
+}
+
+type Sources = Readonly<Record<string, unknown>>;
+type MappingFile = Sources & { readonly fields?: Sources };
+
+const members = ["number", "holder", "share", "parcel", "area"] as const;
+const fields = ["address", "outline"] as const;
+
+export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput, onCheck }: SettingsProps): VNode {
+  const text = (name: keyof ImportWords["settings"]): VNode => (
+    <TextField
+      key={name}
+      id={name}
+      {...words.settings[name]}
+      value={settings[name]}
+      onInput={(value) => onInput({ ...settings, [name]: value })}
+    />
+  );
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    onCheck(settings);
+  };
+  const mapping: MappingFile = JSON.parse(read?.mapping ?? "{}");
+  const column = (name: keyof ImportWords["parts"], source: unknown): VNode => {
+    const value = typeof source === "string" ? source : source === undefined ? "" : JSON.stringify(source);
+    const known = [...new Set([...(read?.columns ?? []), value])].filter((one) => one !== "");
+    return (
+      <ChoiceField
+        key={name}
+        id={`column-${name}`}
+        label={words.parts[name]}
+        options={[["", words.noColumn], ...known.map((one) => [one, one] as const)]}
+        value={value}
+        onChange={(next) => onCheck({ ...settings, mapping: JSON.stringify(remap(mapping, name, next), undefined, 2) })}
+      />
+    );
+  };
+  return (
+    <form onSubmit={submit}>
+      {isJoined && text("on")}
+      {read && (
+        <>
+          <h2>{words.columns}</h2>
+          <div class="import__fields">
+            {members.slice(0, read.hasHolders ? undefined : 1).map((name) => column(name, mapping[name]))}
+            {read.hasHolders && fields.map((name) => column(name, mapping.fields?.[name]))}
+          </div>
+        </>
+      )}
+      <details open={isOpen}>
+        <summary>{words.more}</summary>
+        <div class="import__fields">{(["sheet", "layer", "crs", "encoding", "decimal"] as const).map(text)}</div>
+        <label class="field__label" for="mapping">
+          {words.mapping}
+        </label>
+        <textarea
+          class="usa-textarea"
+          id="mapping"
+          spellcheck={false}
+          value={settings.mapping || (read?.mapping ?? "")}
+          onInput={(event) => onInput({ ...settings, mapping: event.currentTarget.value })}
+        />
+      </details>
+      <button type="submit" class="usa-button usa-button--outline">
+        {words.check}
+      </button>
+    </form>
+  );
+}
+
+/** A column that gets a meaning is no longer kept under its own name too. */
+function remap({ fields: kept = {}, ...parts }: MappingFile, name: string, column: string): MappingFile {
+  const others = Object.fromEntries(Object.entries(kept).filter(([field]) => field !== column));
+  const chosen = { [name]: column || undefined };
+  return fields.some((field) => field === name)
+    ? { ...parts, fields: { ...others, ...chosen } }
+    : { ...parts, ...chosen, fields: others };
+}

@@ -1,0 +1,50 @@
+/** Runs a preview or an import in a worker of its own, and tracks it. */
+import { AttestryError } from "@attestry/core";
+import { useEffect, useState } from "preact/hooks";
+import { scriptUrl } from "../../../trusted-url.ts";
+import type { ImportMessage, ImportRequest, Report } from "./worker.ts";
+import workerUrl from "./worker.ts?worker&url";
+
+export type Read = Extract<ImportMessage, { type: "read" }>;
+
+export interface ImportState {
+  /** Kept while the same files are read again, so that their columns stay in the page. */
+  readonly read?: Read | undefined;
+  readonly sent?: { readonly done: number; readonly total: number };
+  readonly report?: Report;
+  readonly error?: AttestryError;
+}
+
+/** Another request ends the one under way. */
+export function useImport(request: ImportRequest | undefined): ImportState {
+  const [state, setState] = useState<ImportState & { readonly of?: ImportRequest }>({});
+  const isAlike = state.of?.table === request?.table && state.of?.parcels === request?.parcels;
+  useEffect(() => {
+    if (request === undefined) return;
+    setState({ of: request, read: isAlike ? state.read : undefined });
+    const worker = new Worker(scriptUrl(workerUrl), { type: "module" });
+    const warn = (event: Event): void => event.preventDefault();
+    const stop = (): void => {
+      worker.terminate();
+      removeEventListener("beforeunload", warn);
+    };
+    const add = (more: ImportState): void => {
+      setState((last) => ({ ...last, ...more }));
+      if (more.report || more.error) stop();
+    };
+    worker.onmessage = ({ data }: MessageEvent<ImportMessage>) => {
+      if (data.type === "read") add({ read: data });
+      else if (data.type === "sent") add({ sent: data });
+      else
+        add(data.type === "report" ? { report: data.report } : { error: new AttestryError(data.code, data.message) });
+    };
+    worker.onerror = (event) => {
+      event.preventDefault();
+      add({ error: new AttestryError("UNAVAILABLE_SERVER") });
+    };
+    if (!request.dryRun) addEventListener("beforeunload", warn);
+    worker.postMessage(request);
+    return stop;
+  }, [request]);
+  return state.of === request ? state : { read: isAlike ? state.read : undefined };
+}

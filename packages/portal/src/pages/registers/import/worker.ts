@@ -1,0 +1,126 @@
+/** Reads an office's files and sends their records, off the page's thread: a county takes a minute. */
+import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { createRegisterClient } from "@attestry/core/client";
+import { parseRules } from "@attestry/core/register";
+import {
+  acceptedOf,
+  chooseMapping,
+  type Database,
+  type GatheredRecord,
+  type ImportWarning,
+  mappingJson,
+  type Outcome,
+  parseMapping,
+  planImport,
+  readFiles,
+  sampleOf,
+  sendRecords,
+} from "@attestry/intake";
+import { fetchAs, type Session } from "../../../session.ts";
+
+/** As the command's options; empty for what is detected. */
+export type Settings = Readonly<Record<"on" | "sheet" | "layer" | "crs" | "encoding" | "decimal" | "mapping", string>>;
+
+export interface ImportRequest {
+  readonly register: string;
+  readonly session: Session;
+  readonly table: File;
+  readonly parcels: File | undefined;
+  readonly settings: Settings;
+  readonly dryRun: boolean;
+}
+
+export interface Report extends Outcome {
+  readonly sample: readonly GatheredRecord[];
+  readonly warnings: readonly ImportWarning[];
+  readonly notes: readonly string[];
+  readonly leftOut: readonly string[];
+}
+
+export type ImportMessage =
+  /** The mapping is in the form of its file. */
+  | {
+      readonly type: "read";
+      readonly columns: readonly string[];
+      readonly mapping: string;
+      readonly hasHolders: boolean;
+    }
+  | { readonly type: "sent"; readonly done: number; readonly total: number }
+  | { readonly type: "report"; readonly report: Report }
+  | { readonly type: "failed"; readonly code: AttestryError["code"]; readonly message: string };
+
+const tell = (message: ImportMessage): void => postMessage(message);
+
+addEventListener("message", ({ data }: MessageEvent<ImportRequest>) => {
+  run(data).catch((cause: unknown) => {
+    const { code, message } = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL");
+    tell({ type: "failed", code, message });
+  });
+});
+
+async function run({ register, session, table, parcels, settings, dryRun }: ImportRequest): Promise<void> {
+  const {
+    mapping: text,
+    decimal,
+    crs,
+    ...given
+  }: Partial<Settings> = Object.fromEntries(
+    Object.entries(settings).flatMap(([name, value]) => (value.trim() === "" ? [] : [[name, value.trim()]])),
+  );
+  const client = createRegisterClient({ url: location.origin, fetch: fetchAs(session), timeout: 120_000 });
+  const hasHolders = parseRules((await client.rules(register)).text).held.length > 0;
+  const named = text === undefined ? undefined : parseMapping(text, "The mapping");
+  const bytes = await bytesOf(table);
+  const read = await readFiles(bytes, {
+    ...given,
+    mapping: named,
+    parcels: parcels && (await bytesOf(parcels)),
+    openDatabase,
+  });
+  const { mapping } = chooseMapping(read.table, named, hasHolders);
+  tell({
+    type: "read",
+    columns: read.table.columns,
+    mapping: JSON.stringify(mappingJson(mapping), undefined, 2),
+    hasHolders,
+  });
+  const plan = await planImport(read, mapping, {
+    hasHolders,
+    crs,
+    decimal: decimal === "," || decimal === "." ? decimal : undefined,
+  });
+  let done = 0;
+  const onSent = (count: number): void => {
+    done += count;
+    tell({ type: "sent", done, total: plan.records.length });
+  };
+  const source = encodeHex(sha256(bytes));
+  onSent(0);
+  const outcome = await sendRecords(client, register, plan, { source, dryRun, onSent });
+  const { warnings, notes, leftOut } = plan;
+  tell({
+    type: "report",
+    report: { ...outcome, sample: sampleOf(acceptedOf(plan, outcome)), warnings, notes, leftOut },
+  });
+}
+
+/** A browser refuses a file that has changed since it was chosen, so what is imported is what was previewed. */
+async function bytesOf(file: File): Promise<Uint8Array> {
+  try {
+    return new Uint8Array(await file.arrayBuffer());
+  } catch (cause) {
+    throw new AttestryError("USAGE_FILE", `${file.name} has changed or cannot be read. Choose it again.`, { cause });
+  }
+}
+
+async function openDatabase(bytes: Uint8Array): Promise<Database> {
+  const [{ default: start }, { default: url }] = await Promise.all([
+    import("sql.js"),
+    import("sql.js/dist/sql-wasm-browser.wasm?url"),
+  ]);
+  const database = new (await start({ locateFile: () => url })).Database(bytes);
+  return {
+    rows: (sql) => database.exec(sql, undefined, { useBigInt: true })[0]?.values ?? [],
+    close: () => database.close(),
+  };
+}
