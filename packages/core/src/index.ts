@@ -87,6 +87,7 @@ export {
   handOverKind,
   parseCustodyEvent,
 } from "./custody/event.ts";
+export { isContainerName, maxContainerLength } from "./document/container-name.ts";
 export { checkSealable, maxSealedPdfLength, openSealedPdf, type SealRefusal, sealPdf } from "./document/seal.ts";
 export { beginsLikePdf } from "./document/search.ts";
 export * from "./errors.ts";

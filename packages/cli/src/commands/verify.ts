@@ -21,6 +21,7 @@ import { dataFolder, nodeUrl, serverUrl, wholeNumber } from "../settings/setting
 import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
+import { lookInside } from "../verify/contents.ts";
 import { createInventory } from "../verify/missing.ts";
 import { patientFetch } from "../verify/patience.ts";
 import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
@@ -45,7 +46,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, the one inside a sealed PDF, or the one that the " +
-        "notary has for this content. In a folder, proofs without their files are reported too. Unless --offline is given, " +
+        "notary has for this content. A mail (.eml) or ZIP archive without a proof is looked into. In a folder, proofs without their files are reported too. Unless --offline is given, " +
         "the notary is also asked whether the record was superseded or revoked; if it cannot be reached, the verdict " +
         "is given without that and says so.\n\n" +
         "Without a trust file, a log's keys are pinned at first contact, and every verdict says that it rests on that.",
@@ -172,7 +173,8 @@ async function verifyFiles(
       if (!inDetail && !isAttestryError(report)) rows.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
       else {
-        summary.add(show(path, report, output, inDetail), report);
+        for (const [name, one] of await lookInside(path, report, verifying))
+          summary.add(show(name, one, output, inDetail && name === path), one);
         if (revision !== undefined) saveRevision(path, report, revision, output);
       }
     }
@@ -182,7 +184,7 @@ async function verifyFiles(
   for (const file of rows.afterMissing())
     output.note(`The recording that the device made before ${plain(file)} is not among these files.`);
   if (summary.files() === 0) throw nothingToVerify(skipped[0]);
-  if (!inDetail) for (const line of summary.lines()) output.line(line);
+  if (!inDetail || summary.files() > 1) for (const line of summary.lines()) output.line(line);
   return summary.exit();
 }
 

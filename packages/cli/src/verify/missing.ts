@@ -59,7 +59,7 @@ function isRecord(path: string, contents: Set<string>): boolean {
   return isNew && relation?.kind !== "revokes";
 }
 
-function goneReport(proof: string): FileReport {
+export function goneReport(proof: string): FileReport {
   const summary = "The file is missing; only its proof exists. Look for it in your backups, or in the vault.";
   return reportOf("not_found", "fail", summary, proof);
 }

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { parseProofFile, sha256, verify } from "@attestry/core";
 import type { FileChooser, Locator, Page } from "playwright-core";
+import { testMail, testZip } from "../../../../core/test-kit/containers.ts";
 import { bytesOf, type TestServer, temporaryFolder, trustIn } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
@@ -383,7 +384,7 @@ test("a device whose clock is a day slow registers nothing", async (t) => {
   assert.equal(server.notary.status.head.size, size);
 });
 
-test("a clerk downloads a sealed PDF, which verifies alone, but not after something is appended", async (t) => {
+test("a clerk downloads a sealed PDF, which verifies alone and in a mail, but not after something is appended", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);
@@ -407,4 +408,15 @@ test("a clerk downloads a sealed PDF, which verifies alone, but not after someth
   await page.getByRole("heading", { name: "Altered: something was added" }).waitFor();
   await screenshot(page, "verify-added");
   assert.deepEqual(await saved(page.getByRole("button", { name: "Download the registered version" })), sealed);
+
+  const mail = testMail([
+    ["deeds.zip", testZip([["deed.pdf", sealed]])],
+    ["other.pdf", await deedPdf("2026-4712")],
+  ]);
+  await input.setInputFiles(testFile("mail.eml", mail));
+  await page.getByRole("heading", { name: "Documents verified: 1 of 2" }).waitFor();
+  await checkAccessibility(page);
+  await screenshot(page, "verify-mail");
+  await page.getByRole("button", { name: "(deeds.zip/deed.pdf)" }).click();
+  await page.locator(".verdict[data-outcome=verified]").waitFor();
 });

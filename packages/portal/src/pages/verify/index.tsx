@@ -15,6 +15,8 @@ import { useShell } from "../../shell.ts";
 import { meetNotary } from "../../verify/first-contact.ts";
 import type { Link } from "../../verify/question.ts";
 import { prepareVerifier } from "../../verify/verifier.ts";
+import { Container, containerTitle } from "./container.tsx";
+import type { JudgedDocument } from "./contents.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
 import { Details, Next, Result } from "./result.tsx";
@@ -30,6 +32,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   const { stage, drop, cancel, reset, repeat } = verification;
   const heading = useRef<HTMLHeadingElement>(null);
   const answer = stage.kind === "done" ? stage.answer : undefined;
+  const documents = documentsOf(stage);
 
   useEffect(prepare, []);
   useEffect(() => {
@@ -49,8 +52,20 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
         <Reading words={words} stage={stage} onCancel={cancel} />
       )}
       {stage.kind === "checking" && <Progress label={words.checking} share={undefined} />}
-      {stage.kind === "done" && (
+      {stage.kind === "done" && documents === undefined && (
         <Result words={words} subject={stage.subject} answer={stage.answer} heading={heading} />
+      )}
+      {stage.kind === "done" && documents !== undefined && (
+        <Container
+          words={words}
+          name={stage.subject.file?.name ?? ""}
+          documents={documents}
+          heading={heading}
+          onOpen={drop}
+        />
+      )}
+      {stage.kind === "done" && typeof stage.contents === "string" && (
+        <Alert tone="info" text={words.container.refusals[stage.contents]} />
       )}
       {stage.kind === "idle" ? (
         <>
@@ -70,6 +85,13 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       )}
     </div>
   );
+}
+
+/** Undefined unless a mail or archive had some. */
+function documentsOf(stage: Stage): readonly JudgedDocument[] | undefined {
+  return stage.kind === "done" && typeof stage.contents === "object" && stage.contents.length > 0
+    ? stage.contents
+    : undefined;
 }
 
 /** The record in a certificate's link: `?hash=…` or `?entry=…`. "bad" when it is not valid. */
@@ -157,9 +179,14 @@ function Reading({ words, stage, onCancel }: ReadingProps): VNode {
 /** Announces the verdict to screen readers. Always present, since a live region must exist before its text. */
 function Live({ words, stage }: { readonly words: VerifyWords; readonly stage: Stage }): VNode {
   const { language } = useShell();
+  const documents = documentsOf(stage);
   return (
     <p class="usa-sr-only" role="status">
-      {stage.kind === "done" ? headlineOf(words, stage.answer, language).title : ""}
+      {documents
+        ? containerTitle(words, documents)
+        : stage.kind === "done"
+          ? headlineOf(words, stage.answer, language).title
+          : ""}
     </p>
   );
 }

@@ -1,10 +1,12 @@
 /** The state of a verification: the dropped files, the progress, the result. */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError, isContainerName } from "@attestry/core";
+import type { ContainerRefusal } from "@attestry/core/container";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import type { Answer, Link } from "../../verify/question.ts";
 import { notePin, trustInput } from "../../verify/trust-store.ts";
 import { ask } from "../../verify/verifier.ts";
+import type { JudgedDocument } from "./contents.ts";
 import { sortDropped } from "./inputs.ts";
 
 /** A hashed file. */
@@ -35,7 +37,13 @@ export type Stage =
   | { readonly kind: "checking" }
   /** A recording is compared with what was signed. */
   | { readonly kind: "comparing"; readonly name: string; readonly done: number; readonly size: number }
-  | { readonly kind: "done"; readonly subject: Subject; readonly answer: Answer };
+  | {
+      readonly kind: "done";
+      readonly subject: Subject;
+      readonly answer: Answer;
+      /** Of a mail or archive without a proof: its documents, or why it was not looked into. */
+      readonly contents?: readonly JudgedDocument[] | ContainerRefusal | undefined;
+    };
 
 export interface Verification {
   readonly stage: Stage;
@@ -81,8 +89,13 @@ export function useVerification(link: Link | undefined): Verification {
     const answer = await ask(question, { onBytes, signal });
     if (signal.aborted) return;
     if (answer.firstContact) notePin(answer.firstContact);
+    const isContainer = file !== undefined && answer.report === undefined && isContainerName(file.name);
+    const contents = isContainer
+      ? await (await import("./contents.ts")).judgeContents(file.content, signal)
+      : undefined;
+    if (signal.aborted) return;
     subject.current = next;
-    setStage({ kind: "done", subject: next, answer });
+    setStage({ kind: "done", subject: next, answer, contents });
   }, []);
 
   const drop = (files: readonly File[]): void =>

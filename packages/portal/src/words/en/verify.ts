@@ -83,6 +83,18 @@ export const words = {
   cancelled: "Canceled. Nothing was checked.",
   file: "File",
   proofFile: "Proof",
+  container: {
+    title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
+    text: (name: string): string =>
+      `${name} has no proof of its own, so each document in it was checked. Nothing shows who sent them, or that they are all.`,
+    missing: "Missing: only its proof is there",
+    open: "See the whole result",
+    refusals: {
+      damaged: "The documents in it were not checked: it is damaged. Ask for it again.",
+      unsupported: "The documents in it were not checked: it is encrypted, or packed in another form. Unpack it first.",
+      limit: "The documents in it were not checked: it has too many, or is too large. Unpack it first.",
+    },
+  },
   proofInside: "inside the file",
   added: {
     title: "Altered: something was added",

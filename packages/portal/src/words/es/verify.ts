@@ -81,6 +81,18 @@ export const words: typeof en = {
   cancelled: "Cancelado. No se comprobó nada.",
   file: "Archivo",
   proofFile: "Prueba",
+  container: {
+    title: (good, all) => `Documentos verificados: ${good} de ${all}`,
+    text: (name) =>
+      `${name} no tiene prueba propia, así que se comprobó cada documento que contiene. Nada muestra quién los envió, ni que estén todos.`,
+    missing: "Falta: solo está su prueba",
+    open: "Ver el resultado completo",
+    refusals: {
+      damaged: "No se comprobaron sus documentos: está dañado. Pídalo de nuevo.",
+      unsupported: "No se comprobaron sus documentos: está cifrado o comprimido de otra forma. Descomprímalo primero.",
+      limit: "No se comprobaron sus documentos: contiene demasiados o es demasiado grande. Descomprímalo primero.",
+    },
+  },
   proofInside: "dentro del archivo",
   added: {
     title: "Alterado: se añadió algo",

@@ -1,0 +1,80 @@
+/** `@attestry/core/container`: the documents in a mail (RFC 5322, RFC 2045) or a ZIP archive, each with its proof file. */
+import { whyLitter } from "../litter.ts";
+import { isProofFileName } from "../statement/proof-file.ts";
+import { isContainerName, maxContainerLength } from "./container-name.ts";
+import { containerRefusal, parseZip, type ZipEntry } from "./zip.ts";
+
+export type { ContainerRefusal } from "./zip.ts";
+
+export interface Contained {
+  /** Its path below the outermost container: `scans.zip/deed.pdf`. It is the sender's text, and no safe file name. */
+  readonly name: string;
+  /** Undefined when only its proof is there. */
+  readonly bytes: Uint8Array | undefined;
+  /** The file NAME.proof beside it, as it was saved. */
+  readonly proof: Uint8Array | undefined;
+}
+
+const maxDepth = 3;
+
+/**
+ * A mail or archive inside is opened too, unless a proof file lies beside it: then it is a document itself. A mail's
+ * text, the pictures in that text, and the files of systems are left out.
+ * @param name says which kind it is
+ * @throws USAGE_FILE with a `ContainerRefusal`
+ */
+export function listContents(name: string, bytes: Uint8Array): Promise<Contained[]> {
+  return open(name, bytes, 1, { files: 1000, bytes: maxContainerLength });
+}
+
+/** @param left what may still be unpacked, at all depths together */
+async function open(
+  name: string,
+  bytes: Uint8Array,
+  depth: number,
+  left: { files: number; bytes: number },
+): Promise<Contained[]> {
+  if (depth > maxDepth || bytes.length > maxContainerLength) throw containerRefusal("limit");
+  const entries = (/\.zip$/i.test(name) ? parseZip(bytes) : await parseMail(bytes)).filter(
+    (one) => !isLitter(one.name),
+  );
+  left.files -= entries.length;
+  left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
+  if (left.files < 0 || left.bytes < 0) throw containerRefusal("limit");
+  const byName = new Map(entries.map((entry) => [entry.name.normalize("NFC"), entry]));
+  const contents: Contained[] = [];
+  for (const entry of entries) {
+    const own = entry.name.normalize("NFC");
+    if (isProofFileName(own)) {
+      const file = own.replace(/\.proof$/, "");
+      if (file !== own && !byName.has(file)) contents.push({ name: file, bytes: undefined, proof: await entry.read() });
+      continue;
+    }
+    const file = { name: own, bytes: await entry.read(), proof: await byName.get(`${own}.proof`)?.read() };
+    const inside = file.proof === undefined && isContainerName(own) ? await open(own, file.bytes, depth + 1, left) : [];
+    if (inside.length === 0) contents.push(file);
+    else contents.push(...inside.map((one) => ({ ...one, name: `${own}/${one.name}` })));
+  }
+  return contents;
+}
+
+function isLitter(path: string): boolean {
+  return path.split("/").some((part, at, all) => whyLitter(part, at < all.length - 1) !== undefined);
+}
+
+async function parseMail(bytes: Uint8Array): Promise<ZipEntry[]> {
+  const { default: PostalMime } = await import("postal-mime");
+  const { attachments } = await PostalMime.parse(bytes, { forceRfc822Attachments: true }).catch((cause: unknown) => {
+    throw containerRefusal("damaged", cause);
+  });
+  const isInText = ({ related, mimeType }: (typeof attachments)[number]): boolean =>
+    related === true && mimeType.startsWith("image/");
+  return attachments
+    .filter((one) => !isInText(one))
+    .map(({ filename, mimeType, content }, at) => {
+      const data = new Uint8Array(content as ArrayBuffer); // text only with another `attachmentEncoding`
+      const name = filename || `attachment ${at + 1}`;
+      const isUnnamedMail = mimeType === "message/rfc822" && !/\.eml$/i.test(name);
+      return { name: isUnnamedMail ? `${name}.eml` : name, length: data.length, read: async () => data };
+    });
+}

@@ -1,0 +1,88 @@
+/**
+ * Reads a ZIP archive (PKWARE APPNOTE 6.3.10), strictly: a verdict is worth nothing if another program unpacks other
+ * bytes. So each file must have exactly its stated length, and its two headers must agree.
+ */
+import { equalBytes } from "../bytes.ts";
+import { AttestryError } from "../errors.ts";
+
+export interface ZipEntry {
+  readonly name: string;
+  /** Unpacked. */
+  readonly length: number;
+  /** @throws USAGE_FILE */
+  read(): Promise<Uint8Array>;
+}
+
+/** Why a container is not looked into: `data.reason` of the error. */
+export type ContainerRefusal = "damaged" | "unsupported" | "limit";
+
+const refusals: Readonly<Record<ContainerRefusal, string>> = {
+  damaged: "It is damaged, or has two files of one name.",
+  unsupported: "It is encrypted, or packed in a form that is not read here.",
+  limit: "It has more than 1,000 files or 256 MiB, or is nested more than three deep.",
+};
+
+export function containerRefusal(reason: ContainerRefusal, cause?: unknown): AttestryError {
+  return new AttestryError("USAGE_FILE", refusals[reason], { data: { reason }, cause });
+}
+
+/** Its files, without folders. @throws USAGE_FILE with a `ContainerRefusal` */
+export function parseZip(zip: Uint8Array): ZipEntry[] {
+  const view = new DataView(zip.buffer, zip.byteOffset, zip.length);
+  const within = (at: number, length: number): number => {
+    if (at < 0 || at + length > zip.length) throw containerRefusal("damaged");
+    return at;
+  };
+  const u16 = (at: number): number => view.getUint16(within(at, 2), true);
+  const u32 = (at: number): number => view.getUint32(within(at, 4), true);
+  const bytes = (at: number, length: number): Uint8Array => zip.subarray(within(at, length), at + length);
+
+  let end = zip.length - 22; // §4.3.16, before a comment that reaches to the last byte
+  while (u32(end) !== 0x06054b50 || end + 22 + u16(end + 20) !== zip.length)
+    if (zip.length - --end > 22 + 0xffff) throw containerRefusal("damaged");
+  if (end >= 20 && u32(end - 20) === 0x07064b50) throw containerRefusal("unsupported"); // ZIP64, §4.3.15
+
+  const entries: ZipEntry[] = [];
+  let at = u32(end + 16);
+  for (let left = u16(end + 10); left > 0; left--) {
+    if (u32(at) !== 0x02014b50) throw containerRefusal("damaged"); // §4.3.12
+    const [method, packed, length, local] = [u16(at + 10), u32(at + 20), u32(at + 24), u32(at + 42)] as const;
+    const name = bytes(at + 46, u16(at + 28));
+    if (u16(at + 8) & 1 || (method !== 0 && method !== 8)) throw containerRefusal("unsupported");
+    const isSame = u32(local) === 0x04034b50 && u16(local + 8) === method; // §4.3.7
+    if (!isSame || !equalBytes(bytes(local + 30, u16(local + 26)), name)) throw containerRefusal("damaged");
+    if (![0, packed, 0xffffffff].includes(u32(local + 18)) || (method === 0 && packed !== length))
+      throw containerRefusal("damaged");
+    const data = bytes(local + 30 + name.length + u16(local + 28), packed);
+    const entry = { name: decodeName(name), length, read: async () => (method === 0 ? data : inflate(data, length)) };
+    if (length > 0 || !entry.name.endsWith("/")) entries.push(entry);
+    at += 46 + name.length + u16(at + 30) + u16(at + 32);
+  }
+  if (at !== end) throw containerRefusal("damaged"); // or the directory has files beyond its count
+  if (new Set(entries.map(({ name }) => name)).size < entries.length) throw containerRefusal("damaged");
+  return entries;
+}
+
+/** Names that are not in UTF-8 are in a code page that the archive does not state; they only have to stay distinct. */
+function decodeName(name: Uint8Array): string {
+  const text = new TextDecoder().decode(name);
+  return (text.includes("\ufffd") ? new TextDecoder("latin1").decode(name) : text).replaceAll("\\", "/");
+}
+
+/** Stops at the first byte beyond the stated length, so a small archive cannot fill the memory. */
+async function inflate(data: Uint8Array, length: number): Promise<Uint8Array> {
+  const content = new Uint8Array(length);
+  let filled = 0;
+  const write = (piece: Uint8Array): void => {
+    content.set(piece, filled); // throws if it does not fit
+    filled += piece.length;
+  };
+  try {
+    const unpacked = new Blob([data.slice()]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
+    await unpacked.pipeTo(new WritableStream({ write }));
+  } catch (cause) {
+    throw containerRefusal("damaged", cause);
+  }
+  if (filled !== length) throw containerRefusal("damaged");
+  return content;
+}
