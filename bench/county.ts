@@ -89,7 +89,7 @@ function featureOf(at: number): object {
   };
 }
 
-/** 0 for a process that has ended. */
+/** Peak memory of a process; 0 if it has ended. */
 function peakMegabytes(pid: number | undefined): number {
   try {
     return (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0) * 1024) / 1e6;

@@ -1,6 +1,6 @@
 /**
- * Hashing: one large file compared with openssl, and folders of files compared with the same hashing alone, and with
- * the minimum for any notary: hashing, one signature, one check and one written file for each.
+ * Hashing. One large file is compared with openssl. Folders of files are compared with hashing alone, and with the
+ * minimum work of any notary: for each file a hash, a signature, its check and one written file.
  */
 import { execFileSync } from "node:child_process";
 import { createHash, generateKeyPairSync, type KeyObject, randomFillSync, sign, verify } from "node:crypto";
@@ -46,9 +46,7 @@ interface Folder {
   readonly bytes: number;
 }
 
-/**
- * The last one takes 20 GiB of disk, and must fit into the system's cache: otherwise the disk determines every figure.
- */
+/** The last folder takes 20 GiB of disk, and must fit into the page cache, or every figure measures the disk. */
 const folders: readonly Folder[] = [
   { count: 10_000, bytes: 4 * kibibyte },
   { count: 4000, bytes: 256 * kibibyte },
@@ -96,9 +94,7 @@ async function largeFile(folder: string, data: string, server: string, quick: bo
   ];
 }
 
-/**
- * Nothing is removed meanwhile: ext4 creates files several times more slowly for a minute after others were removed.
- */
+/** No file is deleted while this runs: for a minute after deletions, ext4 creates files several times more slowly. */
 async function smallFiles(
   { folder, count, bytes }: Folder & { readonly folder: string },
   data: string,

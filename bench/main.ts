@@ -6,7 +6,10 @@ import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { type Bench, type Figure, format } from "./figure.ts";
 
-/** Loaded one at a time: this process shares the processors with what it measures, and a larger heap costs it more. */
+/**
+ * Each part is loaded when it runs: this process shares the processors with the program that it measures, and uses more
+ * processor time with a larger heap.
+ */
 const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   registration: async () => (await import("./registration.ts")).benchRegistration,
   hashing: async () => (await import("./hashing.ts")).benchHashing,

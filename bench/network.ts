@@ -15,7 +15,7 @@ import { registerBatches } from "./registration.ts";
 const attestry = join(import.meta.dirname, "../packages/cli/bin/attestry");
 const run = promisify(execFile);
 
-/** The times that their vendors state. The template is retired, and none of them was run here. */
+/** Times as stated by the vendors, not measured here. Azure's template has been retired. */
 const others = [
   { name: "… Azure's template of Ethereum proof of authority, as stated", value: 45 * 60, unit: "s" },
   { name: "… quorum-dev-quickstart (Docker, one machine), at most, as stated", value: 120, unit: "s" },

@@ -125,7 +125,7 @@ async function secondsInPage(page: Page, path: string): Promise<number> {
 }
 
 interface Alone {
-  /** MiB/s over that many bytes in memory. */
+  /** Hashes `length` bytes in memory, and returns the rate in MiB/s. */
   rate(length: number): Promise<number>;
   close(): Promise<void>;
 }

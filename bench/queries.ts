@@ -37,7 +37,9 @@ function newFolder(parent: string, name: string): string {
   return join(parent, name);
 }
 
-/** Every entry has the subject; the issuer made only the first. */
+/**
+ * Times a search by subject and issuer, where every entry matches the subject and only the first matches the issuer.
+ */
 async function search(folder: string, size: number): Promise<Figure> {
   const store = openSqliteStore({ folder, origin });
   const [issuer, subject] = [createIssuer(), "deed"];
@@ -57,7 +59,10 @@ async function search(folder: string, size: number): Promise<Figure> {
   return { name, value: processor * 1000, unit: "ms", target };
 }
 
-/** Only the oldest objects have the class. The catalogue starts without its listing indexes, as after an upgrade. */
+/**
+ * Times a listing by a record class that only the oldest objects have. The catalogue starts without its listing
+ * indexes, as after an upgrade.
+ */
 async function listing(folder: string, size: number): Promise<Figure[]> {
   await (await openCatalogue(filesIn(folder))).close();
   using database = new DatabaseSync(join(folder, "vault.db"));

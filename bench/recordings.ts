@@ -56,7 +56,7 @@ interface Measured {
   /** Processor seconds per second of the recorder, and of the ffmpeg that reads the camera for it. */
   readonly recorder: number;
   readonly ffmpeg: number;
-  /** MiB, every second. */
+  /** The recorder's resident memory in MiB, sampled every second. */
   readonly memory: readonly number[];
 }
 
@@ -87,7 +87,7 @@ function figures(
   ];
 }
 
-/** Begins when all has been running for ten seconds. */
+/** Starts measuring after a warm-up of ten seconds. */
 async function measure(pid: number, seconds: number): Promise<Measured> {
   await sleep(10_000);
   const child = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").split(" ")[0]);
@@ -106,7 +106,7 @@ async function measure(pid: number, seconds: number): Promise<Measured> {
   };
 }
 
-/** Seconds (proc(5): the 14th and 15th field, in hundredths). */
+/** A process's processor time in seconds (proc(5): the 14th and 15th field, in hundredths). */
 function processorOf(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").at(-1)?.split(" ") ?? [];
   return (Number(fields[11]) + Number(fields[12])) / 100;

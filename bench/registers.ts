@@ -74,7 +74,7 @@ async function benchReplay(path: string): Promise<Figure> {
     let begun = 0;
     const registers = function* (): Generator<string> {
       yield* Array<string>(first).fill("land");
-      begun = performance.now(); // called when a thread has nothing else to do
+      begun = performance.now(); // reached when the audit asks for the next register, because a thread is idle
       yield* Array<string>(times).fill("land");
     };
     const findings = await Array.fromAsync(checkRecords({ location: { data: dirname(path) }, store }, registers()));

@@ -18,7 +18,7 @@ export interface RecorderConnection extends NotaryConnection {
   clockError(): number;
 }
 
-/** The program around the agent owns the pinned keys of logs, the signing key, and the wording of advice. */
+/** Supplied by the program that embeds the agent, which manages pinned keys, the signing key and advice to users. */
 export interface ConnectionOptions {
   readonly server: string;
   /** The data folder. */
@@ -109,7 +109,10 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
   };
 }
 
-/** A client that was started after the recording has not seen the checkpoint that the start quotes; the notary has it. */
+/**
+ * Ensures that the proof has the checkpoint that the recording's start quotes. A client that was created after the
+ * recording began has never seen that checkpoint, so the proof is then fetched from the notary.
+ */
 async function withQuoted(notary: NotaryClient, { proof, index }: Registered): Promise<Uint8Array> {
   if (hasQuoted(proof)) return proof;
   try {

@@ -46,7 +46,10 @@ export interface Cutter {
   skipTo(at: number): void;
 }
 
-/** One second of the fastest cameras, so that a changed segment still identifies a short span. */
+/**
+ * The most bytes in a timed segment: about one second of the fastest cameras. This keeps the span that an altered
+ * segment affects short.
+ */
 const longest = 4 * 1024 * 1024;
 const fingerprinted = 1024;
 
@@ -70,7 +73,7 @@ export function createCutter(
   /** How much shorter than its nominal duration a segment may be, since playable units seldom add up to it exactly. */
   let slack = 0;
   let channel: number | undefined;
-  /** The channels that have a segment starting at that time. */
+  /** The start time of the current time span, and the channels that have begun a segment for that span. */
   const round = { from, channels: new Set<number>() };
   const mostBytes = (): number => scale() * (unit === "bytes" ? size : longest);
 

@@ -84,7 +84,7 @@ for (const [what, years] of [
   });
 }
 
-test("a full disk frees what may be deleted; if nothing may, a gap is signed and the segments' hashes are still stored", async (t) => {
+test("on a full disk, space is freed if possible; otherwise a gap is signed and the hashes are stored", async (t) => {
   let [folder, isMounted] = ["", false];
   t.after(() => void (isMounted && execFileSync("umount", [folder]))); // before the folder is removed
   folder = temporaryFolder(t);
@@ -106,7 +106,7 @@ test("a full disk frees what may be deleted; if nothing may, a gap is signed and
   };
   const lengths: (readonly [signed: number, kept: number])[] = [];
   const step = (what: string): void => {
-    if (what !== "written") return; // a power cut may come now
+    if (what !== "written") return; // after "written", check what a power cut would leave on the disk
     const [name = ""] = readdirSync(folder).filter((one) => one.endsWith(".proof"));
     const last = parseProofFile(readFileSync(join(folder, name))).recording?.marks.at(-1)?.mark;
     lengths.push([last?.kind === "end" ? last.offset : 0, statSync(join(folder, name.slice(0, -6))).size]);

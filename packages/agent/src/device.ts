@@ -148,7 +148,8 @@ export function openDevice(options: DeviceOptions): Device {
     const { path, extension = "", contentType, segment, version = 1 } = source;
     const after = await options.newestCheckpoint();
     const time = Math.max(0, Math.round(clock.now()));
-    const taken = new Set(spool.list().map((one) => one.path)); // a power cut may have come before the file was made
+    // After a power cut, a path may be in the spool although its file was never created.
+    const taken = new Set(spool.list().map((one) => one.path));
     const kept = path === undefined ? freePath(folder, `${name}-${compactTime(time)}`, extension, taken) : undefined;
     const content = path ?? (kept as string);
     const file = source.name ?? fileNameOf(content);
@@ -184,7 +185,7 @@ export function openDevice(options: DeviceOptions): Device {
   /** A file that is recorded again replaces its first recording in the chain. */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
-  const left: readonly Spooled[] = spool.list(); // by earlier runs
+  const left: readonly Spooled[] = spool.list(); // recordings that earlier runs left open
   return {
     interrupted: () => left.map(({ path }) => path),
     async resume() {

@@ -117,7 +117,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   let nextTry = 0;
   /** Whether the content has its own timestamps. If so, the clock is ignored, however slowly the content is read. */
   let isSelfTimed = false;
-  /** A pause while a file is read or copied is no gap in what was recorded. */
+  /** Only a live source has gaps: a pause while a file is read or copied is not a gap in the recording. */
   const isLive = options.keeps || segment.unit === "seconds";
 
   let signing: Promise<void> | undefined;
@@ -235,8 +235,8 @@ export function endOf(mark: Mark | undefined): { readonly offset: number; readon
 }
 
 /**
- * False when the disk is full. A partial write is truncated at once: a power cut would leave it after the signed
- * content.
+ * Returns false when the disk is full. A partial write is truncated at once, so that a power cut cannot leave it behind
+ * the signed content.
  */
 async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<boolean> {
   try {

@@ -46,7 +46,8 @@ export interface Backlog {
 }
 
 /**
- * Milliseconds between entries. Faster segments share an entry, which keeps entries below a thousandth of the content.
+ * Milliseconds between log entries. Segments that end more often share an entry, so that the entries' size stays below
+ * a thousandth of the content's.
  */
 const pace = 800;
 const [firstWait, longestWait] = [250, 30_000];

@@ -27,8 +27,8 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
     statement === undefined ? await unsigned(path, options) : await signed(spool.marks(id), path, statement);
   if (resumeFrom === undefined) {
     if (statement === undefined) spool.remove(id);
-    // The content was removed or changed meanwhile. Existing signatures stay valid; only content from the source is
-    // ever signed.
+    // The content was removed or changed meanwhile. The existing signatures stay valid, but nothing more is signed,
+    // since the file's content may not be from the source.
     else onHead(known(statement));
     return;
   }

@@ -52,7 +52,7 @@ export function signAgain(statement: Uint8Array, identity: Identity, issuedAt: n
   return signHead({ subject, digest, issuedAt, contentType, after, ...(recording && { recording }) }, identity);
 }
 
-/** The note of the checkpoint that a proof's statement quotes, if it has it. */
+/** The signed note of the checkpoint that a proof's statement quotes; undefined if the proof lacks it. */
 export function quotedNote(proof: Uint8Array): Uint8Array | undefined {
   return parseProofFile(proof).evidence.checkpointAfter;
 }

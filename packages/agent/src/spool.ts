@@ -27,8 +27,8 @@ export interface Upload {
 
 export interface Spool {
   /**
-   * Whether the space reserved for marks is allocated. While it is not, new content would fill the space freed for
-   * them.
+   * Whether the disk space reserved for marks is allocated. If not, it was released for marks on a full disk, and new
+   * content would use it up.
    */
   hasRoom(): boolean;
   /** Releases the reserved space, for writes on a full disk. */
@@ -47,7 +47,7 @@ export interface Spool {
   removeUpload(path: string): void;
   /** Root hash of the recording that ended last. */
   previous(): Uint8Array | undefined;
-  /** Nothing happens when a later recording than `id` has begun. */
+  /** Stores the root hash that `previous` returns, unless a later recording than `id` has begun. */
   setPrevious(id: number, rootHash: Uint8Array): void;
   close(): void;
 }

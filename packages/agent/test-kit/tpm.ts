@@ -19,7 +19,7 @@ export interface TestTpm {
   readonly folder: string;
 }
 
-/** For this process alone: its tools find it by TPM2TOOLS_TCTI. */
+/** Starts a TPM for this process only; tpm2-tools find it through TPM2TOOLS_TCTI. */
 export async function startTpm(t: { after(done: () => void | Promise<void>): void }): Promise<TestTpm> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-swtpm-"));
   const port = await freePair();
@@ -67,7 +67,7 @@ async function freePair(): Promise<number> {
   }
 }
 
-/** It accepts connections as soon as it listens; until then they are refused at once. */
+/** Waits until swtpm accepts connections on the port. @throws if it exits first */
 async function answers(port: number, child: ChildProcess): Promise<void> {
   while (child.exitCode === null) {
     const socket = connect(port, "127.0.0.1");

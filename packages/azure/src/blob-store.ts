@@ -66,7 +66,8 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
         await wholeBlob(id).upload("", 0, { ...options, metadata, conditions: { ifNoneMatch: "*" } });
       } catch (error) {
         if (![409, 412].includes(answerOf(error).status ?? 0)) throw error;
-        if ((await sealedAs(id)) !== segments) throw wholeObject(id); // another call was first, or this one was repeated
+        // The marker blob exists already: a concurrent call created it, or this call is a retry.
+        if ((await sealedAs(id)) !== segments) throw wholeObject(id);
       }
     });
   }
@@ -79,7 +80,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
       const blob = segmentBlob(id, index);
       await ask((options) =>
         blob.upload(segment, segment.length, options).catch(async (error: unknown) => {
-          // A retention policy refuses even the repetition of a write whose answer was lost.
+          // If a write's response was lost, a retention policy refuses the retry. So identical content is accepted.
           if (!isImmutable(error) || !(await blob.downloadToBuffer(0, undefined, options)).equals(segment)) throw error;
         }),
       );
@@ -135,8 +136,8 @@ export function connect(options: BlobStoreOptions): Blobs.ContainerClient {
 }
 
 /**
- * An identity that may only use a container may be refused creating it even if it exists, so only its existence is
- * checked.
+ * Creates the container only if it is missing: an identity without the permission to create containers may be refused
+ * even when the container exists.
  */
 export async function openContainer(container: Blobs.ContainerClient, abortSignal: AbortSignal): Promise<void> {
   if (!(await container.exists({ abortSignal }))) await container.createIfNotExists({ abortSignal });
@@ -164,7 +165,7 @@ function segmentsOf(metadata: Record<string, string> | undefined): number {
   return /^[1-9]\d{0,9}$/.test(text) ? Number(text) : 0;
 }
 
-/** In the service's order, which is bytewise. */
+/** The characters of object ids, in the bytewise order in which the service lists names. */
 const alphabet = "234567abcdefghijklmnopqrstuvwxyz";
 
 /**

@@ -84,7 +84,8 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
       throw incompleteObject(id, segments, wanted);
     }
     const isReplaced = await replaceHead(signal, { id: headId, object: id, segments }, head._etag);
-    if (!isReplaced) await seal(signal, id, segments); // another call was first, or this one was repeated: nothing to do, or an error
+    // If a concurrent call or a retry changed the head, check it again: it is complete by now, or this throws.
+    if (!isReplaced) await seal(signal, id, segments);
   }
 
   async function remove(abortSignal: AbortSignal, id: string): Promise<void> {
@@ -136,7 +137,7 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
 
 function connect({ endpoint, key }: CosmosStoreOptions): Cosmos.CosmosClient {
   const { CosmosClient } = loadSdk<typeof Cosmos>("@azure/cosmos");
-  // Uses the account's regions; an emulator on this machine returns addresses that are not its own.
+  // Discovers the account's regional endpoints, except with a local emulator, which reports wrong addresses.
   const discovery = checkAddress(endpoint).protocol === "https:";
   const credential = key === undefined ? { aadCredentials: entraCredential() } : { key };
   const connectionPolicy = { enableEndpointDiscovery: discovery, enableBackgroundEndpointRefreshing: discovery };

@@ -60,7 +60,7 @@ export async function openKeyVault(options: KeyVaultOptions): Promise<KeyWrapper
   );
   const id = prefix + (newest?.properties.version ?? "");
 
-  /** The version in an id, if it is one of this key. */
+  /** The client for the key version that an id names. Throws if the id is not that of a version of this key. */
   function clientOf(id: string): Keys.CryptographyClient {
     const version = id.startsWith(prefix) ? id.slice(prefix.length) : "";
     if (!/^[0-9a-zA-Z]{1,64}$/.test(version)) throw missingKey(id);
@@ -166,7 +166,7 @@ function refusedKey(name: string, reason: string): AttestryError {
   return new AttestryError("UNAVAILABLE_KEYS", message, { data: { status: 403, reason } });
 }
 
-/** The inner error of an answer is specific; its `code` is "Forbidden" for all of these. */
+/** The code of the inner error, which tells the refusals apart. The outer code is "Forbidden" for all of them. */
 function innerReason(error: unknown): string | undefined {
   const { details } = error as { details?: { error?: { innerError?: { code?: unknown } } } };
   const code = details?.error?.innerError?.code;

@@ -114,7 +114,7 @@ test("a vault moves from its keyring to Key Vault and back, and opens what was s
   await storeAndReadAll();
 });
 
-test("a notary does not start without its keyring, even if the keys are elsewhere now", async (t) => {
+test("a notary does not start if its keyring file is missing, even after a move to Key Vault", async (t) => {
   if (missing !== undefined) return t.skip(missing);
   const { keys } = createKeyVault();
   const data = temporaryFolder(t);

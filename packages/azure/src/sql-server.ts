@@ -49,7 +49,7 @@ function configure(options: ConnectOptions): Tedious.ConnectionConfiguration {
       encrypt: tls === false ? false : tls.mode === "strict" ? "strict" : true,
       trustServerCertificate: false,
       ...(tls === false || tls.ca === undefined ? {} : { cryptoCredentialsDetails: { ca: tls.ca } }),
-      multiSubnetFailover: true, // an availability group has an address in each subnet, and all but one are silent
+      multiSubnetFailover: true, // an availability group has an address in each subnet, and only one of them answers
       connectTimeout: timeouts.connect,
       requestTimeout: timeouts.request,
       maxRetriesOnTransientErrors: 0, // the caller decides how long to retry

@@ -1,6 +1,6 @@
 /**
- * A simulated Azure for tests that start a notary: Key Vault under its own name and over TLS, behind a proxy that leads
- * nowhere else, and the managed identity that gives tokens. All of it listens on this machine, on free ports.
+ * A simulated Azure for tests that start a notary. Key Vault is served over TLS under its real host name, through a
+ * proxy that forwards to nothing else. A managed identity issues tokens. All of it listens on free local ports.
  */
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";

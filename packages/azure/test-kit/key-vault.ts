@@ -47,7 +47,7 @@ interface Version extends KeySettings {
   readonly key: KeyObject;
 }
 
-/** A vault with one RSA key of that name. `resource` is what its tokens are for: another in Azure Government. */
+/** A vault with one RSA key of that name. `resource` is the audience of its tokens; it differs in Azure Government. */
 export function createFakeVault(name: string, resource: string): FakeVault {
   const versions = new Map<string, Version>();
   const requests: { url: string; authorization: string | undefined }[] = [];

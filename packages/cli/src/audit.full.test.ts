@@ -219,7 +219,7 @@ async function notaryWithHistory(t: TestContext): Promise<string> {
   return data;
 }
 
-test("audit names changes and removals outside the log, and what to do", async (t) => {
+test("audit reports changes and removals of data outside the log, and says what to do", async (t) => {
   const data = await notaryWithHistory(t);
   const home = temporaryHome(t);
   const whole = await runJson(["audit", "--data", data], { home });

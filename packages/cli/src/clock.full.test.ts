@@ -58,7 +58,7 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
     assert.match(values[0].error.message, /^The clock is 3\d\d\d seconds ahead of that of the witness at 127/);
   });
 
-  test("that has already signed a checkpoint: the log is refused with a remedy, can continue with a record of the error, and passes the audit", async (t) => {
+  test("after signing a checkpoint: the notary starts only if the error is logged, and the audit passes", async (t) => {
     const home = temporaryHome(t);
     const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, with no other clock to compare with
     assert.equal((await notarize(home, wrong, "a.txt")).code, 0);
@@ -80,7 +80,8 @@ describe("a clock that is ahead", { concurrency: 1 }, () => {
     assert.equal(verified.code, 0, verified.stdout);
     const found = await runJson(["find", "--subject", "clock", "--server", corrected.url], { home });
     assert.match(found.stdout, /"index":2\b/, "the act is in the log");
-    const to = new Date(Date.now() + 2 * 3_600_000).toISOString(); // the wrong time is the last one before it
+    // Search up to a time that is later than the wrong clock's, which is an hour ahead.
+    const to = new Date(Date.now() + 2 * 3_600_000).toISOString();
     const all = await runJson(["find", "--to", to, "--server", corrected.url], { home });
     assert.match(all.stdout, /"index":3\b/);
     await corrected.stop();

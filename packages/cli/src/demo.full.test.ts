@@ -92,7 +92,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await screenshot(page, "tour-phone");
 
   await page.getByRole("button", { name: "Un nacimiento" }).click();
-  await page.getByText("Larkspur County Hospital").waitFor(); // for staff alone
+  await page.getByText("Larkspur County Hospital").waitFor(); // only staff can see this
   assert.match(await page.locator(".demo-banner").innerText(), /^DEMO Un condado inventado[^\n]*$/);
 }
 
@@ -107,7 +107,8 @@ async function takeStep(page: Page, name: string, outcome: RegExp): Promise<void
 /** The cut copy plays, shows where its gap is, and has pictures again after it. */
 async function playThroughGap(player: Locator): Promise<void> {
   const video = player.locator("video");
-  await player.page().waitForFunction(() => document.querySelector("video")?.currentTime === 5); // two seconds before
+  // The player starts two seconds before the gap.
+  await player.page().waitForFunction(() => document.querySelector("video")?.currentTime === 5);
   await video.evaluate((element: HTMLVideoElement) => {
     element.playbackRate = 2;
     return element.play();

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { startDemo } from "../test-kit/demo.ts";
 import { type Json, run, temporaryHome } from "../test-kit/program.ts";
 
-test("the demo makes a county, computes each chapter's verdict, and keeps to itself", async (t) => {
+test("the demo makes a county, computes each chapter's verdict, and is isolated from real notaries", async (t) => {
   const home = temporaryHome(t);
   const env = { ATTESTRY_DATA: join(home, "real"), ATTESTRY_TOKEN: "of-a-real-notary" };
   const demo = await startDemo(t, { home, env });

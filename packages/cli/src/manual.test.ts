@@ -49,7 +49,7 @@ test("the index names every page, except the parts of the formats", () => {
   assert.deepEqual(missing, ["README.md"]);
 });
 
-test("the library's ten lines are the example that the tests run", () => {
+test("the README and the library's page show the example that the tests run", () => {
   for (const page of ["README.md", "docs/library.md"]) assert.ok(read(page).includes(read("examples/sale.js")), page);
 });
 

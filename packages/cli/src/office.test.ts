@@ -118,7 +118,7 @@ test("a list with an ambiguous row is refused as a whole", () => {
   }
 });
 
-test("a record number is never guessed from a code page, nor garbled by one", () => {
+test("a record number that may be misread in a code page is refused, and --encoding never garbles UTF-8", () => {
   const list = join(folder("letters", ["a"]).home, "index.csv");
   const read = (number: string, savedAs: BufferEncoding, encoding?: string): string | undefined => {
     writeFileSync(list, `file;record;clerk\na;${number};Peña`, savedAs);
@@ -158,7 +158,7 @@ test("the program accepts its own output as input: a saved token, and a time as 
     assert.throws(() => parseTime(text, "--to"), /--to takes/);
 });
 
-test("a passphrase file in a Windows code page opens the key of the same word", async () => {
+test("a passphrase file in a Windows code page opens a key that was made with the same passphrase", async () => {
   const here = folder("code-page", ["word"]);
   writeFileSync(join(here.home, "word"), "Gr\u00fc\u00dfe\r\n", "latin1");
   await run(["key", "new", "--out", "k"], { ...here, env: { ATTESTRY_PASSPHRASE: "Gru\u0308\u00dfe" } });

@@ -128,8 +128,8 @@ function named(program: Command, args: readonly string[]): { command: Command; u
 }
 
 /**
- * Ids are base64url, and one in 64 starts with a dash: those that `command` takes are moved behind `--`, where nothing
- * is an option.
+ * Ids are base64url, so one in 64 starts with a dash. Moves such arguments behind `--`, so that they are not parsed as
+ * options.
  */
 function idsLast(command: Command, args: readonly string[]): readonly string[] {
   if (args.includes("--") || !command.registeredArguments.some((argument) => argument.name() === "id")) return args;

@@ -13,7 +13,7 @@ import { firstLine, type RunningNotary, run, runJson, start, startNotary, tempor
 const postgres = postgresForTests();
 
 interface RunningWitness {
-  /** The option that names it to `attestry up`. */
+  /** The option of `attestry up` that adds this witness. */
   readonly option: readonly string[];
   stop(): void;
 }
@@ -104,7 +104,7 @@ describe("a log restored from an older copy", { concurrency: 1 }, () => {
     await assertStopped(home, behind, 1, /A client has seen this log with 2 entries, but this copy has 1/);
   });
 
-  test("is served with --serve-only, and its newest proof begins a new log", async (t) => {
+  test("can be served with --serve-only, and its missing checkpoint can be notarized in a new log", async (t) => {
     const home = temporaryHome(t);
     const first = await startNotary(t, home, ["--no-ledger"]);
     assert.equal((await notarize(home, first, "a.txt")).code, 0);

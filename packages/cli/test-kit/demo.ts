@@ -6,7 +6,7 @@ import { firstLine, type Json, type RunOptions, type Scope, start } from "./prog
 
 export interface TestDemo {
   readonly tour: string;
-  /** With 127.0.0.1. */
+  /** The demo's address, on 127.0.0.1. */
   readonly url: string;
   readonly data: string;
   readonly process: ChildProcess;

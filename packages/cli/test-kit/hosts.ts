@@ -17,7 +17,7 @@ export interface Ran {
 }
 
 export interface RunningCommand {
-  /** Takes signals until the command has ended. */
+  /** The process to send signals to, until the command has ended. */
   readonly process: ChildProcess;
   readonly ended: Promise<Ran>;
 }

@@ -39,7 +39,7 @@ test("a TPM quotes the signing key, and on an Azure machine the hardware vouches
   assert.deepEqual(own.reportData, data);
   assert.equal(Object.keys(own.registers ?? {}).length, 16);
 
-  // Azure's paravisor leaves its report in the virtual TPM, with the key's numbers.
+  // Azure's paravisor stores its report in the virtual TPM, with the attestation key's modulus and exponent.
   const { n, e } = key.export({ format: "jwk" });
   const runtime = Buffer.from(JSON.stringify({ keys: [{ kid: "HCLAkPub", kty: "RSA", n, e }] }));
   const machine = await amdPlatform(now - 3600);

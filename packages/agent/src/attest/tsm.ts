@@ -40,7 +40,7 @@ function readingOf(kind: TsmKind, report: Uint8Array, table: Uint8Array): Readin
     : { kind, parts: [["report", report]], collateral: (context) => amdCollateral(report, table, context) };
 }
 
-/** The entry may exist from an earlier run. */
+/** Creates the configfs entry, unless an earlier run left it. */
 async function openEntry(entry: string, folder: string): Promise<void> {
   try {
     await mkdir(entry);

@@ -134,7 +134,7 @@ function startOf(fragment: Uint8Array, tracks: ReadonlyMap<number, number>): num
   return undefined;
 }
 
-/** The position of a fragment's track; undefined when the fragment has several tracks, or the video only one. */
+/** The number of a fragment's track, from 1; undefined if the fragment has several tracks, or the video only one. */
 function channelOf(fragment: Uint8Array, tracks: readonly number[]): number | undefined {
   const [own, ...others] = boxesIn(fragment).filter(({ type }) => type === "traf");
   const header = own && boxAt(own.body, "tfhd");

@@ -20,7 +20,7 @@ export interface UploadSource {
   uploaded(path: string): void;
 }
 
-/** The vault, with a record of what it has. */
+/** The vault, with a local record of the files that were uploaded to it. */
 export interface UploadTarget {
   /** Resolves when the vault has the recording and its proof, or with the reason why not. Never rejects. */
   store(upload: Upload): Promise<AttestryError | undefined>;
@@ -155,7 +155,7 @@ interface RecordingFile {
   readonly size: number;
 }
 
-/** What the recorder wrote for these devices, the oldest first. */
+/** The recording files of these devices, the oldest first. */
 function recordingsOf(folder: string, names: readonly string[]): readonly RecordingFile[] {
   return readdirSync(folder)
     .filter((file) => !file.endsWith(".proof") && names.some((name) => isOf(file, name)))

@@ -66,7 +66,8 @@ test("the newest copy is lost", async (t) => {
     writeFileSync(join(home, "scans", `${name}.proof`), await notary.proofFile(size - 1));
   }
   await notarize("kept");
-  await old.close(); // `notary.mark` now counts an anchor and a cosignature, and so does the next action
+  // After the restart, `notary.mark` and the next administrative action both count an anchor and a cosignature.
+  await old.close();
   old = await startCopy(t, { data, witnesses, anchoring: chainOf(data) });
   await fetch(`${old.url}/v1/tokens`, postJson({ name: "reader", roles: ["reader"] }, old.token));
   assert.equal((await run(["backup", "--data", data, "--to", "backup"], { home })).code, 0);

@@ -6,7 +6,7 @@ import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { edit } from "../../../server/test-kit/tampering.ts";
 import { run, runJson, temporaryHome } from "../../test-kit/program.ts";
 
-test("a repair rebuilds what it can, names the rest, and takes that from a backup without losing newer entries", async (t) => {
+test("a repair rebuilds what it can, restores the rest from a backup, and keeps newer entries", async (t) => {
   const home = temporaryHome(t);
   const { data, notary, issuer, close } = await startTestServer(t);
   const register = async () => notary.register([await issuer.statement()]);

@@ -31,7 +31,7 @@ interface Options {
   readonly server?: string;
 }
 
-/** Entries with the same hash that are searched for the oldest. */
+/** The most entries with the same hash that are read to find the oldest. */
 const maxEntriesOfFile = 10_000;
 
 export function configure(command: Command): void {

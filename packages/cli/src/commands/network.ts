@@ -44,7 +44,7 @@ export function configure(command: Command): void {
   action<FilesOptions>(files, (context, options, dir) => writeFiles(context, options, dir as string));
 }
 
-/** The plan may have changed since it was made. */
+/** Prints the plan's warning, if any, since the plan may have changed after the network was created. */
 async function warnOfPlan(output: Context["output"], dir: string): Promise<void> {
   const { assessPlan, openFolder } = await load();
   const { warning } = assessPlan((await openFolder(resolve(dir))).plan);

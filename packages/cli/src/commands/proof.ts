@@ -120,8 +120,8 @@ export function configure(command: Command): void {
 }
 
 /**
- * The proof that a path names, or all in a folder. A sealed PDF with a proof file beside it is left as it is: that
- * proof may be of the whole file.
+ * The proof that a path names, or all proofs in a folder. A sealed PDF is skipped if a proof file is beside it, since
+ * that proof may cover the whole sealed file, which must then not change.
  */
 async function proofsAt(path: string, onProblem: (path: string, error: AttestryError) => void): Promise<string[]> {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [proofPath(path)];

@@ -74,7 +74,7 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
     try {
       show(file.path, await sealFile(file.path, outOf(file), { ...options, connect, isIssuerNamed }), output);
     } catch (thrown) {
-      await connection; // if that failed, it fails for every file
+      await connection; // throws if connecting failed, which would affect every file
       const error = asAttestryError(thrown);
       if (endsTheRun(error)) throw error;
       fail(file.path, error);
@@ -83,7 +83,7 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   return Math.max(0, ...new Set(exits)) as ExitCode;
 }
 
-/** The function throws CONFLICT_EXISTS for a second file with the same path, also with --force. */
+/** The returned function throws CONFLICT_EXISTS if two files get the same output path, even with --force. */
 function outputPaths(out: string | undefined, isOneFile: boolean): (file: FoundFile) => string {
   const isFolder = (path: string): boolean =>
     /[\\/]$/.test(path) || statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;

@@ -45,7 +45,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   return options.check === true && (status.repairNeeded === true || problem !== undefined) ? 1 : 0;
 }
 
-/** Anybody's notary can be asked for its status, so another machine gets a token only when an option names one. */
+/** The address may be a stranger's notary, so a token goes to another machine only with --token-file or --data. */
 function tokenFor(url: string, options: Options): string | undefined {
   if (options.tokenFile !== undefined) return administratorToken(options);
   try {

@@ -161,7 +161,7 @@ function describeLog({ origin, verifierKeys, lastSize, stolenSince }: TrustedLog
 }
 
 function exported(trust: Trust, { format, contact, perDay }: ExportOptions): string {
-  // Neither format can express a theft.
+  // Neither export format can mark keys as stolen, so stolen keys are left out.
   const unstolen = trust.logs.filter(({ stolenSince }) => stolenSince === undefined);
   if (unstolen.length === 0) throw new AttestryError("USAGE", "The trust file names no log, or only stolen keys.");
   if (format === "policy")

@@ -88,7 +88,7 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", "--revision accepts one file.");
   const locateProof = proofLocations(paths, options.proof);
   const verifying = await openVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
-  verifying.reach?.(); // while the first file is hashed
+  verifying.reach?.(); // connects to the notary while the first file is hashed
   if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, verifying, output);
   const { digest } = await hashStandardInput();
   return show(standardInput, await judgeFile(undefined, digest, locateProof(undefined), verifying), output, true);
@@ -207,7 +207,8 @@ async function judgeAll(
   verifying: VerifyContext,
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
-  const atOnce = verifying.reach !== undefined && verifying.ledgers === undefined ? maxEntryStates : 16; // nodes are asked for each file
+  // Ledger nodes get a request for each file, so with them fewer files are verified at once.
+  const atOnce = verifying.reach !== undefined && verifying.ledgers === undefined ? maxEntryStates : 16;
   for (let at = 0; at < outcomes.length; at += atOnce) {
     const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
       if (digest === undefined) return [file, asAttestryError(error)] as const;

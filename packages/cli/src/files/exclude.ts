@@ -17,7 +17,7 @@ export function isInExcluded(path: string, patterns: readonly string[]): boolean
   return dirname(path) !== path && (isExcluded(path, patterns) || isInExcluded(dirname(path), patterns));
 }
 
-/** Normalizes a name, and removes its dots, which `*` would not match at the start of a name. */
+/** Normalizes a name, and replaces its dots with a look-alike, since `*` does not match a leading dot. */
 function folded(path: string): string {
   return normalize(path)
     .replace(/[\\/]$/, "")

@@ -19,7 +19,7 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
   if (out === undefined) return besideFile;
   const taken = new Set<string>();
   return ({ path, relative }) => {
-    // Going up as many levels as the relative path has gives the folder that was named.
+    // The folder that the user named is as many levels above the file as the relative path has parts.
     const above = relative.split(/[\\/]/).length;
     const folder = basename(Array.from({ length: above }).reduce<string>((at) => dirname(at), resolve(path)));
     const [own, usual] = [`${relative}@${folder}`, relative].map((name) => asSpelt(out, `${name}.proof`)) as [

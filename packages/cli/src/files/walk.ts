@@ -75,8 +75,8 @@ export async function* walkFiles(
 const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.damaged-.*)?)$/;
 
 /**
- * Whether it is a proof: its file is beside it, or it has a proof's first bytes. An ordinary file may have such a name
- * too.
+ * Whether a file is a proof. The name alone does not decide: the file that it proves must be beside it, or it must
+ * begin like a proof.
  */
 function isProof(path: string, isThere: (name: string) => boolean): boolean {
   const name = basename(path);
@@ -85,7 +85,7 @@ function isProof(path: string, isThere: (name: string) => boolean): boolean {
   return isProofFileName(name) && (isThere(fileOf(name)) || beginsLikeProof(path));
 }
 
-/** The name of a proof's file. */
+/** The name of the file that a proof belongs to. */
 function fileOf(proof: string): string {
   return proof.replace(/\.(tlog-)?proof(\.\d+)?$/, "");
 }
@@ -184,7 +184,7 @@ function notRegular(path: string): AttestryError {
   return new AttestryError("USAGE_FILE", `${path} is not a file.`, { data: { path } });
 }
 
-// The runtime turns such bytes into U+FFFD, with which the file cannot be opened.
+// Node decodes invalid UTF-8 in a name as U+FFFD, and the file cannot be opened under that name.
 function unreadableName(path: string): AttestryError {
   return new AttestryError("USAGE_FILE", `${path} has a name that is not valid UTF-8. Rename it.`, { data: { path } });
 }

@@ -63,7 +63,10 @@ function pin(keys: KeyHistory, data: string): string {
   return pins.path;
 }
 
-/** Keeps the file's entries, and only ever tightens their limits. Keys older than all of them are not added. */
+/**
+ * Adds the keys to a trust file, except those older than the file's. Existing entries stay, and their limits
+ * (`lastSize`, `stolenSince`) can only get stricter.
+ */
 function addTo(path: string, keys: KeyHistory): string {
   const text = readText(path);
   const { logs } = parseTrustFile(text);

@@ -41,7 +41,7 @@ async function awaitAnchor({ url, batch, issuer, notary }: TestServer): Promise<
   await covered(url, notary.status.head.size);
 }
 
-test("the log's keys: pins and trust files follow a planned change, and a fingerprint after a theft", async (t) => {
+test("the log's keys: pins and trust files follow a planned change; a theft needs a fingerprint", async (t) => {
   const { data, attestry, replace, write, at } = office(t);
   assert.match((await replace(2, "log")).error.message, /There are no keys in/);
   let server = await startTestServer(t, { data });

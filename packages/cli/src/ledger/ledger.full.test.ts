@@ -310,7 +310,7 @@ describe("ledgers on the command line", { concurrency: 2 }, () => {
     }
   });
 
-  test("the account's key is made once, for its owner alone", async (t) => {
+  test("the account's key is created once, in a file that only its owner can read", async (t) => {
     const home = temporaryHome(t);
     const account = async (): Promise<Json> =>
       (await runJson(["ledger", "account", "--data", "d"], { home })).values[0];

@@ -23,7 +23,7 @@ async function newKey(name: string): Promise<core.Signer> {
   return loadKey(join(home, `${name}.pem`));
 }
 
-test("the entry has everything of core, unchanged", () => {
+test("the package re-exports everything from core, unchanged", () => {
   for (const [name, value] of Object.entries(core)) assert.equal(Reflect.get(library, name), value, name);
 });
 
@@ -83,7 +83,7 @@ test("in a closed register, parties apply, read and approve with their keys alon
   assert.equal((await readRecord("births", "B1", { ...user, key: mother })).version, 2);
 });
 
-test("each mistake is an error that names the cure", async () => {
+test("each mistake is an error that says how to fix it", async () => {
   const locked = join(home, "locked.pem");
   await createKeyFile(locked, { passphrase: "correct horse" });
   const [paper, key] = [file("paper.txt"), await newKey("newcomer")];

@@ -74,7 +74,7 @@ export async function approveStep(application: Application, options: ApproveOpti
     throw new AttestryError("USAGE", "approveStep takes the result of applyForStep or readApplication.");
   const key = keyOf(options);
   checkOptions(options, { ...readOptions, lift: "string[]" });
-  // If it was refused at once, its number belongs to another application by now.
+  // An application that was refused on submission loses its number, which another application may have by now.
   if (application.state === "refused") return application;
   const { register, changes } = application;
   const state = await sign(await connect(register, options), register, application, key, options.lift);

@@ -59,7 +59,7 @@ async function checkClass(vault: VaultClient, name: string): Promise<void> {
   throw new AttestryError("USAGE", `--record-class takes ${known.join(", ")}, not "${name}".`, { data: { known } });
 }
 
-/** Reports errors that would affect every file's statement at once. @throws MALFORMED_STATEMENT */
+/** Checks the claims that all files share, so that an error is reported only once. @throws MALFORMED_STATEMENT */
 function checkStatement(options: Claims, { issuer }: Identity, relation: Relation | undefined): void {
   const { subject = "-", type } = options;
   const digest = new Uint8Array(32);

@@ -139,7 +139,7 @@ describe("notarize", { concurrency: 2 }, () => {
     assert.doesNotMatch(text.stdout, /damaged/);
   });
 
-  test("a cut or empty proof is reported, with the command that gets the first entry's proof back", async () => {
+  test("a truncated or empty proof is reported, with the command that restores the first entry's proof", async () => {
     const at = folder("damaged", { "a.pdf": "its proof gets damaged" });
     const path = join(at.home, "a.pdf.proof");
     const { index } = (await runJson(["notarize", "a.pdf", ...notaryArgs], at)).values[0];

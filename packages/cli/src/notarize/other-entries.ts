@@ -32,7 +32,7 @@ export async function findOtherEntries(notary: NotaryClient, statement: Statemen
   const others: OtherEntry[] = [];
   for (const { index, leafHash: leaf } of candidates.toSorted((a, b) => a.index - b.index)) {
     const { statement: other } = parseProofFile(await notary.proofFile(index));
-    // a revocation is permanent, so the notary's summary is not enough
+    // a revocation cannot be undone, so check the statement itself and not just the notary's summary
     const isSame = equalBytes(other.digest, digest) && other.issuer === issuer;
     if (isSame && equalBytes(leafHash(other.entry), decodeHex(leaf))) others.push({ index, statement: other });
   }

@@ -1,6 +1,6 @@
 /**
- * Stores the proof of a recording beside it in the vault, under the recording's name and `.proof`: the list of segments in it is what shows
- * which seconds are as they were signed.
+ * Stores a recording's proof in the vault too, under the recording's name plus `.proof`. Only the proof has the list of
+ * segments, which shows which seconds are unchanged.
  */
 import { statSync } from "node:fs";
 import { resolve } from "node:path";

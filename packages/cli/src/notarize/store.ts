@@ -125,7 +125,8 @@ async function store(storing: Storing): Promise<Outcome> {
   journal.save({ ...entry, statement: encodeBase64(statement) });
   const { vault, notary } = connection;
   const object = await patiently(() => vault.commit(entry.id, statement, options.purpose)).catch((error: unknown) => {
-    if (isAttestryError(error) && !mayPass(error)) journal.save(entry); // another statement may be accepted
+    // Forget a refused statement, so that the next attempt makes a new one.
+    if (isAttestryError(error) && !mayPass(error)) journal.save(entry);
     throw error;
   });
   const index = object.entryIndex;
@@ -141,7 +142,7 @@ async function store(storing: Storing): Promise<Outcome> {
   return outcome.status === "failed" ? outcome : { ...outcome, object: entry.id };
 }
 
-/** The journal's upload of this exact file. One of an earlier version is cancelled. */
+/** The journal's entry for this file. If the file changed since, the entry is removed and its upload cancelled. */
 async function knownUpload({ file, parts, options, connection }: Storing): Promise<JournalEntry | undefined> {
   const known = options.journal.find(file.path);
   if (known === undefined || (known.size === parts.size && known.mtime === parts.mtime)) return known;

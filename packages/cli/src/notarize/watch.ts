@@ -81,7 +81,7 @@ async function* untilStopped(files: readonly FoundFile[], stop: AbortSignal): As
 
 interface Scanner {
   scan(): Promise<Scan>;
-  /** The same events, remembered: a file with a result is ignored until it changes. */
+  /** Wraps the events to remember each result: a file with a result is ignored until it changes. */
   noting(events: NotarizeEvents): NotarizeEvents;
   /** A temporary error that prevented writing a proof, such as a full disk; read once after each run. */
   trouble(): AttestryError | undefined;

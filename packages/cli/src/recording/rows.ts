@@ -57,7 +57,10 @@ export function createRows(): Rows {
   };
 }
 
-/** The successor of an interrupted recording names what was signed by then, which may be any of its states. */
+/**
+ * The root hashes by which the next recording may name this one. After an interruption that can be the root after any
+ * mark, since the next recording names whichever was signed last at its start.
+ */
 function rootsOf({ marks }: Recording): readonly string[] {
   const frontier = createFrontier();
   const end = marks.at(-1)?.mark;

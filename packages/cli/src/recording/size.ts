@@ -5,7 +5,7 @@ import { AttestryError } from "@attestry/core";
 const units: Readonly<Record<string, number>> = { "": 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 const [leastBytes, mostBytes] = [1024, 64 * 1024 ** 2];
 
-/** `2s`, `64k`, or `100 messages`, which end after a minute at the latest. @throws USAGE */
+/** Parses `2s`, `64k`, or `100 messages`. A segment of messages ends after a minute at the latest. @throws USAGE */
 export function segmentSize(text: string, option = "--segment"): SegmentSize {
   const messages = Number(/^(\d{1,5}) ?messages?$/.exec(text)?.[1] ?? 0);
   if (messages > 0) return { unit: "seconds", size: 60_000, pieces: messages };

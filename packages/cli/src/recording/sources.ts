@@ -26,8 +26,8 @@ export async function recordSource(source: string, recording: Recording): Promis
 }
 
 /**
- * Whether the source is live, so that input is lost unless recorded at once. It does not wait for earlier recordings to
- * end.
+ * Whether the source is live, so that input is lost unless recorded at once. Recording such a source starts without
+ * waiting for interrupted recordings to be closed.
  */
 export function comesOnce(source: string): boolean {
   return source === standardInput || isAddress(source);

@@ -42,8 +42,8 @@ export async function applyFor(
 }
 
 /**
- * Applies for a step, checks that the notary returned what was asked for, and signs it. Without `words`, the notary
- * refused it at once, and the next application gets its number.
+ * Applies for a step, checks that the notary returned what was asked for, and signs it. The result has no `words` if
+ * the notary refused the application at once; its number is then reused for the next application.
  * @param openKey called once the options have been checked
  */
 export async function submitApplication(
@@ -100,7 +100,7 @@ export async function submitApplication(
   return { state: await sign(client, register, lodged, signer), words: { ...words, ...stateAfter(rules, step) } };
 }
 
-/** A birth whose declaration is registered is only declared. */
+/** The record's state after the step, if it may surprise: a birth is only "declared" after its declaration. */
 function stateAfter({ held, steps }: Rules, { name }: Step): Pick<ApplicationWords, "leaves"> {
   const leaves = steps[name]?.to;
   return held.length === 0 && leaves !== undefined && leaves !== "registered" ? { leaves } : {};

@@ -50,7 +50,7 @@ export type RecordNow = Pick<RegisterRecord, "number" | "version" | "holders" | 
 
 export interface Asked {
   readonly change: readonly Change[];
-  /** The values behind its hashes. */
+  /** The values whose hashes are in the change. */
   readonly values: readonly RegisterValue[];
 }
 
@@ -167,7 +167,10 @@ function readOpened({ from, to, add, name, parcel }: ChangeOptions, hashed: Hash
     : [open, { verb: "set", field: nameFieldOf(party), digest: hashed(nameFieldOf(party), name) }];
 }
 
-/** A key replaces a party in all their shares and entries. Somebody with only an entry counts as holding the whole. */
+/**
+ * For a step that replaces a party's key in all their shares and entries: the record with every such party as a holder.
+ * A party who has only an entry is listed with the share 1/1.
+ */
 function asReplaceable(record: RecordNow): RecordNow {
   const parties = new Set(record.holders.map(({ party }) => party));
   const others = record.entries.flatMap(({ party, name }) =>

@@ -33,7 +33,7 @@ export async function exportTable(register: string, options: ExportOptions, outp
     const client = createRegisterDataClient(connection);
     for (let after: string | undefined; ; ) {
       const page = await client.exportRecords(register, after).catch((error: unknown) => {
-        // Not asked for at once, since earlier notaries refuse the option.
+        // `skipDamaged` is sent only after a mismatch, since older notaries refuse the option.
         if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;
         return client.exportRecords(register, after, { skipDamaged: true });
       });

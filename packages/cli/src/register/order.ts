@@ -108,8 +108,8 @@ async function run([register, number]: readonly [string, string], options: Optio
 }
 
 /**
- * A ledger does not read orders, so on a ledger the court also signs each step, provided it is the step that the court
- * requested.
+ * Whether the court should also sign this step. A ledger's contract does not check orders, so there each step needs the
+ * court's signature. Only a step that the court requested is signed.
  */
 async function isToBeSigned(
   client: RegisterClient,
@@ -121,11 +121,12 @@ async function isToBeSigned(
   const asked = drafts.find(({ record }) => record === stored.record);
   if (asked === undefined || stored.ledger === undefined || !missing.some(({ as }) => as === "order")) return false;
   const record = recordStateOf(await client.record(asked.register, asked.record));
-  const draft = { ...asked, version: stored.version, applicant: stored.applicant }; // the notary applies, as the keeper
+  // The applicant is the notary, in its office of keeper.
+  const draft = { ...asked, version: stored.version, applicant: stored.applicant };
   return isAsAsked(stored, { rules, record, others: [], draft });
 }
 
-/** @param of the orders that made them, or their ids; needed where there are several */
+/** @param of selects freezes by their entry id or their order; required if the record has several */
 async function endFreezes(
   client: RegisterClient,
   [register, record]: readonly [string, string],

@@ -13,11 +13,11 @@ export interface ApplicationWords {
   readonly leaves?: string;
   /** Who still has to approve. */
   missing(one: Missing): string;
-  /** Whether one of the two is enough. */
+  /** Whether the two missing approvals are alternatives, so that either is enough. */
   isChoice(one: Missing, other: Missing | undefined): boolean;
 }
 
-/** What the words of rule files mean for somebody who has to approve. */
+/** For each role in a rule file, the phrase that explains why somebody has to approve. */
 const reasons: Readonly<Record<string, string>> = {
   losers: "who loses by it",
   taker: "who gains by it",

@@ -4,7 +4,7 @@ import { parseRenewal, parseSeal, renewalKeyName } from "@attestry/core/renewal"
 
 type Described = string | Record<string, string | number | readonly string[]>;
 
-/** Each is followed by those inside it. */
+/** Lists the renewals, each followed by those nested in it. */
 export function describeRenewals(renewals: readonly Uint8Array[]): Described[] {
   const described: Described[] = [];
   const waiting = renewals.slice(0, maxRenewals);

@@ -65,7 +65,7 @@ export async function renewFiles(
   return renewed;
 }
 
-/** Trust is for the later verifier to decide. Damaged or changed files are refused now, while they can be fixed. */
+/** Refuses a damaged or changed file now, while it can be fixed. Whom to trust is left to later verifiers. */
 async function collect(file: FoundFile, { hash }: Sealer): Promise<Collected> {
   const path = file.proof ?? besideFile(file);
   const proof = readProofBytes(path);

@@ -78,7 +78,7 @@ export async function configureLedgers(options: AnchoringOptions, data: string):
   const network = options.network === undefined ? undefined : await openNetwork(options.network, options.member);
   const isElsewhere = [nodes, channels, bridges].some((given) => given.length > 0) || network !== undefined;
   const isLocal = options.ledger !== false && !isElsewhere;
-  const { ledgerKey } = options; // a missing file that was named may be a typing error
+  const { ledgerKey } = options; // a key file that the user named is never created: the name may be mistyped
   const account =
     nodes.length === 0 ? undefined : await openAccount(accountFile(ledgerKey, data), ledgerKey === undefined);
   return [

@@ -136,11 +136,12 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   assert.deepEqual(removed, { member: "police", decided: true });
   const { nodes: present } = await network("status", "n"); // the exit code says that all nodes are healthy
   assert.deepEqual([present[3].name, present[3].url], ["health-1", null], "another's node is judged by its blocks");
-  kill("police-1"); // nobody waits for it any more
+  kill("police-1"); // its member was removed, so the network no longer needs this node
   kill("county-1");
   await anchorOne();
 
-  const config = () => readFileSync(join(home, "n/nodes/state-1/geth.toml"), "utf8"); // where other members' nodes find it
+  // This file has the address at which other members' nodes reach the node.
+  const config = () => readFileSync(join(home, "n/nodes/state-1/geth.toml"), "utf8");
   const before = config();
   assert.deepEqual((await network("down", "n")).stopped, ["court-1", "state-1"]);
   const again = await network("up", "n");

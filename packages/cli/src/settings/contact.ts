@@ -34,7 +34,7 @@ async function reach(notary: NotaryClient, url: string): Promise<NotaryStatus> {
   try {
     return await notary.status();
   } catch (error) {
-    // some server answers at that address, so `attestry up` would not help
+    // If some server answered at that address, rethrow: the advice to run `attestry up` would not help.
     if (!isAttestryError(error) || error.code !== "UNAVAILABLE_SERVER") throw error;
     if (error.data["server"] === undefined || error.data["certificate"] !== undefined) throw error;
     const message = `The notary at ${url} cannot be reached. Start one with "attestry up", or name another with --server.`;

@@ -151,7 +151,7 @@ async function certified(signer: Signer, path: string, issuer: string | undefine
     const message = `--chain ${path}: the certificate of ${expired.subject} expired on ${since}. Get a new one from its issuer.`;
     throw new AttestryError("USAGE", message);
   }
-  // any other refusal by the notary concerns the enrollment
+  // Check the chain here, so that a later refusal by the notary can only be about the enrollment.
   const ders = chain.map(({ der }) => der);
   await checkChain({ chain: ders, roots: ders.slice(-1), at: Date.now() / 1000 });
   const name = issuer ?? preferredIssuerName(certificate);

@@ -35,8 +35,8 @@ export function usualDataFolder(): string | undefined {
 }
 
 /**
- * A database that several notaries share: `--database` or $ATTESTRY_DATABASE, which other users cannot see in the list
- * of processes. Undefined: the data folder.
+ * The address of a database that several notaries share: `--database`, or $ATTESTRY_DATABASE, which keeps it out of the
+ * list of processes. Undefined when the notary uses its data folder.
  */
 export function databaseUrl(option: string | undefined): string | undefined {
   return option || process.env["ATTESTRY_DATABASE"] || undefined;

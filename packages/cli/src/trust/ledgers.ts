@@ -6,7 +6,8 @@ import { optionValue, readText } from "../settings/settings.ts";
 type Entry = Readonly<Record<string, unknown>>;
 
 /**
- * The entries in the earlier trust file and in the files, and those of the notary's other ledgers as far as it shows them.
+ * The ledger entries of the earlier trust file and of `files`, plus entries for the notary's other ledgers where its
+ * status has enough details.
  * @param leftOut receives a sentence for each ledger whose anchors will not count
  */
 export function ledgersOf(

@@ -87,7 +87,7 @@ test("a witness learns of the log from a list, the notary of the witness from a 
     assert.equal((await fetch(`${url}/add-checkpoint`, { method: "POST", body })).status, status);
   }
 
-  // Two keys at one address are enough here, so counting the witnesses that answer would never reach the quorum.
+  // Two keys at one address satisfy this policy, so the quorum must count keys, not addresses that answer.
   const absent = `witness absent ${testWitness("absent", 1).verifierKey.text} ${await serve(t, () => new Response("", { status: 503 }))}`;
   const witnesses = `witness old ${verifierKeys[0]} ${url}\nwitness new ${verifierKeys[1]} ${url}\n${absent}\n`;
   write("policy", `${witnesses}group spare any new absent\ngroup both all old spare\nquorum both\n`);

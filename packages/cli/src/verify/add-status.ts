@@ -5,7 +5,7 @@ import { type NotaryClient, withinRate } from "@attestry/core/client";
 export interface WithStatus {
   /** The given bytes themselves when nothing was added. */
   readonly proof: Uint8Array;
-  /** Whole seconds since 1970; undefined also when the log's keys are not pinned. */
+  /** The time of the status proof in seconds since 1970. Undefined without one, or if the log's keys are not pinned. */
   readonly asOf?: number | undefined;
   /** Why the notary gave no valid status proof. */
   readonly why?: string | undefined;

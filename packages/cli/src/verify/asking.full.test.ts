@@ -52,7 +52,7 @@ function putDecoys(path: string, indexes: readonly number[]): void {
   writeFileSync(path, encodeProofFile({ ...proof, later: [], receipts: [...decoys, ...genuine] }));
 }
 
-/** Length of the last leaf's path. */
+/** The number of 1 bits in `index`: the length of the inclusion path if that leaf is the tree's last. */
 function popCount(index: number): number {
   return [...index.toString(2)].filter((bit) => bit === "1").length;
 }

@@ -24,7 +24,7 @@ export async function readCredentialFile(path: string | undefined): Promise<Cred
   }
 }
 
-/** The verdict with what is shown, if whoever registered the credential also signed it. */
+/** Adds the disclosed claims to the report. The verdict is `invalid` if its signer did not register the credential. */
 export function withCredential(report: FileReport, file: CredentialFile | undefined): FileReport {
   if (file === undefined || report.statement === undefined) return report;
   const { register, record, version, claims, hidden, signer } = file.shown;

@@ -68,7 +68,7 @@ async function openPortal(t: TestContext, url: string): Promise<Reader> {
 
 const readers = { "the command": openCommand, "the page": openPortal } as const;
 
-/** One test for each reader. */
+/** Defines the test twice: for the command line and for the portal. */
 function testBoth(name: string, run: (t: TestContext, open: (url: string) => Promise<Reader>) => Promise<void>): void {
   for (const [reader, open] of Object.entries(readers)) {
     const noBrowser = open === openPortal && chromiumPath() === undefined;

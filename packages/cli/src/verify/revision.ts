@@ -1,4 +1,4 @@
-/** `attestry verify --revision`: saves the beginning of a PDF that was registered, without what was added to it. */
+/** `attestry verify --revision`: saves a PDF's registered revision, without what was appended to it later. */
 import { existsSync } from "node:fs";
 import { AttestryError, equalBytes, sha256 } from "@attestry/core";
 import { readPdf } from "../files/pdf.ts";

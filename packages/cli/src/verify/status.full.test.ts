@@ -51,7 +51,7 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
   const monitor = () => json("monitor", server.url, "--state", "state.json");
   const first = await monitor();
   assert.deepEqual([first.verdict, first.map.roots > 0], ["consistent", true]);
-  rmSync(join(home, "state.json.map")); // as the state of an earlier version
+  rmSync(join(home, "state.json.map")); // as after an upgrade from a version without the map
   assert.deepEqual((await monitor()).map, first.map);
 
   // The root of an empty map hides the revocation.

@@ -109,7 +109,7 @@ async function reportOn(
   { source, sought }: { source?: string; sought?: string | undefined },
 ): Promise<FileReport> {
   const reached = await context.reach?.();
-  // The user was given this proof, perhaps from a log that is not known here yet.
+  // `takesKeysOfProofs`: the user may have been given a proof from a log that is not known here yet.
   const { readPdf = async () => undefined } = context;
   const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
   const who = `the notary at ${reached?.url}`;
@@ -232,7 +232,7 @@ function warningText(warning: Warning, pins: NotedLogs): string {
   }
 }
 
-/** Other records of the same content, which somebody could show instead. */
+/** Warnings about other entries of the same content, which somebody could present in place of this one. */
 function besideWarnings({ report, others, withdrawn }: Answer): string[] {
   const warnings = withdrawn.map(({ entry, verdict, later }) => {
     const fact = `the same issuer registered this content again, as entry ${entry?.index}, and that is ${verdict}`;

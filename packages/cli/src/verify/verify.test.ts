@@ -285,7 +285,7 @@ describe("verify", { concurrency: 2 }, () => {
       [["in/b.txt", "not_found"]],
     );
     rmSync(join(folder, "in/b.txt.proof"));
-    // a folder of proofs may have those of other files as well
+    // a folder of proofs may also hold proofs of files that were not named
     const apart = await runJson(["verify", "in", "--proof", "proofs", ...notaryArgs], options);
     assert.deepEqual(
       [apart.code, apart.values.at(-1).file, apart.values.at(-1).verdict],

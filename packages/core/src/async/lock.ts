@@ -48,7 +48,7 @@ export function createKeyedLock<Key = string>(): KeyedLock<Key> {
   };
 }
 
-/** A task's result and its error are for its caller alone. */
+/** Resolves when the task ends, and ignores its result or error: only the task's caller gets those. */
 function endOf(result: Promise<unknown>): Promise<void> {
   const ignore = (): void => {};
   return result.then(ignore, ignore);

@@ -73,7 +73,10 @@ async function statusReceipts({ evidence }: ProofFile): Promise<ProofFile["recei
   }
 }
 
-/** The successor's proof of the same statement. Only a valid one shows that it has the keys that it claims. */
+/**
+ * A successor log's proof of the same statement. Only a valid proof is returned, since only that shows that the
+ * successor has the keys that it claims.
+ */
 async function findInSuccessor(
   notary: NotaryClient,
   { origin }: NotaryStatus,
@@ -104,7 +107,7 @@ export function showsTrustedKeys(shown: KeyHistory, trust: Trust): boolean {
   return known.length === 0 || (named.length > 0 && named.every(isInUse));
 }
 
-/** The entry's proven indexes; when none is proven, those that the proof claims. In one log, or in any. */
+/** The entry's proven index or, if none is proven, those that the proof claims. `origin` limits them to one log. */
 export function entryIndexesOf({ receipts }: ProofFile, report: Report, origin?: string): readonly number[] {
   const said = receipts.map(({ claims, index }) => ({ origin: claims.iss, index }));
   const entries = isInLog(report) && report.entry !== undefined ? [report.entry] : said;
@@ -146,12 +149,12 @@ async function showCheckpoint(notary: NotaryClient, note: Uint8Array): Promise<v
   }
 }
 
-/** For each revoker, the newest ones. */
+/** The most entries that are fetched for one search, such as a revoker's newest later statements. */
 const maxLater = 16;
 
 /**
- * A proof file carries a limited number of later statements, which anybody may fill, so those of permitted revokers are
- * queried by issuer.
+ * Fetches the permitted revokers' later statements by issuer. A proof file holds only a limited number of later
+ * statements, and anybody could crowd out the revokers' by registering more.
  */
 async function askRevokers(
   notary: NotaryClient,

@@ -5,8 +5,9 @@ import { createStreamingSend, type HttpOptions } from "./http.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 
 /**
- * A notary refuses a time in its future, but not one in its past: recorders register what they signed days ago. So a
- * signer has to notice a slow clock itself. Resolves when the notary does not tell its time (RFC 9110 §6.6.1).
+ * A notary refuses a statement dated in the future, but not one dated in the past, since recorders register what they
+ * signed days ago. So a signer has to detect a slow clock itself. Passes if the notary's answer has no date (RFC 9110
+ * §6.6.1).
  * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict it
  */
 export async function checkClock(options: HttpOptions): Promise<void> {

@@ -75,7 +75,7 @@ function withRevision(answer: PdfAnswer, revisions: readonly Beginning[]): PdfAn
   return found === undefined ? answer : { ...answer, revisionLength: found.length };
 }
 
-/** Includes the seal if it is intact, so that the extracted revision verifies by itself. */
+/** The revision includes the seal if that is intact, so that the extracted file verifies by itself. */
 function sealedRevision({ state, length, end, digest }: FoundSeal & Beginning): Beginning {
   return { length: state === "extended" ? end : length, digest };
 }

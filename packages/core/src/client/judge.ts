@@ -88,7 +88,7 @@ export interface Answer {
   /** Entry of the file itself, where the proof is another file's. */
   readonly ownEntry?: number | undefined;
   readonly ended?: Withdrawal | undefined;
-  /** Issuers whose records of the same content are valid, while this one, the first, is not. */
+  /** Other issuers with valid entries of the same content, when the first entry, which was judged, is withdrawn. */
   readonly others: readonly string[];
   /** The same issuer's other records of the content, which were withdrawn while this one is valid. */
   readonly withdrawn: readonly Report[];
@@ -273,7 +273,7 @@ interface Beside extends Pick<Answer, "ownEntry" | "ended"> {
 function outcomeOf(report: Report, { ownEntry, ended, hasFile }: Beside): Outcome {
   const { verdict } = report;
   if (verdict === "altered" && ownEntry !== undefined) return "other_file";
-  // Such an entry gets no status proof, which a trust file may ask for.
+  // An entry registered after its issuer was revoked gets no status proof, which a trust file may require.
   const lacksOnlyStatus =
     verdict === "incomplete" && report.checks.filter(isOpen).every(({ name }) => name === "status");
   if ((verdict === "verified" || lacksOnlyStatus) && ended !== undefined && !isBefore(report, ended))

@@ -25,8 +25,8 @@ export interface Pins {
   /** All pinned keys. */
   list(): readonly Pin[];
   /**
-   * Pins the keys, unless their origin has some. A source better than `proofItself` may replace that one if the keys
-   * are the same. An existing pin is replaced by what `followPin` makes of it.
+   * Pins the keys if their origin has no pin yet. An existing pin is updated with `followPin`; if the keys are the same
+   * and its source is `proofItself`, the new source may replace that.
    * @throws an AttestryError when they cannot be stored
    */
   add(keys: LogKeys, source: string): void;

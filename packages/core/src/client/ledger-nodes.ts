@@ -28,7 +28,7 @@ export interface AskedLedgers {
   readonly warnings: readonly string[];
 }
 
-/** Asks about each anchor until a node has its chain. Does not throw on a bad proof or a bad answer. */
+/** For each anchor, asks the nodes until one serves the anchor's chain. Does not throw on a bad proof or answer. */
 export async function askLedgers(nodes: readonly LedgerNode[], proof: ProofFile): Promise<AskedLedgers> {
   const anchors = proof.receipts.flatMap((receipt) =>
     (receipt.evidence.anchors ?? []).map((bytes) => ({ receipt, bytes })),

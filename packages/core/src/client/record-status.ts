@@ -13,8 +13,8 @@ import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
 import { findInherited } from "./find-inherited.ts";
 
 /**
- * The state of the contact. `another_log`: the proof is of a log that the notary does not serve. `behind`: it may lack
- * entries that concern the answer.
+ * The result of contacting the notary. `another_log`: the proof is of a log that the notary does not serve. `behind`:
+ * the notary may lack entries that concern the answer.
  */
 export type NotaryContact = "reached" | "unreachable" | "behind" | "another_log" | "other_keys" | "not_asked";
 
@@ -105,8 +105,8 @@ async function askStatus(
 }
 
 /**
- * The other log may be a successor that the trust does not confirm. Finding nothing there proves nothing, but a
- * revocation there must be reported.
+ * The notary's log may be a successor that the trust file or pins do not confirm. Finding nothing there proves nothing,
+ * but a revocation there must be reported.
  */
 async function askOtherLog(proof: ProofFile, { notary, status }: ReachedNotary): Promise<Partial<RecordStatus>> {
   try {
@@ -128,7 +128,7 @@ async function isUnchanged({ proof, report, trust }: Verified, reached: ReachedN
   return (await reached.isUnchanged?.(entry)) ?? false;
 }
 
-/** Whether the notary that enrolled the issuer, by its key or by a certificate of its chain, has withdrawn that. */
+/** Whether the notary has withdrawn the enrollment of the issuer's key, or of a certificate in its chain. */
 async function askEnrolment(
   { statement, evidence }: ProofFile,
   notary: ReachedNotary,

@@ -88,7 +88,8 @@ export function coseKeyFromMap(map: CborMap): PublicKey {
     const xBytes = asBytes(map.get(x), "The key's x", "MALFORMED_KEY", curve.size);
     if (curve.kty === 1) return publicKey(algorithm, xBytes);
     const yBytes = asBytes(map.get(y), "The key's y", "MALFORMED_KEY", curve.size);
-    const point = new Uint8Array(1 + 2 * curve.size); // an audit reads a key for each approval
+    // Filled in place for speed: an audit parses a key for each approval.
+    const point = new Uint8Array(1 + 2 * curve.size);
     point[0] = 4;
     point.set(xBytes, 1);
     point.set(yBytes, 1 + curve.size);
@@ -119,7 +120,7 @@ const thumbprints = new WeakMap<PublicKey, Uint8Array>();
 /** SHA-256 over the key's required members (RFC 9679 §3): 32 bytes, not to be written to. */
 export function keyThumbprint(key: PublicKey): Uint8Array {
   const thumbprint = thumbprints.get(key) ?? sha256(encodeCoseKey(key));
-  thumbprints.set(key, thumbprint); // one signer's key comes with each of its statements
+  thumbprints.set(key, thumbprint); // cached, since the same key comes with each of its signer's statements
   return thumbprint;
 }
 

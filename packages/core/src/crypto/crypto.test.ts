@@ -330,7 +330,8 @@ test("EdDSA: a signature that is valid only with the cofactor fails in every pro
   const R = Point.BASE.multiply(r);
   for (const [i, T] of torsion.entries()) {
     assert.equal(await answer(edKey(A), data, edSign(R.add(T), r, A, a)), i === 0, `torsion ${i} in R`);
-    await answer(edKey(A.add(T)), data, edSign(R, r, A.add(T), a)); // by k modulo 8; both must say the same
+    // The result depends on k modulo 8; the providers only have to agree.
+    await answer(edKey(A.add(T)), data, edSign(R, r, A.add(T), a));
   }
 });
 

@@ -52,7 +52,7 @@ test("all providers accept OpenSSL's RSA signatures, and nothing near them", asy
   }
 });
 
-test("an RSA key is written as RFC 8230 says; a short or unusual one is refused, and none is a party", () => {
+test("an RSA key is encoded as in RFC 8230, is refused if short or unusual, and cannot be a register's party", () => {
   const key = rsaPublicKey(modulus, exponent);
   const written = decodeHex(`a3010320590100${encodeHex(modulus)}2143010001`);
   assert.deepEqual([encodeCoseKey(key), parseCoseKey(written)], [written, key]);

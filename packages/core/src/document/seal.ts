@@ -41,8 +41,9 @@ function sealableTrailer(pdf: Uint8Array): Trailer {
 }
 
 /**
- * ISO 32000-1 §12.8.2.2, and ISO 32000-2 §12.7.5.5 for a signature that locks the document. A signature's dictionary is
- * never compressed. What its `/Reference` points to may be, and then counts as a certification.
+ * Whether a signature certifies the PDF (ISO 32000-1 §12.8.2.2) or locks it (ISO 32000-2 §12.7.5.5). A signature's
+ * dictionary is never compressed, so it can be searched for. The object that its `/Reference` points to may be
+ * compressed, so an indirect `/Reference` counts as a certification.
  */
 function isCertified(pdf: Uint8Array): boolean {
   const has = (keyword: string, following: RegExp): boolean => {

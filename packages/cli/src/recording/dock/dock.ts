@@ -1,6 +1,7 @@
 /**
- * Watches a folder that cameras or their cards are emptied into. Each file is signed once, and a proof is never replaced:
- * other content under a known name is a further recording, or an alarm if it is an edit of the signed one.
+ * Watches a folder that files from cameras or their cards are copied into. Each file is signed once, and a proof is
+ * never replaced. New content under a known name is signed as a further recording, unless it is an edit of the signed
+ * content: that raises an alarm.
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";

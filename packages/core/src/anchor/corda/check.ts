@@ -100,7 +100,10 @@ function parseKey(spki: Uint8Array): ReturnType<typeof parseSubjectKey> {
   }
 }
 
-/** The first ledger whose members suffice; otherwise the first refusal; otherwise `unproven`. */
+/**
+ * Returns the first ledger for which enough members signed; `unproven` if no ledger lists its members.
+ * @throws VERIFY_ANCHOR_MEMBERS otherwise
+ */
 function findQuorum(
   ledgers: readonly CordaLedger[],
   signers: ReadonlySet<string>,

@@ -71,7 +71,7 @@ function readTypes(schema: Uint8Array): Types {
   return types;
 }
 
-/** By their descriptors. A type without fields, e.g. a list's, stands for its value. */
+/** A schema's composite types by descriptor. Types without fields, such as lists, are read as plain values. */
 function parseTypes(schema: Uint8Array): Types {
   const reader = new AmqpReader(schema);
   const [notations] = asItems(inner(reader.value()));

@@ -22,7 +22,7 @@ const qbft = testLedger("qbft");
 const anchor = await qbft.anchor(checkpoint, time);
 const hash = blockHash(parseHeader(anchor.header));
 
-/** The same contract with less or other trust. */
+/** The test ledger's trust entry, with only the given validators, block hashes or other overrides. */
 function trusting(trust: Partial<EvmLedger> = {}): EvmLedger {
   const { kind, name, chainId, contract, basis } = qbft.trusted;
   return { kind, name, chainId, contract, basis, ...trust };

@@ -290,7 +290,7 @@ test("a seal's recovery bit is 0 or 1, as on the chain, even where 2 would give 
       refuses(() => checkSeals(header, [validator], "qbft"), "VERIFY_ANCHOR_HEADER");
       refused.push(seal);
     } catch (error) {
-      // Otherwise r + n is not the x coordinate of a curve point.
+      // Any other error means that r + n is not the x coordinate of a curve point, so this r is skipped.
       if (error instanceof assert.AssertionError) throw error;
     }
   }

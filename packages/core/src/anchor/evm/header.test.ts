@@ -47,7 +47,7 @@ const mainnet = [
   },
 ];
 
-test("Ethereum's first blocks have the hashes that everyone knows", () => {
+test("Ethereum's first blocks have their published hashes", () => {
   for (const { hash, fields, number, time } of mainnet) {
     const header = parseHeader(encodeRlp(fields.map(hex)));
     assert.equal(headerHash(header).toHex(), hash);

@@ -7,7 +7,7 @@ import { AttestryError, type ErrorCode } from "../../errors.ts";
 
 export type RlpItem = Uint8Array | readonly RlpItem[];
 
-/** Trie nodes nest a few levels, and each costs an attacker one byte. */
+/** Real trie nodes nest only a few levels, while an attacker needs just one byte for each further level. */
 const maxDepth = 16;
 
 /** One item that fills `bytes`. Byte strings in the result are views into `bytes`. @throws the given code */

@@ -193,7 +193,7 @@ test("a member that joined later counts if the previous orderers signed the conf
     );
 });
 
-test("with Raft one orderer signs: it is named as one, and a later configuration needs trust of its own", async () => {
+test("with Raft the single signing orderer is reported, and each later configuration must be trusted too", async () => {
   const raft = await testFabric("etcdraft", ["County", "Court", "Clerk"]);
   const own = await raft.anchor(checkpoint, time);
   const found = await checkFabricAnchor(own, checkpoint, [raft.trusted]);

@@ -82,7 +82,10 @@ export function parseEnvelope(bytes: Uint8Array, code: ErrorCode): { payload: Ui
   return { payload, signature };
 }
 
-/** The header of an envelope that says what it is: its transaction's id, and the sender's time in seconds since the epoch. @throws the given code */
+/**
+ * Reads an envelope's channel header: the transaction's id, and the sender's time in seconds since the epoch.
+ * @throws the given code
+ */
 export function readChannelHeader(
   envelope: Uint8Array,
   code: ErrorCode,

@@ -9,9 +9,9 @@ export interface ChannelConfiguration {
   readonly channel: string;
   /** "BFT", or "etcdraft" for Raft. */
   readonly consensus: string;
-  /** The orderers that sign blocks, by their numbers; with Raft the configuration names none this way. */
+  /** The orderers that sign blocks, by their numbers. Empty with Raft. */
   readonly consenters: ReadonlyMap<number, Consenter>;
-  /** By their MSP IDs: those that run orderers, and those whose peers endorse. */
+  /** The organizations by MSP ID: `ordering` run the orderers, and `endorsing` run the peers that endorse. */
   readonly ordering: ReadonlyMap<string, Organisation>;
   readonly endorsing: ReadonlyMap<string, Organisation>;
 }

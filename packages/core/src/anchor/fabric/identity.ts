@@ -48,9 +48,9 @@ export async function findFault(
 }
 
 /**
- * A serial number means something only with its issuer. Like Fabric's peers, this matches on the issuer's key and
- * ignores the list's dates (`validateCertAgainstChain` in `msp/mspimplvalidate.go`). A list whose signature cannot be
- * checked counts.
+ * Whether the revocation list may be this issuer's; serial numbers are unique only per issuer. Like Fabric's peers,
+ * this matches on the issuer's key and ignores the list's dates (`validateCertAgainstChain` in
+ * `msp/mspimplvalidate.go`). True also if the list's signature cannot be checked.
  */
 async function mayBeFrom({ raw }: RevocationList, issuer: Certificate): Promise<boolean> {
   const scheme = parseSignatureScheme(raw.signatureAlgorithm);

@@ -30,7 +30,7 @@ function listed(sequence: number, about: { objectId?: string; who?: string } = {
 const problems = (ref: string, events: CustodyEntry[]) =>
   readCustody(ref, { issuer: "notary", events }).map(({ problem }) => problem);
 
-test("events count from 0 without a gap, by object or by content", () => {
+test("each object's events must be numbered from 0 without a gap, whether listed by id or by hash", () => {
   const other = "bebagbafaydqqcikbmga2dqpca";
   const good = [listed(0), listed(1), listed(2)];
   assert.deepEqual(problems(objectId, good), [undefined, undefined, undefined]);

@@ -93,7 +93,10 @@ function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
   return named.length === 0 || named.some(({ keys }) => keys.some((one) => thumbprintUri(one) === key));
 }
 
-/** An entry names its key by a hash. The key comes with the proof, so one proof is fetched for each key, in turn. */
+/**
+ * An entry has only the hash of its signer's key, and the key itself is in the entry's proof. So one proof is fetched
+ * for each key, one at a time.
+ */
 function createKeyFinder(log: ServedLog): (statement: Statement, index: number) => Promise<IssuerKey | undefined> {
   const keys = new Map<string, Promise<IssuerKey | undefined>>();
   let last: Promise<IssuerKey | undefined> = Promise.resolve(undefined);

@@ -88,7 +88,7 @@ export async function readSignedHead(note: string, keys: LogKeys): Promise<Signe
 }
 
 /**
- * What two checkpoints show by themselves, so that a notary cannot hide it by withholding tiles.
+ * Detects a rollback or a fork from two checkpoints alone, so that a notary cannot hide it by withholding tiles.
  * @param whose begins a sentence about the other checkpoint
  * @throws Alarm
  */

@@ -11,7 +11,7 @@ import type { Observed } from "./result.ts";
 /** The monitor's own map. Save it only after the pass's report, or an alarm may be lost. */
 export interface MonitorMap {
   readonly map: StateMap;
-  /** The tree of the entries that are in the map. The monitor advances it. */
+  /** Size and root hash of the log's tree, up to the last entry in the map. The monitor advances it. */
   covered: { readonly size: number; readonly rootHash: Uint8Array };
   /** Whether it should be saved before more is added; the pass then ends. */
   readonly isFull: boolean;

@@ -31,7 +31,7 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
   /** For the first pass: a signed checkpoint that the log must extend. Entries before it are not read. */
   readonly from?: string | undefined;
   readonly trust?: Trust | undefined;
-  /** Its witnesses and quorum replace the trust's. Those with an address are asked what they have seen. */
+  /** Its witnesses and quorum replace those of `trust`. Witnesses with an address are asked for their checkpoints. */
   readonly policy?: Policy | undefined;
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Names, or thumbprint URIs of keys, whose entries are listed. */

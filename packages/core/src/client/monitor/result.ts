@@ -18,7 +18,7 @@ export interface MonitorState {
 
 export interface WatchedIssuer {
   readonly issuer: string;
-  /** The first entry that was searched for this name. */
+  /** The index of the entry from which this name has been watched. */
   readonly since: number;
   /** The keys that signed under it so far: thumbprint URIs. */
   readonly keys: readonly string[];

@@ -1,4 +1,4 @@
-/** A successor log takes over the entries of an older copy, and names its predecessor in the next one. */
+/** A successor log takes over the entries of an older copy; the entry after those names the predecessor. */
 import { encodeHex } from "../../bytes.ts";
 import { generationsOf } from "../../log-keys/history.ts";
 import { parseVerifierKey } from "../../note/vkey.ts";
@@ -48,7 +48,7 @@ async function describeSuccession(log: ServedLog, state: MonitorState): Promise<
   return `Its entry ${index} names that log as its predecessor, last known at size ${lastKnown}. ${keys} ${entries}`;
 }
 
-/** The search only says where to look; the entry itself is read from the tree. */
+/** The notary's search is trusted only for indexes; the entry itself is read from the checked tree. */
 async function findSuccession(
   { notary, tree }: ServedLog,
   origin: string,

@@ -92,7 +92,7 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
   };
 }
 
-/** For each level of tiles, the one in which the tree of that size ends; none if it ends with a full one. */
+/** For each level, the partial tile at the right edge of a tree of that size; undefined if the last tile is full. */
 function readEdge(
   size: number,
   read: (level: number, index: number) => Promise<ExpandedTile>,
