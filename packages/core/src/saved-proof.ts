@@ -11,7 +11,7 @@ export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
   try {
     if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
     const body = withoutMimeHeaders(text);
-    return body.startsWith("0o") ? decodeBase64(body.replace(/\s/g, "")) : bytes; // that octet, in base64
+    return body.startsWith("0o") ? decodeBase64(body.replace(/\s/g, "")) : bytes; // 0xd2 in base64
   } catch {
     return bytes;
   }

@@ -62,7 +62,10 @@ export interface Trust extends WitnessRule {
   readonly timeStampRoots: readonly Uint8Array[];
   /** DER certificates that the chains of cameras, and of programs that sign content credentials, may lead to. They vouch for no statement. */
   readonly cameraRoots?: readonly Uint8Array[] | undefined;
-  /** Code that may sign recordings, as hardware measured it. With any, a recording needs evidence of one of them. */
+  /**
+   * Code that may sign recordings, as hardware measured it. If any is listed, a recording needs evidence that matches
+   * one of the entries.
+   */
   readonly evidence?: readonly TrustedCode[] | undefined;
   /** Which algorithms are considered weak, and whose renewals are accepted in their place. */
   readonly renewals?: readonly RenewalRule[] | undefined;

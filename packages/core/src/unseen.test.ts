@@ -87,7 +87,7 @@ test("invisible characters in a certificate's name are escaped", () => {
   for (const character of unseen.filter((one) => one.isWellFormed())) assert.ok(isAllSeen(textOf(`Kent${character}`)));
 });
 
-test("a note may be signed by others under any name that signed notes allow", () => {
+test("a note's signature line may have any name that the format allows, even with an invisible character", () => {
   const line = `\u2014 witness\ufe0f.example ${new Uint8Array(68).toBase64()}\n`;
   assert.equal(parseNote(`text\n\n${line}`).signatures[0]?.name, "witness\ufe0f.example");
 });

@@ -36,7 +36,7 @@ test("published statements and proofs read as they say, and both good and bad on
   ]);
 });
 
-test("the published map changes with the entries that count, and its status proofs have each outcome", () => {
+test("only the expected entries change the published map's root, and its status proofs cover every outcome", () => {
   const { entries, proofs, records } = JSON.parse(read("map.json"));
   const roots: string[] = entries.map(({ rootAfter }: { rootAfter: string }) => rootAfter);
   const changing = roots.flatMap((root, index) => (index > 0 && root !== roots[index - 1] ? [index] : []));

@@ -20,7 +20,7 @@ export function cordaAnchor(rootHash: Uint8Array, time: number): { anchor: Uint8
   const seconds = (value: number): Uint8Array => Uint8Array.fromHex(value.toString(16).padStart(16, "0"));
   const changes: Change[] = [
     [real.rootHash, rootHash],
-    [seconds(real.time - 1), seconds(time - 1)], // the window ends within the second before
+    [seconds(real.time - 1), seconds(time - 1)], // the time window ends in the second before `time`
     ...parties.map(({ signature, key }): Change => [signature.key, key]),
   ];
   const groups = real.transaction.groups.map((group) =>

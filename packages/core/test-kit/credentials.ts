@@ -6,9 +6,9 @@ import type { Issued } from "./certificates.ts";
 
 export interface CredentialParts {
   readonly signer: Issued;
-  /** Further exclusions of the hash. */
+  /** Extra entries for the manifest's list of exclusions. */
   readonly exclusions?: readonly CborValue[];
-  /** Further parts excluded from the hash, so that it still matches. */
+  /** Types of boxes to leave out when computing the hash, so that it agrees with `exclusions`. */
   readonly leaves?: readonly string[];
   /** Says that it was made from another file. */
   readonly isEdited?: boolean;

@@ -27,7 +27,9 @@ export interface CollateralOptions {
   /** The least version of each component that this level asks for; the machine has 5. */
   readonly least?: number;
   readonly isRevoked?: boolean;
-  /** Who signs TCB info and QE identity: the machine's own key does not speak for Intel. */
+  /**
+   * Who signs the TCB info and QE identity. "machine" makes a forgery, since a machine's key may not sign for Intel.
+   */
   readonly signer?: "tcb" | "machine";
   /** Members of TCB info that replace the correct ones. */
   readonly info?: Readonly<Record<string, unknown>>;
@@ -92,7 +94,7 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
             tcb: {
               sgxtcbcomponents: components,
               pcesvn: 13,
-              // the second one is the version of the TDX module, which here has none of its own
+              // The second component is the TDX module's version; 0 means a module without a version of its own.
               ...(kind === "tdx" && { tdxtcbcomponents: components.with(1, { svn: 0 }) }),
             },
             tcbDate: dates.issueDate,

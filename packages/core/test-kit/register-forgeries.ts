@@ -27,7 +27,7 @@ export interface Forgery {
   readonly step: string;
   /** Who has signed, beside the log. The thief applies. */
   readonly by: string;
-  /** "A" holds the title, with a mortgage of X on it. */
+  /** Whether a court has frozen the title before the forged step. */
   readonly freeze?: boolean;
   readonly later?: (record: LedgerRecord) => Partial<LedgerRecord>;
   readonly change?: () => Partial<LedgerChange>;
@@ -184,7 +184,7 @@ function sorted(holders: readonly LedgerHolder[]): LedgerHolder[] {
   return [...holders].sort((a, b) => (a.party < b.party ? -1 : 1));
 }
 
-/** The thief's mortgage, behind the one that is there. */
+/** The thief's mortgage, ranked after the existing one. */
 function withEntry(said: Partial<LedgerEntry>): (record: LedgerRecord) => Partial<LedgerRecord> {
   const entry = { id: 65_537n, kind: 0, rank: 2, amount: 1n, until: 0, ...said };
   return ({ rights }) => ({ rights: [...rights, { party: party("thief"), ...entry }] });
@@ -251,7 +251,7 @@ function draft(rules: Rules, name: string, time: number): Step {
   return { ...about, change: [], instruments: [nobody], applicant: party("thief"), at: { number: 1, time } };
 }
 
-/** "A" holds it, with a mortgage of X on it. */
+/** A title held by "A", with a mortgage in favour of "X". */
 export function openTitle(rules: Rules, isFrozen: boolean, now: number): LedgerRecord {
   const step: Step = {
     ...draft(rules, "take-over", now),

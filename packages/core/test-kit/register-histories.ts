@@ -5,7 +5,7 @@
  * first. A day is a working day. The changes, one a line:
  *
  *     open A 1/2, B 1/2          a new record; "open jointly A, B" for a joint holding
- *     open T1a for B 1/1 with mortgage X      another record, with what lives on in it
+ *     open T1a for B 1/1 with mortgage X      another record, with the entries that carry over to it
  *     open A 1/1; P1 400, P2 60               with its parcels and their areas
  *     close, close T2
  *     A gives B 1/3              "jointly" at its end: within the joint holding

@@ -1,6 +1,6 @@
 /** How often random tests run. `ATTESTRY_TEST_RUNS` scales them all: 0.05 in `npm test`, 1 in `npm run test:full`. */
 
-/** Tells the reader, and the runner, that the full tier has more to do in this file. */
+/** Printed so that the user and the test runner know that the full tier runs more cases in this file. */
 export const shortenedNotice = "Random tests run fewer times here than in npm run test:full.";
 
 let hasNoticed = false;

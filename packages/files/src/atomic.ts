@@ -31,7 +31,8 @@ export interface AtomicOptions {
 
 /**
  * @param content may arrive in pieces; if that throws, nothing is written
- * @throws the system's error, or the content's. Unless the last step failed, the sync of the name, the file is as it was.
+ * @throws the system's error, or one thrown by `content`. The file is then unchanged, unless only the final sync of the
+ *   folder failed.
  */
 export async function writeAtomically(
   path: string,
@@ -90,7 +91,7 @@ export function writeAtomicallySync(
 const writer = randomBytes(6).toString("hex");
 let serial = 0;
 
-/** Searches for files to notarize skip names of the form `.attestry-*.tmp`. */
+/** Temporary files are named `.attestry-*.tmp`, a pattern that is skipped when searching for files to notarize. */
 function temporaryPath(path: string, { soleWriter }: AtomicOptions): string {
   return join(dirname(path), `.attestry-${soleWriter ? basename(path) : `${writer}-${serial++}`}.tmp`);
 }

@@ -126,7 +126,7 @@ test("an anchor is not sent before it is stored", async (t) => {
   assert.equal(notary.status().problem, undefined);
 });
 
-test("reading the log is retried", async (t) => {
+test("a failed read of the log's checkpoint is retried", async (t) => {
   let broken = true;
   const readCheckpoint = async () => {
     if (broken) throw new Error("not yet");

@@ -119,7 +119,8 @@ async function look(options: AnchorerOptions, memory: Memory, signal: AbortSigna
   const progress = hasIncluded ? await options.ledger.readProgress?.() : undefined;
   const same = memory.checked?.progress === progress ? memory.checked : undefined;
   const now = performance.now();
-  // Hosted nodes count calls. Without progress only a failed proof is asked for again, at doubling intervals.
+  // Hosted nodes count calls. So while the ledger makes no progress, an included anchor is checked again only if
+  // collecting its proof failed, at doubling intervals.
   const isRetry = same === undefined || now - same.at >= Math.min(same.at - same.since, options.maxBackoffMs ?? 60_000);
   for (const record of [...memory.unfinished]) {
     const mayHaveChanged =
@@ -127,7 +128,7 @@ async function look(options: AnchorerOptions, memory: Memory, signal: AbortSigna
     if (mayHaveChanged && !signal.aborted) await advance(options, memory, record);
   }
   if (progress !== undefined && isRetry) memory.checked = { progress, since: same?.since ?? now, at: now };
-  // One at a time until it is included: on a slow ledger, the next anchor covers more entries.
+  // No new anchor is made until the previous one is included. On a slow ledger, each anchor just covers more entries.
   if (signal.aborted || memory.unfinished.some(({ state }) => state === "submitted")) return;
   const checkpoint = await options.readCheckpoint();
   if (checkpoint === undefined || !isDue(options, memory, checkpoint.size)) return;
@@ -165,7 +166,10 @@ async function advance(options: AnchorerOptions, memory: Memory, record: AnchorR
   }
 }
 
-/** The anchor is final by the ledger's rule, but its proof is missing, which does not delay other anchors. */
+/**
+ * Collects the proof of an anchor that the ledger reports as final. A failure is stored in the record instead of
+ * thrown, so it does not delay other anchors.
+ */
 async function finish(
   options: AnchorerOptions,
   memory: Memory,
@@ -186,7 +190,10 @@ async function finish(
   }
 }
 
-/** Sends the anchor, or advances one that was sent. The record is stored before anything is sent, and only then. */
+/**
+ * Sends the anchor, or advances one that was sent. The driver has the record stored just before it sends, so a failure
+ * before that stores nothing.
+ */
 async function submit(options: AnchorerOptions, memory: Memory, record: AnchorRecord): Promise<void> {
   let stored = record;
   await options.ledger.submitAnchor(record, {

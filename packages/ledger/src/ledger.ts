@@ -41,7 +41,7 @@ export interface ProvenAnchor {
 }
 
 export interface LedgerHealth {
-  /** The chain or network by the ledger's name: "chain 31337". */
+  /** The chain or network, as this kind of ledger identifies it: "chain 31337". */
   readonly network: string;
   /** The sending account. */
   readonly account: string;

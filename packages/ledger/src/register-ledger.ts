@@ -36,8 +36,9 @@ export interface LedgerVersion {
 }
 
 /**
- * Seconds, by the ledger's clock, for which the log admits a step, for the rules and record versions that it named. A
- * step sent later is refused, so the log's later verdict on it is reliable.
+ * How long the log's admission of a step is valid, in seconds by the ledger's clock. It applies only to the rules and
+ * record versions that it names. After that the ledger refuses the step, so the log can rely on the outcome not
+ * changing.
  */
 export const admissionSeconds = 300;
 
@@ -69,6 +70,6 @@ export interface RegisterLedger {
   readBack(rules: Rules): AsyncIterable<readonly TakenStep[]>;
   /** The number of the block that recorded a version; undefined if the node no longer knows. */
   blockOf(record: Hash, version: number): Promise<number | undefined>;
-  /** The proof of a version that is final, which `checkAnchor` takes. @param subject the record's in the log */
+  /** The proof of a version that is final, which `checkAnchor` takes. @param subject the record's subject in the log */
   prove(subject: string, version: number, head: Hash): Promise<ProvenAnchor>;
 }

@@ -10,7 +10,10 @@ import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } 
 /** "Atsa": in the file's header, so that another program's database is not mistaken for this one. */
 const applicationId = 0x41747361;
 
-/** The kind of a record without one: in that version the names of authorities, and only those, began with "tsa ". */
+/**
+ * Derives the kind for records of the first schema version, which had no such column. There, only the names of time
+ * stamp authorities began with "tsa ".
+ */
 const kindByName = "CASE WHEN ledger GLOB 'tsa *' THEN 'authority' ELSE 'ledger' END";
 
 /** The statements that migrate each version of the schema from the previous one. A new file runs all of them. */

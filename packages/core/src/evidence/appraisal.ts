@@ -25,7 +25,7 @@ export interface Appraisal {
   readonly registers?: Readonly<Record<string, string>> | undefined;
   /** Whether the operator can read its memory. */
   readonly isDebug: boolean;
-  /** Set by the code: `evidenceData`. */
+  /** The data that the measured code put into the report; see `evidenceData`. */
   readonly reportData: Uint8Array;
   /** Undefined if the manufacturer ranks no levels. */
   readonly level?: Level | undefined;

@@ -14,7 +14,7 @@ export type EvidenceKind = (typeof evidenceKinds)[number];
 
 export interface EvidenceBundle {
   readonly kind: EvidenceKind;
-  /** By the names that docs/format/evidence.md lists. */
+  /** The parts of the evidence, under the names that docs/format/evidence.md lists. */
   readonly parts: ReadonlyMap<string, Uint8Array>;
 }
 

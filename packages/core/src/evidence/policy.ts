@@ -36,7 +36,10 @@ function isCode(appraisal: Appraisal, entry: TrustedCode): boolean {
   );
 }
 
-/** Such a machine's `code` covers only its firmware. An entry without any boot register would accept whatever that firmware boots. */
+/**
+ * Whether the machine measures what it boots in separate registers. Its `code` then covers only its firmware, so a
+ * trust file entry that names no boot register would accept whatever that firmware boots.
+ */
 function measuresBoot({ platform, registers = {} }: Appraisal): boolean {
   return platform !== "tpm" && Object.keys(registers).some(isBootRegister);
 }

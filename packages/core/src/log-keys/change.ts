@@ -30,14 +30,14 @@ export interface KeyChangeClaims {
 export interface KeyChange extends KeyChangeClaims {
   readonly from: KeySet;
   readonly to: KeySet;
-  /** As it was signed. The log's entry `size` has its SHA-256. */
+  /** The signed change, encoded. The log's entry at index `size` holds the SHA-256 of these bytes. */
   readonly bytes: Uint8Array;
 }
 
 /** The subject and content type of the log's statement about a key change. */
 export const keyChangeKind = { subject: "log-keys", contentType: "application/vnd.attestry.key-change+cbor" } as const;
 
-/** Each takes 8 kB in a proof, and six signature checks. */
+/** Limited because each key change adds 8 kB to a proof and needs six signature checks. */
 export const maxKeyChanges = 64;
 
 const context = "attestry/key-change/v1";

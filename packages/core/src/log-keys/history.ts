@@ -22,11 +22,11 @@ export interface Generation {
 /** A log's newest keys, and those before them. */
 export interface KeyHistory extends Generation {
   readonly origin: string;
-  /** Oldest first. Only ever from key changes that were checked, never as a server or a proof states it. */
+  /** Oldest first. Always derived from verified key changes, never copied from what a server or a proof claims. */
   readonly earlierKeys?: readonly Generation[] | undefined;
 }
 
-// Proofs of one log bring the same changes over and over.
+// A cache of the last result, since all proofs of one log carry the same key changes.
 let recent: { readonly list: readonly Uint8Array[]; readonly history: Promise<KeyHistory | undefined> } | undefined;
 
 /** Undefined for no changes. @throws as `checkKeyChanges` */

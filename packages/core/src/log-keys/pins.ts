@@ -25,7 +25,7 @@ export function showsPin(pin: KeyHistory, shown: KeyHistory): boolean {
   return isInUse(pin) && sameKeys(pin, shown);
 }
 
-/** What a pin keeps of a notary's status. */
+/** The members of a notary's status that are stored in a pin. */
 export function keysToPin({ origin, verifierKeys, receiptKey, earlierKeys }: KeyHistory): KeyHistory {
   return { origin, verifierKeys, receiptKey, ...(earlierKeys && { earlierKeys }) };
 }

@@ -35,7 +35,9 @@ export function withValue(bucket: Uint8Array, key: Uint8Array, value: Uint8Array
   return next;
 }
 
-/** Where the key's leaf is; where it would go, with no length, if it is absent. */
+/**
+ * The byte range of the key's leaf. If the key is absent, an empty range at the position where it would be inserted.
+ */
 function locate(bucket: Uint8Array, key: Uint8Array): { offset: number; end: number } {
   for (let offset = 0; offset < bucket.length; offset = endOf(bucket, offset)) {
     let order = 0;
@@ -88,7 +90,10 @@ export function pathInBucket(bucket: Uint8Array, key: Uint8Array): MapPath {
   return { leaf: leaves[0], branches };
 }
 
-/** Sorted keys first differ where the first and the last one do. */
+/**
+ * Splits the leaves at the first bit in which their keys differ. They are sorted, so comparing the first and the last
+ * key is enough.
+ */
 function split(leaves: readonly Leaf[]): { position: number; sides: readonly [Leaf[], Leaf[]] } {
   const [first, last] = [(leaves[0] as Leaf).key, (leaves.at(-1) as Leaf).key];
   let position = bucketBits;

@@ -20,7 +20,9 @@ import type { StateMap } from "./state-map.ts";
 /** Statements with such a content type, and hand-overs of keys, are events, which the map lists by signer and subject. */
 const eventPrefix = "application/vnd.attestry.";
 
-/** An entry that adds anything has one of these texts. Most entries have none, and need not be parsed. */
+/**
+ * Every entry that changes the map contains one of these strings. Most entries contain none, and need not be parsed.
+ */
 const marks = [eventPrefix, handOverKind.contentType, label.relation, label.extract].map(encodeUtf8);
 
 type Writable = Pick<StateMap, "get" | "set">;
@@ -52,7 +54,10 @@ export function addEntry(map: Writable, index: number, entry: Uint8Array): void 
   for (const other of also) list(eventsKey(key.thumbprint, alsoKind, other));
 }
 
-/** A subject that stands for many and hides which is meant. A list of its events would say nothing, and grow without end. */
+/**
+ * A wildcard subject, such as `register:*`, hides which record is meant. The map does not list its events, since that
+ * list would be useless and grow without limit.
+ */
 function isWildcard(subject: string): boolean {
   return subject.endsWith(":*");
 }

@@ -31,8 +31,8 @@ export function readStatedRoot(
 }
 
 /**
- * Whether a lost entry may have referred to this one: it was inherited from the predecessor log, or signed before the
- * loss and submitted again.
+ * Whether a lost entry may have referred to this statement. That is possible if the statement was inherited from the
+ * predecessor log, or was signed before the loss and submitted again.
  */
 export function precedesLoss(loss: Loss | undefined, index: number, { issuedAt = 0 }: Statement): boolean {
   return loss !== undefined && (index < loss.index || issuedAt < loss.time);

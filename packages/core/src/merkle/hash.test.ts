@@ -11,7 +11,7 @@ test("the root of an empty tree is the hash of nothing", () => {
   assert.equal(emptyRoot.toHex(), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 });
 
-test("leaves and nodes are hashed behind prefixes that distinguish them, independently of earlier calls", () => {
+test("leaves and nodes are hashed with different prefixes, independently of earlier calls", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), hash(), hash(), (entry, left, right) => {
       assert.equal(leafHash(entry).toHex(), sha256(Buffer.of(0), entry));

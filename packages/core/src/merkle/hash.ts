@@ -8,8 +8,8 @@ export const hashLength = 32;
 /** The root of a tree with no entries: SHA-256 of nothing. */
 export const emptyRoot: Uint8Array = sha256(new Uint8Array());
 
-// Reused, so that the usual entry and every node cost no allocation but their digest. An entry of a tiled log fits: its
-// length is a uint16.
+// A reused buffer, so that hashing allocates nothing but the digest. It is large enough for any entry of a tiled log,
+// whose length is a uint16.
 const leafScratch = new Uint8Array(1 + 0xffff);
 const nodeScratch = new Uint8Array(1 + 2 * hashLength);
 nodeScratch[0] = 0x01;

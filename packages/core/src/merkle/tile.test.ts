@@ -122,7 +122,7 @@ test("an address out of range has no path", () => {
   }
 });
 
-test("any other text is refused with the same error", () => {
+test("text that is not a tile path is always refused with the same error", () => {
   const near = fc.string({ unit: fc.constantFrom(..."tile/entries0123456789x.p"), maxLength: 30 });
   fc.assert(
     fc.property(
@@ -143,7 +143,7 @@ test("any other text is refused with the same error", () => {
   );
 });
 
-test("a tree of 70,000 has the tiles that tlog-tiles counts, and no empty ones", () => {
+test("a tree of 70,000 leaves has the tiles that tlog-tiles specifies, and no empty ones", () => {
   const widths = (level: number, size: number) => {
     const all: number[] = [];
     for (let width = tileWidth(level, 0, size); width > 0; width = tileWidth(level, all.length, size)) all.push(width);

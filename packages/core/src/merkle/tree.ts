@@ -62,7 +62,7 @@ export function proveConsistency(size1: number, size2: number, read: ReadNode): 
       start = middle;
     }
   }
-  // Otherwise it is the first tree's root, which the verifier already has.
+  // If `start` is 0, the remaining range is the whole first tree, whose root the verifier already has.
   if (start > 0) path.push(rangeRoot(start, end, read));
   return path.reverse();
 }

@@ -1,7 +1,8 @@
 /**
- * Timestamped signatures on checkpoints: C2SP tlog-cosignature, Ed25519 as in v1.0.1 and ML-DSA-44 as in v1.1.0-rc.1 (the text
- * of 2026-07-11, https://c2sp.org/tlog-cosignature). Witnesses cosign in this form; and by that day's tlog-checkpoint it is
- * also how a log signs its own checkpoints with ML-DSA-44, under its own key of type 06 whose name is the origin.
+ * Timestamped signatures on checkpoints: C2SP tlog-cosignature, Ed25519 as in v1.0.1 and ML-DSA-44 as in v1.1.0-rc.1
+ * (the text of 2026-07-11, https://c2sp.org/tlog-cosignature). Witnesses cosign in this form. According to
+ * tlog-checkpoint of the same date, a log also uses it to sign its checkpoints with ML-DSA-44, with a key of type 06
+ * whose name is the log's origin.
  */
 import { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type Signer, verifySignature } from "../crypto/index.ts";
@@ -13,7 +14,7 @@ const timestampLength = 8;
 
 /**
  * Signs a checkpoint's text as of `timestamp` (seconds since 1970), giving timestamp ‖ signature. The signature asserts
- * that the signer knows no larger consistent tree of that log; with ML-DSA-44 a timestamp of 0 leaves that out.
+ * that the signer knows no larger consistent tree of that log; with ML-DSA-44, a timestamp of 0 omits that assertion.
  * @throws MALFORMED_CHECKPOINT when the text is not a checkpoint, or for ML-DSA-44 its origin has more than 255 bytes.
  */
 export async function signCosignature(
@@ -42,7 +43,7 @@ export async function checkCosignature(text: string, key: VerifierKey, signature
   });
 }
 
-/** Undefined when it is cut short, or past what a number holds exactly (285 million years). */
+/** Undefined if the signature is too short, or its timestamp is not a safe integer (beyond 285 million years). */
 function readTimestamp(signature: Uint8Array): number | undefined {
   if (signature.length < timestampLength) return undefined;
   const timestamp = new DataView(signature.buffer, signature.byteOffset).getBigUint64(0);

@@ -137,7 +137,7 @@ test("two cosignatures by one key both report their times", async () => {
   );
 });
 
-test("a witness's lines below a checkpoint make a note again", async () => {
+test("a checkpoint with a witness's signature lines appended is a valid note", async () => {
   const checkpoint = encodeNote(await signNote(text, [log]));
   const answer = encodeSignatureLines((await signNote(text, [witness])).signatures);
   const { verified } = await checkNote(parseNote(checkpoint + answer), keys);

@@ -86,7 +86,7 @@ export function encodeSignatureLines(signatures: readonly NoteSignature[]): stri
 /** One signature line or more, each ended by a newline. @throws MALFORMED_NOTE */
 export function parseSignatureLines(text: string): NoteSignature[] {
   if (!text.endsWith("\n")) throw refuse("The signatures do not end with a newline.");
-  // Here and below without `split`, which is slow on lines as long as ML-DSA's.
+  // `split` is avoided here and below, because it is slow on lines as long as ML-DSA signatures.
   const lines: string[] = [];
   for (let at = 0; at < text.length && lines.length <= maxSignatures; ) {
     const end = text.indexOf("\n", at);
@@ -121,8 +121,8 @@ export interface Cosignature {
 /**
  * Checks every signature that is by one of `keys`, as its type says, and ignores all others. The caller decides whether
  * the valid ones are enough: a quorum of witnesses does not replace the log's signature.
- * @throws VERIFY_SIGNATURE when one of these keys did not make the signature under its name, VERIFY_UNTRUSTED when there is no
- *   signature of any, MALFORMED_CHECKPOINT when a key of a cosignature type has signed what is not a checkpoint.
+ * @throws VERIFY_SIGNATURE when a signature that names one of these keys is invalid, VERIFY_UNTRUSTED when none of the
+ *   keys has signed, MALFORMED_CHECKPOINT when a key of a cosignature type has signed what is not a checkpoint.
  */
 export async function checkNote(note: Note, keys: readonly VerifierKey[]): Promise<NoteCheck> {
   const known = note.signatures.flatMap((signature) => {

@@ -15,7 +15,7 @@ export interface WitnessRule {
   readonly witnesses: readonly VerifierKey[];
   /** How many different witnesses must have cosigned; 0 asks for none. With `witnessGroup`, the fewest that satisfy it. */
   readonly quorum: number;
-  /** Which witnesses must have cosigned, where a number does not say it. */
+  /** Which witnesses must have cosigned, for rules that a single number cannot express. */
   readonly witnessGroup?: WitnessGroup | undefined;
 }
 

@@ -103,7 +103,7 @@ test("a key does not go with a type of another algorithm", () => {
   }
 });
 
-test("an ML-DSA-44 key's name fits the length byte that its signatures cover", () => {
+test("an ML-DSA-44 key's name has at most 255 bytes, since its length is signed as one byte", () => {
   assert.equal(createVerifierKey(`${"é".repeat(127)}a`, mlDsa, 6).name.length, 128);
   assert.throws(() => createVerifierKey("é".repeat(128), mlDsa, 6), { code: "MALFORMED_KEY" });
   assert.equal(createVerifierKey("é".repeat(128), ed, 1).name.length, 128);

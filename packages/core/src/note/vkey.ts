@@ -44,7 +44,7 @@ export function encodeVerifierKey(name: string, key: PublicKey, type: SignatureT
   return createVerifierKey(name, key, type).text;
 }
 
-// Proofs of one log bring the same few keys over and over, and a post-quantum one is long.
+// A cache, since all proofs of one log carry the same few keys, and post-quantum keys are long.
 const recentKeys = new Map<string, VerifierKey>();
 const keyCacheSize = 64;
 

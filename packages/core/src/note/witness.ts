@@ -24,7 +24,7 @@ export function encodeAddCheckpoint({ oldSize, path, checkpoint }: AddCheckpoint
 
 /**
  * Reads a request's body. Whether the note is a checkpoint, and not smaller than the old size, is not checked here: a
- * witness has its own answers for those.
+ * witness answers those cases with specific errors.
  * @throws MALFORMED_REQUEST, or MALFORMED_NOTE when what follows the empty line is not a note.
  */
 export function parseAddCheckpoint(body: Uint8Array): AddCheckpoint {

@@ -5,7 +5,7 @@ import { type Box, boxAt, boxesIn } from "./boxes.ts";
 export interface Track {
   /** Ticks a second (§8.4.2). */
   readonly timescale: number;
-  /** Ticks of a sample, where its fragment does not say (§8.8.3). */
+  /** The default duration of a sample in ticks, used if its fragment gives none (§8.8.3). */
   readonly usual: number;
   /** All that the header says of it. */
   readonly description: Uint8Array;
@@ -72,7 +72,7 @@ export function parseFragment(body: Uint8Array | undefined, { tracks }: Movie): 
   return { track: id, from, duration: runs.reduce((sum, run) => sum + durationOf(run, usual), 0) };
 }
 
-/** §8.8.8: each sample says how long it lasts, or all last as long as usual. */
+/** §8.8.8: either each sample has its own duration, or all have the default duration `usual`. */
 function durationOf({ body }: Box, usual: number): number {
   const [flags, count] = [number(body, 0), number(body, 4)];
   if (!(flags & 0x100)) return count * usual;

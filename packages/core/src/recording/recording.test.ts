@@ -84,7 +84,7 @@ test("a part verifies without the rest of the recording, but only by comparing i
   assert.equal((await verify({ proof: file, digest: sha256(part), trust })).verdict, "incomplete", "nobody compared");
 });
 
-test("a part can be cut from a part, whichever segments are left", () => {
+test("selecting marks from a part gives the same result as selecting them from the whole recording", () => {
   const inner = selectMarks(partOf(1, 8), ({ index }) => index === 3 || index === 7);
   assert.deepEqual(
     inner,

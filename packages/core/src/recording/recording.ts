@@ -28,7 +28,7 @@ export interface Recording {
   readonly size: number;
   /** In order, the start first. */
   readonly marks: readonly PlacedMark[];
-  /** Hashes of what is left out, left to right; empty for a whole recording. */
+  /** Hashes of the subtrees of omitted marks, left to right; empty for a whole recording. */
   readonly others: readonly Uint8Array[];
 }
 

@@ -104,7 +104,9 @@ async function oneFragment(content: Content, at: number, movie: Movie): Promise<
   return { fragments: [fragment], end: data.end };
 }
 
-/** A segment may also have what a device puts around its fragments, such as an index at the end. */
+/**
+ * The fragments in a segment. Other boxes that a device writes around them, such as an index at the end, are skipped.
+ */
 async function fragmentsOf(
   content: Content,
   start: number,

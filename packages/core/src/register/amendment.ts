@@ -132,7 +132,7 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
   return [...people, ...parts, ...members.map((name): RulesDifference => ({ about: "file", name, how: "changed" }))];
 }
 
-/** The same, a line each, for its approvers. */
+/** The differences between two versions of the rules, one line each, for those who must approve the new version. */
 export function describeAmendment(before: Rules, next: Rules): string[] {
   return compareRules(before, next).map((one) => {
     if (one.about === "office")

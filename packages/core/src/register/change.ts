@@ -34,7 +34,10 @@ interface ChangeContext extends StepContext {
   isClosed: boolean;
   readonly closing: RecordState[];
   readonly opening: ChangeOf<"open">[];
-  /** The entries that end, and in which record if they carry over to others. */
+  /**
+   * The step's `end` changes. For an entry that carries over to successor records, the change may name the record in
+   * which it ends.
+   */
   readonly ending: ChangeOf<"end">[];
 }
 
@@ -238,7 +241,7 @@ function checkHoldings({ own, rule, step }: ChangeContext, before: RecordState |
   own.holders = checkHolders(own.holders);
 }
 
-/** Whether the step only adds or ends stops. Approvals given before such a step stay valid. */
+/** Whether the step only adds or ends blocking entries. Approvals given before such a step stay valid. */
 function isOnlyAboutStops({ rules, rule, step }: StepContext, ended: readonly Entry[]): boolean {
   const added = step.change.flatMap((change) => (change.verb === "add" ? [change] : []));
   const isOther = step.change.some(({ verb }) => findVerb(verb)?.keepsApprovals !== true);

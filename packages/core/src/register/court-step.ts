@@ -11,7 +11,10 @@ import { type Change, changeHash, recordSubject, type Step } from "./step.ts";
 /** Where a court keeps its own orders. */
 export const courtRegister = "court-orders";
 
-/** The kind of the links by which an order names what it freezes, of the entries that do so, and the step that adds them. */
+/**
+ * One name for three things: the kind of link from an order to a record that it freezes, the kind of entry on that
+ * record, and the step that adds the entry.
+ */
 const freeze = "freeze";
 /** The steps that end an order. */
 const endings = ["set-aside", "satisfy", "expire"];
@@ -78,7 +81,7 @@ function ordered(step: Step, { register, number }: RecordState, what: Omit<Order
   return { ...what, order: { number: step.record, register, records: [number], changes, lifts: [] } };
 }
 
-/** The mark by which a freeze names its order. */
+/** The hash by which a freeze entry refers to its order. */
 function markOf(register: string, number: string): Hash {
   return encodeHex(sha256(encodeUtf8(recordSubject(register, number))));
 }

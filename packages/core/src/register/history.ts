@@ -27,13 +27,13 @@ import { closedSubject } from "./subject.ts";
 export interface History {
   /** The notary's earlier keys, each with the proof of the entry that replaced it. */
   readonly keys: readonly { readonly key: Uint8Array; readonly proof: Uint8Array }[];
-  /** Those that the steps name or were registered under, the oldest first, each with its proof file. */
+  /** The rule files that the steps name or were registered under, oldest first, each with its proof file. */
   readonly rules: readonly { readonly text: string; readonly proof: Uint8Array }[];
   /** Registered steps in the order of the log's entries: of the record, and of its predecessors. */
   readonly steps: readonly { readonly step: Uint8Array; readonly proof: Uint8Array }[];
   /** The values behind the steps' hashes, as far as the extract's reader may see them. */
   readonly values: readonly { readonly salt: Uint8Array; readonly field: string; readonly value: string }[];
-  /** What lawful orders have erased of them, each with the proof of its entry. */
+  /** The erasures of such values by lawful order, each with the proof of its log entry. */
   readonly erasures?: readonly { readonly erasure: Uint8Array; readonly proof: Uint8Array }[] | undefined;
   /** An anchor that proves that the ledger holds this version of the record. */
   readonly ledger?: Uint8Array | undefined;
@@ -206,7 +206,9 @@ async function readKeys(
   return isOwn;
 }
 
-/** When a key replaces a name, the name is still known by its hash. */
+/**
+ * Records which party replaced which, so that a party that was given a key can still be shown under its earlier name.
+ */
 function noteReplaced({ name, change }: Step, files: readonly Rules[], replaced: Map<Party, Party>): void {
   if (!files.some(({ steps }) => steps[name]?.replaces === true)) return;
   for (const one of change) if (one.verb === "move") replaced.set(one.to.party, one.from.party);

@@ -10,7 +10,7 @@ import { charges, type Entry, type Party, partiesOf, type RecordState } from "./
 import type { Rules } from "./rules.ts";
 import { compare } from "./share.ts";
 
-/** Records before the step, each with all that follow from it. */
+/** Pairs each record before the step with the records that continue it after the step. */
 function successions({ before, record, opened }: Outcome): [RecordState, readonly RecordState[]][] {
   if (opened.length > 0) return before.map((one) => [one, opened]);
   return before.map((one) => [one, one.number === record.number ? [record] : []]);

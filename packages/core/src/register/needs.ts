@@ -121,7 +121,7 @@ function isMet(signing: Signing, word: string): boolean {
   return !rules.apart.includes(word) && inOffice(signing, word).length > 0;
 }
 
-/** Those who have signed and hold that office, or an entry of that kind. */
+/** The signers who hold the office named `word`, or an entry of the kind named `word`. */
 function inOffice({ rules, step, outcome, signed }: Signing, word: string): Party[] {
   const { before, record, ended } = outcome;
   const office = rules.officials[word === "order" ? "court" : word];

@@ -12,9 +12,13 @@ import { readApproval, type WrittenApproval, writeApproval } from "./written-app
 
 /** Seconds for which a new pass is made. */
 export const passSeconds: number = 30 * 60;
-/** Seconds of remaining validity that a notary accepts; the difference allows for clocks that are wrong. */
+/**
+ * The longest remaining validity that a notary accepts, in seconds. It exceeds `passSeconds` to allow for wrong clocks.
+ */
 const longestPass = 2 * 3600;
-/** One passkey signature fits two keys, and a new device cannot tell which is its own. */
+/**
+ * Two candidate keys can be recovered from one passkey signature, and a new device does not know which is the real one.
+ */
 const maxSigners = 2;
 
 /**

@@ -13,9 +13,10 @@ export function findStops(signing: Signing): Missing[] {
     entries.flatMap((entry): Missing[] => {
       const { stops = [], unless } = rules.entries[entry.kind] ?? {};
       if (stops !== "all" && !stops.includes(step.name)) return [];
-      // The step that ends an entry decides who must approve; but only a court ends what a court ordered.
+      // An entry does not block the step that ends it; that step's rule says who must approve. The exception is an
+      // entry that only a court order can lift.
       if (unless !== "order" && outcome.ended.some(({ id }) => id === entry.id)) return [];
-      // An order that is silent on a restriction does not lift it.
+      // An order lifts a restriction only if it names it.
       const isLifted = lifts.includes(entry.id) || (step.ledger === undefined && order?.order.lifts.includes(entry.id));
       if ((isOrdered && unless === "order") || isLifted) return [];
       if (unless === "holder" && entry.party !== undefined && signed.has(entry.party)) return [];
@@ -49,7 +50,7 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
   if (rule.urgent) return undefined;
   const reserved = reservations(signing).filter((entry) => isFor(signing, entry));
   const position = Math.min(step.at.number, ...reserved.map(arrivalOf));
-  // An application must not block the step that it is waiting for.
+  // An earlier application does not delay the step that ends the entry which blocks that application.
   const isFreed = ({ name }: Step): boolean =>
     outcome.ended.some(({ kind }) => {
       const { stops = [] } = rules.entries[kind] ?? {};

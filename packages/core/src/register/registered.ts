@@ -24,9 +24,9 @@ export interface RegisteredStep {
 
 export interface RegisteredOrder {
   readonly order: Order;
-  /** Approvals of the order or, with `by`, of that step. */
+  /** Approvals of the order or, if `by` is set, of the step in `by`. */
   readonly approvals: readonly Approval[];
-  /** The step of the court's own register that asks for it (`orderedBy`), as it was signed. */
+  /** The step in the court's register that made this order (see `orderedBy`), as it was signed. */
   readonly by?: Uint8Array | undefined;
 }
 

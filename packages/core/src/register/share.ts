@@ -68,7 +68,7 @@ function divisor(a: bigint, b: bigint): bigint {
   return large;
 }
 
-/** Nearly all shares are of small numbers, which take a tenth of the time. */
+/** A fast path: nearly all shares consist of small numbers, for which this takes a tenth of the time. */
 function smallDivisor(a: number, b: number): number {
   let [large, small] = [a, b];
   while (small !== 0) [large, small] = [small, large % small];

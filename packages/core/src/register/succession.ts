@@ -126,8 +126,8 @@ function checkLand({ rules, step, others, before }: Succession, opened: readonly
 }
 
 /**
- * Within a thousandth, and at least a square metre: surveys round. Land that was never measured rests on the surveyor's
- * word alone.
+ * The total areas may differ by a thousandth or by one square metre, whichever is more, because surveys round. If an
+ * old parcel has no recorded area, any new area is accepted.
  */
 function isSameArea(had: readonly Parcel[], given: readonly Parcel[]): boolean {
   if (had.some(({ area }) => area === undefined)) return true;

@@ -7,7 +7,7 @@ import { checkInstrument, type Decision, findRule, orRefusal, type Question } fr
 import { listMissing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
 
-/** Never `register`. Never throws for an invalid application. */
+/** The answer is never "register". Never throws for an invalid application. */
 export function decideUnexamined({
   rules,
   step,

@@ -4,7 +4,7 @@ import { parseRules } from "./rule-file.ts";
 import { shippedRules } from "./rules/shipped.ts";
 import { logSubjectOf } from "./subject.ts";
 
-test("a rule file from before visibility existed gets the shipped one, and only land is named in the log", () => {
+test("a rule file without visibility gets the shipped default, and only land records are named in the log", () => {
   const subjects = [...shippedRules.values()].map((text) => {
     const earlier = parseRules(JSON.stringify({ ...JSON.parse(text), visibility: undefined }));
     assert.deepEqual(earlier.visibility, parseRules(text).visibility);

@@ -33,11 +33,11 @@ export interface Visibility {
   readonly public: Grants;
   /** Those with a share in the record or an entry on it. */
   readonly recordParties: Grants;
-  /** The values that came with an application, for its parties. They always see the application itself. */
+  /** What an application's parties see of the values submitted with it. They always see the application itself. */
   readonly applicationParties: Grants;
-  /** The role registrar. */
+  /** Users with the role `registrar`. */
   readonly officers: Grants;
-  /** The role auditor. */
+  /** Users with the role `auditor`. */
   readonly auditors: Grants;
   /** The keys that hold each office. */
   readonly offices: Readonly<Record<string, Grants>>;

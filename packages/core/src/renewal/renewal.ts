@@ -12,7 +12,7 @@ import { type Covered, hashFunctions } from "./tree.ts";
 
 /** What is signed and stamped. */
 export interface RenewalHead {
-  /** A later version may know more names than `RenewalHash`. */
+  /** The hash algorithm. A string, since a later version may write names that `RenewalHash` lacks. */
   readonly hash: string;
   readonly root: Uint8Array;
   /** Whole seconds since 1970, by the signers' clock. */
@@ -66,7 +66,7 @@ export function encodeRenewal({ proof, content, path, seal }: Renewal): Uint8Arr
   return encodeCbor([proof, content ?? null, [...path], seal]);
 }
 
-/** The proof file with this renewal replacing its others. They are nested inside it if it covers this exact file. */
+/** Replaces the proof file's renewals with this one. If it covers this exact file, it contains the earlier renewals. */
 export function withRenewal(proof: Uint8Array, renewal: Uint8Array): Uint8Array {
   const statement = parseStatement(proof);
   return withUnprotected(statement, new Map(statement.unprotected).set(label.renewals, [renewal]));

@@ -8,7 +8,7 @@ import { parsePemCertificates } from "../x509/pem.ts";
 export const renewalHashes = ["SHA3-512", "SHA-512"] as const;
 export type RenewalHash = (typeof renewalHashes)[number];
 
-/** In one proof file, those inside others included. */
+/** The most renewals in one proof file, including nested ones. */
 export const maxRenewals = 32;
 
 export interface RenewalRule {
@@ -22,7 +22,7 @@ export interface RenewalRule {
   readonly hash: RenewalHash | undefined;
   /** Whether the file itself must have been hashed again. */
   readonly content: boolean;
-  /** With any, only stamps under these roots need the renewal. With none, every proof does. */
+  /** If roots are listed, only time stamps under them need the renewal. If the list is empty, every proof needs it. */
   readonly weakRoots: readonly Uint8Array[];
 }
 

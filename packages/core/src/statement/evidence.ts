@@ -20,7 +20,7 @@ export interface Evidence {
   readonly history?: Uint8Array;
   /** For a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
-  /** Each has the proof as it was, under newer algorithms (docs/format/renewal.md). */
+  /** Renewals. Each covers an earlier state of the proof with newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];
   /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
   readonly status?: Uint8Array | undefined;

@@ -17,7 +17,10 @@ export function encodeFacts(facts: readonly StatedFact[]): Uint8Array {
   return concatBytes(...facts.flatMap(({ name, value }) => [name, value]));
 }
 
-/** Undefined for anything but a list of facts: logs have accepted any unknown header, and their entries stay readable. */
+/**
+ * Undefined for anything but a list of facts. It does not throw, because logs used to accept any value under an unknown
+ * header, and those entries must stay readable.
+ */
 export function parseFacts(bytes: CborValue | undefined): StatedFact[] | undefined {
   if (!(bytes instanceof Uint8Array) || bytes.length % factLength !== 0) return undefined;
   return Array.from({ length: bytes.length / factLength }, (_, at) => ({
@@ -26,7 +29,7 @@ export function parseFacts(bytes: CborValue | undefined): StatedFact[] | undefin
   }));
 }
 
-/** Undefined for anything but a list of texts, for the same reason. */
+/** Undefined for anything but a list of texts. Like `parseFacts`, it does not throw. */
 export function parseFurtherSubjects(value: CborValue | undefined): string[] | undefined {
   return Array.isArray(value) && value.every((one) => typeof one === "string") ? value : undefined;
 }

@@ -9,7 +9,7 @@ const coseKey = 1;
 
 const made = new WeakMap<PublicKey, CborMap>();
 
-/** Not to be written to: the same key gives the same map. */
+/** The result is cached per key, so callers must not modify it. */
 export function encodeKccs(key: PublicKey): CborMap {
   const known = made.get(key);
   if (known !== undefined) return known;
@@ -19,7 +19,7 @@ export function encodeKccs(key: PublicKey): CborMap {
   return kccs;
 }
 
-/** @throws MALFORMED_KEY, or the given code for what does not lead to a key */
+/** @throws MALFORMED_KEY, or the given code if the value contains no COSE_Key */
 export function parseKccs(kccs: CborValue, code: ErrorCode): PublicKey {
   const confirmation = asMap(asMap(kccs, "The kccs", code).get(claim.cnf), "The kccs's cnf", code);
   return coseKeyFromMap(asMap(confirmation.get(coseKey), "The kccs's key", code));

@@ -2,7 +2,7 @@
 import type { CborValue } from "../cose/cbor.ts";
 
 export interface MapRootClaim {
-  /** Thumbprints of the keys that the notary signs its own events with, or did: 32 bytes each. */
+  /** Thumbprints of the keys that the notary signs or has signed its events with: 32 bytes each. */
   readonly ownKeys: readonly Uint8Array[];
   /** The registers of which every step names its records in the log. */
   readonly registers: readonly string[];
@@ -20,7 +20,10 @@ export function encodeMapRootClaim({ ownKeys, registers, loss }: MapRootClaim): 
   return [[...ownKeys], [...registers], loss === undefined ? null : [loss.index, loss.time]];
 }
 
-/** Undefined for anything else: logs have accepted any unknown header, and their entries stay readable. */
+/**
+ * Undefined for a malformed claim. It does not throw, because logs used to accept any value under an unknown header,
+ * and those entries must stay readable.
+ */
 export function parseMapRootClaim(value: CborValue | undefined): MapRootClaim | undefined {
   if (!Array.isArray(value) || value.length !== 3) return undefined;
   const [ownKeys, registers, loss] = value;

@@ -21,7 +21,7 @@ const understood: ReadonlySet<unknown> = new Set([
   label.recording,
 ]);
 
-/** As `parseSign1`, for a statement or a proof file: the headers that a verifier reads may be critical. */
+/** As `parseSign1`, for a statement or a proof file: `crit` may list the headers that a verifier reads. */
 export function parseEnvelope(bytes: Uint8Array, refusal: ErrorCode = code): Sign1 {
   return parseSign1(bytes, refusal, { understood });
 }
@@ -34,8 +34,8 @@ export interface KeyName {
 }
 
 /**
- * The certificates of the signed header (RFC 9360 §2); undefined without an x5chain. A malformed one has none: logs may
- * hold such entries, which must stay readable.
+ * The certificates of the signed header (RFC 9360 §2); undefined without an x5chain. A malformed x5chain yields no
+ * certificates instead of an error, because logs may hold such entries and they must stay readable.
  */
 export function parseSignedChain(header: CborMap): Uint8Array[] | undefined {
   const value = header.get(label.x5chain);

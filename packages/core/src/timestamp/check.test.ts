@@ -139,7 +139,7 @@ test("a fraction of a second is cut off, and accuracy is in seconds", async () =
   assert.equal(stamp.accuracy, 2.0058);
 });
 
-test("times and accuracies have one form", async () => {
+test("times and accuracies are refused unless they are in canonical form", async () => {
   for (const time of [
     "20260601120000",
     "20260601120000.5+0000",
@@ -358,7 +358,7 @@ test("there is exactly one signer", async () => {
   await refuses("malformed", { signers: (signer) => [signer, signer] });
 });
 
-test("SHA-1 is refused wherever it decides something", async () => {
+test("SHA-1 is refused wherever security depends on it", async () => {
   const sha1 = derSequence(derOid("1.3.14.3.2.26"), derElement(0x05));
   await refuses("weak_algorithm", { imprint: sha1Imprint });
   await refuses("weak_algorithm", { digestAlgorithm: sha1 });
@@ -480,7 +480,7 @@ test("trailing data in a signed attribute is refused", async () => {
   await refuses("malformed", { arrange: (made) => derSorted([...made, attribute]) }, { opensslToo: false });
 });
 
-test("ordering may be stated, also if it is false", async () => {
+test("the ordering field is accepted whether it is true or false", async () => {
   await accepts({ infoRest: [Uint8Array.of(1, 1, 0xff)] });
   await accepts({ infoRest: [Uint8Array.of(1, 1, 0)] });
 });

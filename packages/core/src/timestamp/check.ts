@@ -108,7 +108,7 @@ async function checkSignature(
   scheme: SignatureScheme,
 ): Promise<void> {
   await judging(() => checkKeyLength(authority));
-  // The attributes replace a certificate's signed part: the same check applies.
+  // Reuses the check of certificate signatures, with the signed attributes in place of the certificate's signed part.
   const statement = { ...authority, raw: { ...authority.raw, signed, signature } };
   const isSigned = await isSignedBy(statement, authority, scheme);
   if (isSigned === undefined) throw fault("unsupported_algorithm", "The authority's key cannot be used here.");

@@ -24,7 +24,7 @@ const broken = new Set(["1.3.14.3.2.26", "1.2.840.113549.2.5", "1.2.840.113549.2
 
 export const digestLength: Readonly<Record<DigestName, number>> = { "SHA-256": 32, "SHA-384": 48, "SHA-512": 64 };
 
-/** SHA-1 is here for ESSCertID alone, which has no choice. */
+/** SHA-1 is supported only for ESSCertID, which allows no other hash. */
 export function digestOf(name: DigestName | "SHA-1", data: Uint8Array): Uint8Array {
   if (name === "SHA-256") return sha256(data);
   return (name === "SHA-384" ? sha384 : name === "SHA-512" ? sha512 : sha1)(data);

@@ -15,8 +15,8 @@ export interface Budget {
 }
 
 /**
- * A good token takes two or three, the longest path seven. An attacker can add certificates that all seem to have
- * issued each other.
+ * The limit on signature checks per token. A normal token needs two or three, and the longest path seven. Without a
+ * limit, an attacker could add many certificates that all seem to have issued each other.
  */
 export const mostSignatures = 8;
 

@@ -33,7 +33,7 @@ function code(bytes: Uint8Array): string {
 const status = (...parts: readonly Uint8Array[]): Uint8Array => derSequence(...parts);
 const answer = (...parts: readonly Uint8Array[]): Uint8Array => derSequence(...parts);
 
-test("a grant gives its token, with modifications or without", () => {
+test("a response with the status granted or grantedWithMods yields its token", () => {
   assert.deepEqual(parseTimeStampResponse(answer(status(derInteger(0)), token)), { status: "granted", token });
   const modified = answer(status(derInteger(1), derSequence(derText("other policy"))), token);
   assert.deepEqual(parseTimeStampResponse(modified), { status: "grantedWithMods", token });

@@ -41,7 +41,7 @@ export function parseTimeStampResponse(der: Uint8Array): TimeStampResponse {
     const token = reader.optional(tag.sequence)?.whole;
     reader.end();
     const isGranted = status === "granted" || status === "grantedWithMods";
-    // §2.4.2: there is a token in these two cases and in no other, and a failure in the others only.
+    // §2.4.2: a response has a token exactly if it is granted, and failure information only if it is not.
     if (isGranted !== (token !== undefined) || (isGranted && failure !== undefined))
       throw malformed("The answer is neither a token nor a refusal.");
     if (isGranted && token !== undefined) return { status, token };

@@ -38,7 +38,7 @@ export interface Signer {
 /** §5.1. The version depends on the content, but some authorities write 1 where 3 belongs. */
 const versions = new Set([1, 3, 4, 5]);
 const mostCertificates = 16;
-/** Names in signed attributes lie deeper than any part of a certificate. */
+/** Extra nesting depth, because names in signed attributes are nested deeper than any part of a certificate. */
 const furtherDepth = 8;
 
 /** Throws what `DerReader` throws, and MALFORMED_TIME_STAMP. */

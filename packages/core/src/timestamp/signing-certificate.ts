@@ -1,6 +1,7 @@
 /**
- * The signed attribute that names the signer's certificate: SigningCertificateV2 (RFC 5035 §3, RFC 5816 §2.2.1) or its forerunner
- * SigningCertificate (RFC 2634 §5.4), whose SHA-1 is no weakness here: it would take a second certificate from the authority's CA.
+ * The signed attribute that names the signer's certificate: SigningCertificateV2 (RFC 5035 §3, RFC 5816 §2.2.1) or its
+ * forerunner SigningCertificate (RFC 2634 §5.4), whose use of SHA-1 is safe here: an attack would need a second,
+ * colliding certificate from the authority's CA.
  */
 import { equalBytes } from "../bytes.ts";
 import type { Certificate } from "../x509/certificate.ts";
@@ -29,7 +30,7 @@ export function checkSigningCertificate(
   certificates: readonly Certificate[],
 ): readonly Certificate[] {
   const lists = [parseList(signer, "v1"), parseList(signer, "v2")].filter((list) => list !== undefined);
-  // RFC 3161 §2.4.2 and RFC 5816 §2.2.1: one of the two there must be.
+  // RFC 3161 §2.4.2 and RFC 5816 §2.2.1: at least one of the two attributes must be present.
   if (lists.length === 0) throw fault("signing_certificate", "The signer does not name its certificate.");
   for (const [first] of lists) {
     if (first === undefined || !names(first, certificate))

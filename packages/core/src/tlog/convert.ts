@@ -12,7 +12,10 @@ import type { TlogProof } from "./proof.ts";
 
 const code = "MALFORMED_PROOF_FILE";
 
-/** With the checkpoint that has the most signatures. @throws MALFORMED_*, NOT_FOUND when the proof has no checkpoint */
+/**
+ * Uses the receipt whose checkpoint has the most signatures.
+ * @throws MALFORMED_*, NOT_FOUND when the proof has no checkpoint
+ */
 export function toTlogProof(proofFile: Uint8Array): TlogProof {
   const [best] = receiptsOf(parseEnvelope(proofFile, code))
     .map(parseReceipt)
@@ -28,7 +31,7 @@ export function toTlogProof(proofFile: Uint8Array): TlogProof {
 /**
  * The proof file in `extra`, with the index, path and checkpoint of the other lines in its receipt. So a verdict is
  * about what other tools see, and cosignatures that they added count.
- * @throws MALFORMED_* when it is another application's
+ * @throws MALFORMED_* when `extra` holds another application's data
  */
 export function fromTlogProof({ extra = new Uint8Array(), index, path, checkpoint }: TlogProof): Uint8Array {
   const sign1 = parseEnvelope(extra, code);

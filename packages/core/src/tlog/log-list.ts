@@ -13,7 +13,7 @@ export interface ListedLog {
 
 const header = "logs/v0";
 
-/** The keywords that may follow each; their order is fixed. */
+/** For each keyword, the keywords that may come next. */
 const next: Readonly<Record<string, readonly string[]>> = {
   "": [header],
   [header]: ["vkey"],

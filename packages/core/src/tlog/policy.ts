@@ -14,7 +14,10 @@ import type { Trust } from "../trust.ts";
 import { readLines, refuse } from "./lines.ts";
 
 export interface Policy extends WitnessRule {
-  /** One signature of any is enough. A key's name is its log's origin. Empty if the logs are known otherwise. */
+  /**
+   * The logs' keys; a signature by any one is enough. A key's name is its log's origin. Empty if the policy names no
+   * logs.
+   */
   readonly logs: readonly VerifierKey[];
   /** The addresses that the file gives, by the key's text. */
   readonly urls: ReadonlyMap<string, string>;

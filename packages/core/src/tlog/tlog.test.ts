@@ -45,7 +45,7 @@ const defined = all.map(({ verifierKey: { name, text } }) => `witness ${name} ${
 const policyText = `# two of X, and Y\nlog ${logKey}\n${defined} group\tX 2 x1 x2 x3 \ngroup both all X y  # both\nquorum both\n`;
 const policy = parsePolicy(policyText);
 
-test("groups decide which witnesses are enough, as read, exported, and in a trust file", () => {
+test("witness groups give the same quorum in a parsed policy, an exported policy and a trust file", () => {
   const file = JSON.stringify({ witnesses: policy.witnesses.map(({ text }) => text), quorum: policy.witnessGroup });
   for (const rule of [
     policy,
@@ -65,7 +65,7 @@ test("groups decide which witnesses are enough, as read, exported, and in a trus
     }
 });
 
-test("the verdict waits for every group, and the proven time is that of the last one", async () => {
+test("a proof needs every group's cosignatures, and the last group's time is the proven time", async () => {
   const judged = async (witnesses: NoteSigner[], by = policy) =>
     verify({ proof: await log.proof(1, { witnesses }), digest, trust: withPolicy(log.trust, by) });
   const open = await judged([x1, x2, x3]);
@@ -76,7 +76,7 @@ test("the verdict waits for every group, and the proven time is that of the last
   assert.equal((await judged(all, parsePolicy(`log ${other}\nquorum none`))).verdict, "untrusted");
 });
 
-test("an exported policy has a key once, although a successor has its predecessor's", () => {
+test("an exported policy lists a key only once, even if a successor log shares it with its predecessor", () => {
   const signer = testSigner("EdDSA");
   const logs = ["old", "new"].map((name) => createNoteSigner(name, signer, signatureType.ed25519).verifierKey);
   assert.deepEqual(
@@ -113,7 +113,7 @@ test("a mistake in a policy or a trust file's groups is refused with its locatio
     );
 });
 
-test("an exported proof is the same proof, and is judged by the lines that other tools read", async () => {
+test("an exported .tlog-proof round-trips, and a change to its standard lines changes the verdict", async () => {
   const proof = await log.proof(1, { witnesses: all });
   const text = encodeTlogProof(toTlogProof(proof));
   assert.match(text, /^c2sp\.org\/tlog-proof@v1\nextra \S+\nindex 1\n(\S{44}\n){2}\nlog\.example\.gov\n3\n/);

@@ -1,6 +1,6 @@
 /**
- * BER into DER (X.690 §8.1.3, §8.7.3, §10.1, §10.2). Some authorities wrap what they signed, which is DER, in lengths of other forms.
- * DER comes back as it is.
+ * BER into DER (X.690 §8.1.3, §8.7.3, §10.1, §10.2). Some authorities wrap their signed DER content in elements with
+ * BER length encodings. Input that is already DER is returned unchanged.
  */
 import { concatBytes } from "../bytes.ts";
 import { malformed } from "./der.ts";

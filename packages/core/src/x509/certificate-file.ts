@@ -16,7 +16,7 @@ const signedData = "1.2.840.113549.1.7.2";
  */
 export function parseCertificateFile(bytes: Uint8Array): Uint8Array[] {
   const [first, second = 0] = bytes;
-  // As text this would be "0" followed by a non-ASCII byte.
+  // These two bytes mean DER: a text file is unlikely to begin with "0" and a non-ASCII byte.
   if (first === tag.sequence && second >= 0x80) return parseDer(bytes);
   const text = decodeSavedText(bytes, "replace").replace(/\r\n?/g, "\n");
   const block = /-----BEGIN (PKCS7|CMS)-----([^-]*)-----END \1-----/.exec(text)?.[2];

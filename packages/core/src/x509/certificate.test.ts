@@ -316,7 +316,7 @@ test("bytes of any kind, and certificates cut, stretched and changed, give a cer
   assert.ok(parsed > 1000, `only ${parsed} parsed`); // changed serial numbers, dates, signatures
 });
 
-test("parts of a megabyte are read or refused at once, and with no other error", () => {
+test("megabyte-long fields are quickly parsed or refused as malformed", () => {
   const long = (tag: number, byte: number) => tlv(tag, new Uint8Array(1_000_000).fill(byte));
   const oid = new Uint8Array(1_000_000).fill(0xff, 0, -1);
   refused(build({ spki: sequence(sequence(tlv(0x06, oid)), hex("03020001")) }), "object identifier");

@@ -399,7 +399,7 @@ test("an RSA key that is too long to check quickly is refused", async () => {
   });
 });
 
-test("a leaf whose key does not sign statements is refused", async () => {
+test("a leaf whose key type is not supported for statements is refused", async () => {
   for (const kind of ["RSA 1024", "P-521"] as const) {
     const other = await issue({ subject: "CN=Other", kind, by: root });
     assert.equal(parseCertificate(other.der).publicKey, undefined);

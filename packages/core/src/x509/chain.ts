@@ -72,7 +72,7 @@ export async function checkChain({ chain, roots, at, signs = "statements" }: Che
   );
 }
 
-/** The certificate of that key and each one's issuer after it, out of certificates in any order; none when the key has none. */
+/** Builds the chain for that key from unordered certificates, leaf first; empty if no certificate has the key. */
 export function orderChain(certificates: readonly Certificate[], key: PublicKey): Certificate[] {
   const chain: Certificate[] = [];
   let next = certificates.find(({ publicKey }) => publicKey !== undefined && equalBytes(publicKey.bytes, key.bytes));

@@ -65,7 +65,7 @@ export function derOid(text: string): Uint8Array {
   return derElement(0x06, ...[first * 40n + second, ...rest].map(encodeArc));
 }
 
-// X.690 §8.19.2: seven bits an octet, all but the last marked.
+// X.690 §8.19.2: seven bits per octet; the high bit is set in all but the last.
 function encodeArc(arc: bigint): Uint8Array {
   const octets = [Number(arc & 0x7fn)];
   for (let rest = arc >> 7n; rest > 0n; rest >>= 7n) octets.unshift(Number(rest & 0x7fn) | 0x80);

@@ -98,7 +98,8 @@ function hasKnownStatements(value: Uint8Array): boolean {
 function parseKeyUsage(reader: DerReader): KeyUsage[] {
   const { unused, bytes } = reader.bitString();
   const isSet = (bit: number) => ((bytes[bit >> 3] ?? 0) & (0x80 >> (bit & 7))) !== 0;
-  // X.690 §11.2.2 wants the last bit to be set; AMD's certificates have one more. §4.2.1.3 wants at least one.
+  // X.690 §11.2.2 forbids trailing zero bits, but AMD's certificates have one, so they are accepted. RFC 5280 §4.2.1.3
+  // requires at least one set bit.
   const usages = keyUsages.filter((_, bit) => isSet(bit));
   if (usages.length === 0 || bytes.length * 8 - unused > keyUsages.length)
     throw malformed("The key usage is not a list of its nine bits.");

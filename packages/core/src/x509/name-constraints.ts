@@ -15,7 +15,7 @@ type Names = readonly DerElement[];
 
 /**
  * Checks the names of the certificates below an authority against its constraints.
- * @param below the certificates from the first to the one that the authority issued
+ * @param below the certificates from the leaf up to the one that the authority issued
  * @throws VERIFY_CERTIFICATE name_constraints, MALFORMED_CERTIFICATE
  */
 export function checkNameConstraints(authority: Certificate, below: readonly Certificate[]): void {

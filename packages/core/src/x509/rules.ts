@@ -23,7 +23,7 @@ export type ChainFault =
   | "name_constraints"
   | "critical_extension";
 
-/** Certificates from the first to the root: more are refused. */
+/** The most certificates on a path, from the leaf to the root. */
 export const longestPath = 8;
 const rsaBits = { least: 2048, most: 8192 } as const;
 /**

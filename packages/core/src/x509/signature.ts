@@ -48,7 +48,7 @@ export function parseSignatureScheme(algorithm: Uint8Array): SignatureScheme | "
   return reader.atEnd ? scheme : "unsupported";
 }
 
-// RFC 4055 §3.1. The defaults are SHA-1's, so for SHA-2 the first two parameters are there.
+// RFC 4055 §3.1. Omitted parameters default to SHA-1, so a SHA-2 signature always states the first two.
 function parsePss(reader: DerReader): SignatureScheme | "weak" | "unsupported" {
   if (reader.atEnd) return "weak";
   const parameters = reader.inside();

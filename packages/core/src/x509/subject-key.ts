@@ -7,9 +7,11 @@ import { type DerElement, DerReader, malformed, tag } from "./der.ts";
 import { derBits, derNull, derOid, derSequence } from "./der-writer.ts";
 
 export interface SubjectKey {
-  /** `RSA-PSS` keys make no other signatures (RFC 4055 §1.2). */
+  /** An `RSA-PSS` key may be used only for PSS signatures (RFC 4055 §1.2). */
   readonly kind: "P-256" | "P-384" | "P-521" | "Ed25519" | "RSA" | "RSA-PSS" | "other";
-  /** SubjectPublicKeyInfo, DER; that of an `RSA-PSS` key as of any other RSA key, since runtimes import no other. */
+  /**
+   * SubjectPublicKeyInfo, DER; an `RSA-PSS` key is rewritten as a plain RSA key, the only form that runtimes import.
+   */
   readonly spki: Uint8Array;
   /** For the kinds that sign statements: P-256, P-384, Ed25519, and `RSA` as `rsaPublicKey` takes it. */
   readonly publicKey: PublicKey | undefined;
@@ -25,7 +27,9 @@ const kinds = new Map<string, SubjectKey["kind"]>([
   ["300d06092a864886f70d0101010500", "RSA"],
 ]);
 
-/** Its parameters would narrow the digest and the salt (RFC 4055 §3.1): a signature names its own. */
+/**
+ * The key's parameters, which may restrict digest and salt (RFC 4055 §3.1), are ignored: each signature states its own.
+ */
 const rsassaPss = "1.2.840.113549.1.1.10";
 const rsaEncryption = derSequence(derOid("1.2.840.113549.1.1.1"), derNull);
 

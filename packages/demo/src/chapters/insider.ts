@@ -9,7 +9,7 @@ import type { Chapter } from "./chapter.ts";
 export interface InsiderView {
   readonly record: string;
   readonly address: string;
-  /** The owner as the row has it, read from the file past the notary. */
+  /** The owner stored in the row, read directly from the database file, bypassing the notary. */
   readonly stored: { readonly party: string; readonly name: string | undefined };
   readonly isEdited: boolean;
   readonly owner: string;

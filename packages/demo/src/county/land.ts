@@ -14,7 +14,7 @@ export const mariasHouse: Parcel = parcelAt("303 River Street");
 export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
 export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
 const awaitingRegistrar = [parcelAt("404 Hill Road"), parcelAt("405 Quarry Road"), parcelAt("106 Orchard Street")];
-/** Those of the other sales are only named by their hashes. */
+/** How many deeds are saved as files. For the other sales only the deed's hash is registered. */
 const storedDeeds = 5;
 
 interface Office {

@@ -47,7 +47,7 @@ const familyNames = `Abbott Baptiste Castillo Dubois Eriksen Farah Greene Haddad
   /\s+/,
 );
 
-/** Another name for each number below 667: the lengths of the two lists have no common divisor. */
+/** Each number below 667 gets a different name, because the lengths of the two lists have no common divisor. */
 export function nameOf(number: number): string {
   return `${givenNames[number % givenNames.length]} ${familyNames[(number * 7) % familyNames.length]}`;
 }

@@ -5,13 +5,13 @@ import { pipeline } from "node:stream/promises";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { notaryStopped } from "../stage/stage.ts";
 
-/** The style sheet shows the part in the page's language. */
+/** The style sheet shows only the paragraph in the page's language. */
 const banner = `<aside class="demo-banner" aria-label="Demo">
 <p lang="en"><strong>Demo</strong> An invented county, on this computer alone. <a href="/tour">Back to the tour</a></p>
 <p lang="es"><strong>Demo</strong> Un condado inventado, solo en este equipo. <a href="/tour">Volver al recorrido</a></p>
 </aside>`;
 const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';
-/** Not the global one, which may use a proxy. */
+/** A separate agent, because the global one may use a proxy. */
 const agent = new Agent({ keepAlive: true });
 
 /** @throws UNAVAILABLE_SERVER when the notary stops before it answers */
@@ -24,7 +24,7 @@ export async function forward(request: IncomingMessage, response: ServerResponse
     request.pipe(sent);
   });
   const { connection: _, "keep-alive": __, ...kept } = answer.headers;
-  // Below /v1/ HTML is somebody's stored record.
+  // HTML below /v1/ is a user's stored file, so it gets no banner.
   const isPage = kept["content-type"]?.startsWith("text/html") && method !== "HEAD" && !path.startsWith("/v1/");
   if (!isPage) return pipeline(answer, response.writeHead(answer.statusCode ?? 502, kept));
   const { "content-encoding": coding, "content-length": ___, etag: ____, ...rest } = kept;

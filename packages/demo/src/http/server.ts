@@ -17,11 +17,11 @@ export interface FrontServer extends Disposable {
   readonly port: number;
   /** @param notary gives its address; undefined while it is stopped */
   forwardTo(notary: () => string | undefined): void;
-  /** Until then the tour's requests wait. */
+  /** Sets the handler of the tour's API. Requests wait until this is called. */
   answerWith(answer: Api["answer"]): void;
 }
 
-/** Not the notary's 8080, where commands go unless they are told otherwise. */
+/** Differs from the notary's default port, 8080, so that commands do not reach the demo by accident. */
 const usualPort = 8090;
 /** Written by `build.ts`. */
 const pageFolder = new URL("../../dist/", import.meta.url);

@@ -114,7 +114,7 @@ export function County(): VNode {
   );
 }
 
-/** The colours take an export of the whole register, so they are read again only when they can be seen. */
+/** Colouring the map needs an export of the whole register, so it is reloaded only while the map is on screen. */
 function useChangesInSight(element: RefObject<HTMLElement | null>): number {
   const { changes } = useTour();
   const [seen, setSeen] = useState(changes);
@@ -132,7 +132,7 @@ interface DrawingProps {
   choose(number: string): void;
 }
 
-/** For the pointer. The list beside it does the same for keyboards and screen readers. */
+/** The map for mouse and touch. The list beside it offers the same choices to keyboards and screen readers. */
 function Drawing({ map, chosen, choose }: DrawingProps): VNode {
   const words = useWords({ en, es });
   const { size, parcels, marks, river, park, bridges, streets } = map;

@@ -47,7 +47,8 @@ export function Explore(): VNode {
   async function open(path: string): Promise<void> {
     try {
       const { link } = await ask<{ link: string }>("sign-in", "POST");
-      // The session's cookie is for the name by which this page was opened.
+      // Only the link's path is used, so that the session cookie is set for the host name that this page was opened
+      // with.
       const { pathname, search } = new URL(link);
       await fetch(pathname + search, { redirect: "manual" });
       location.assign(path);

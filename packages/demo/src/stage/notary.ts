@@ -55,7 +55,7 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
       agency: { name: "Larkspur County" },
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
       anchoring: [ledger],
-      endPendingApplications: true, // the next start may get another port
+      endPendingApplications: true, // allows a restart on another port
       stopTimeout: 1000,
     });
     starting.defer(server.close);

@@ -8,7 +8,7 @@ import type { DemoNotary } from "./notary.ts";
 import type { Ran } from "./protocol.ts";
 import { commandLine } from "./scripts.ts";
 
-/** A line for a shell in the demo's folder, and the same without a shell. */
+/** A command line: its text for a shell in the demo's folder, and a function that does the same without a shell. */
 export interface Line {
   readonly text: string;
   run(): Promise<Ran>;

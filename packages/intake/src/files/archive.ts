@@ -26,7 +26,8 @@ export function openArchive(bytes: Uint8Array): Archive {
   return {
     names: files.map(({ name }) => name).filter((name) => !/\/$|(^|\/)(__MACOSX\/|\._)/.test(name)),
     unpack(names) {
-      // No file is unpacked beyond its declared size, so one that lies about it fails its checksum.
+      // The declared sizes can be relied on: no file is unpacked beyond its declared size, and a truncated one fails
+      // its checksum.
       const wanted = files.filter(({ name }) => names.includes(name));
       const total = wanted.reduce((sum, { size, originalSize }) => sum + Math.max(size, originalSize), 0);
       if (total > mostUnpacked) throw tooLarge(`unpacks to more than ${mostUnpacked / 1e6} MB`);

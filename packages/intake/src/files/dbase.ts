@@ -64,7 +64,7 @@ function textOf(type: string, text: string): string {
   return text === "" || Number.isNaN(Number(text)) ? text : String(Number(Number(text).toPrecision(15)));
 }
 
-/** By the header's language driver. */
+/** Code pages by the "language driver" byte of the dBASE header. */
 const drivers: Readonly<Record<number, string>> = { 3: "1252", 19: "932", 87: "1252", 88: "1252", 89: "1252", 200: "1250", 201: "1251" }; // biome-ignore format: a table
 const asianPages: Readonly<Record<string, string>> = { 932: "shift_jis", 936: "gbk", 949: "euc-kr", 950: "big5" };
 

@@ -3,7 +3,7 @@ import { isAttestryError } from "@attestry/core";
 import type { Table } from "../table/table.ts";
 import { chooseOne, damaged, unreadKind } from "./kinds.ts";
 
-/** SQLite, which Node has and a browser must load. */
+/** A SQLite database. The caller supplies it, since Node has SQLite built in but a browser must load it. */
 export interface Database {
   /** Integers are bigints. */
   rows(sql: string): Iterable<readonly unknown[]>;
@@ -26,7 +26,7 @@ export async function readGeoPackage(bytes: Uint8Array, open: OpenDatabase, laye
 
 function readLayer({ rows: select }: Database, named: string | undefined): Table {
   const firsts = (sql: string): string[] => Array.from(select(sql), ([value]) => String(value));
-  // Views are never read: they are programs, which need not end.
+  // Views are never read, because a view is a query that may never finish.
   const tables = firsts("SELECT name FROM sqlite_master WHERE type = 'table'");
   if (!["gpkg_contents", "gpkg_spatial_ref_sys"].every((name) => tables.includes(name)))
     throw unreadKind("an SQLite database, but not a GeoPackage");
@@ -39,7 +39,7 @@ function readLayer({ rows: select }: Database, named: string | undefined): Table
     FROM gpkg_geometry_columns LEFT JOIN gpkg_spatial_ref_sys USING (srs_id)`;
   const [, shape, authority, code, definition] =
     (tables.includes("gpkg_geometry_columns") && [...select(systems)].find(([name]) => name === layer)) || [];
-  // "fid" only counts the rows.
+  // The column "fid" is only a row number.
   const described = [...select(`PRAGMA table_info(${quote(layer)})`)].filter(
     ([, name]) => name !== shape && name !== "fid",
   );

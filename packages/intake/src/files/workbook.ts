@@ -46,7 +46,8 @@ function textOf(value: unknown): string {
   if (value === null || value === undefined) return "";
   if (value instanceof Date) return (value.toJSON() ?? "").replace(/(T00:00:00)?\.\d+Z$/, "").replace("T", " ");
   if (typeof value !== "object") return String(value);
-  // Spreadsheets keep 15 digits. A longer number has lost its last ones, and must not look whole.
+  // Spreadsheets store 15 digits. A longer number has lost its last digits, so it is written with an exponent to show
+  // that it is not exact.
   const number = Number(Number((value as Numeral).digits).toPrecision(15));
   return Math.abs(number) < 1e15 ? String(number) : number.toExponential().toUpperCase();
 }

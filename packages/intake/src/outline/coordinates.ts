@@ -14,7 +14,7 @@ export interface Conversion {
 export async function conversionFrom(crs: string): Promise<Conversion> {
   const [, code] =
     /^(?:.*EPSG[:/][\d.]*[:/]|EPSG:)?(\d+)$/i.exec(crs) ?? /AUTHORITY\["EPSG","(\d+)"\]\]$/.exec(crs) ?? [];
-  // The list knows the shifts of datums, which the files' own definitions mostly leave out.
+  // The EPSG list is preferred, because it includes datum shifts, which most files' definitions omit.
   const listed = code === undefined ? undefined : (await import("proj4-list")).default[`EPSG:${code}`]?.[1];
   try {
     const from = new proj4.Proj(listed ?? crs);

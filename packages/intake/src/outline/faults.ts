@@ -2,7 +2,7 @@
 import Flatbush from "flatbush";
 import type { Point, Polygon } from "./polygons.ts";
 
-/** Meters by which a line must pass another, or lie inside another outline. */
+/** In meters: how far an edge must cross another edge, or reach into another outline, to count as a fault. */
 const tolerance = { crossed: 0.01, overlap: 0.25 };
 const metersPerDegree = 111_320;
 
@@ -17,7 +17,7 @@ type Edge = readonly [from: Point, to: Point];
 type Box = [west: number, south: number, east: number, north: number];
 
 /**
- * An outline is named once for overlaps, with an earlier one that it overlaps.
+ * Each outline is reported at most once for overlapping, together with one earlier outline that it overlaps.
  * @param outlineAt is called again and again, so that not all outlines are in memory at once
  */
 export function findFaults(count: number, outlineAt: (at: number) => readonly Polygon[], inDegrees: boolean): Fault[] {
@@ -64,7 +64,10 @@ function overlap(a: readonly Edge[], b: readonly Edge[]): boolean {
   return reachesInto(a, b) || reachesInto(b, a) || anyCross(a, b, tolerance.overlap);
 }
 
-/** Tries the corners, the middle of each side, and for outlines that are the same, a point within. */
+/**
+ * Whether outline `a` reaches into `b`. Tests its corners, the middle of each side, and one interior point, which
+ * detects identical outlines.
+ */
 function reachesInto(a: readonly Edge[], b: readonly Edge[]): boolean {
   const isWithin = (point: Point): boolean =>
     crossingsAt(point[1], b).filter((x) => x > point[0]).length % 2 === 1 &&

@@ -50,7 +50,10 @@ export function joinParcels(owners: Table, parcels: Table, on: string | undefine
   return { table, unowned: rest.map((row) => ({ row: row.row, number: keyOf(row, right) })) };
 }
 
-/** A parcel may be drawn in several parts. Where their values differ, all are kept, so that none passes for the whole. */
+/**
+ * A parcel may be drawn in several parts. If their values differ, all are kept, so that one part's value is not
+ * mistaken for the whole parcel's.
+ */
 function cellOf(parts: readonly Row[], at: number, name: string): string {
   const values = [...new Set(parts.map(({ cells }) => cells[at]?.trim() ?? ""))].filter((value) => value !== "");
   if (values.length < 2) return values[0] ?? "";

@@ -144,7 +144,10 @@ export function readerOf(table: Table, source: Source | undefined): ((cells: rea
       .join(" ");
 }
 
-/** Turns a source into a date source if it is a single column with only dates. @param isDate whatever it has */
+/**
+ * Turns a source into a date source if it is a single column with only dates.
+ * @param isDate treat the column as dates whatever its cells contain
+ */
 export function asDays(table: Table, source: Source, isDate = false): Source {
   if ("text" in source || "date" in source || source.length !== 1) return source;
   const [date = ""] = source;

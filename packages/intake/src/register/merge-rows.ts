@@ -90,7 +90,10 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
   });
 }
 
-/** A title often has its holders once for each parcel, or for each entry. The rows of one of those then give them. */
+/**
+ * Tables often repeat a title's holders for each parcel or each entry. In that case only the rows of the first parcel
+ * or entry are returned.
+ */
 function withoutRepeats(rows: readonly ReadRow[]): readonly ReadRow[] {
   const keys = [({ parcel }: ReadRow) => parcel?.number, ({ entry }: ReadRow) => JSON.stringify(entry)];
   return keys.reduce((left, key) => {

@@ -15,7 +15,10 @@ export function furtherHolderColumns({ columns }: Table, holder: readonly string
 
 type Named = Readonly<Record<string, readonly string[] | { readonly text: string }>>;
 
-/** Members of a mapping. Those of an entry apply only beside the column `entry`, or a lender's. */
+/**
+ * The mapping for these columns. Columns with an entry's details are mapped only if there is also a column `entry` or a
+ * lender column.
+ */
 export function namedColumns(columns: readonly string[]): Named {
   const find = (member: string, ...names: string[]): Named => {
     const column = columns.find((one) => [member.toLowerCase(), ...names].includes(plainName(one)));

@@ -37,7 +37,7 @@ test("an area is converted to square meters from any unit and with any decimal m
   assert.match(String(area("5 miles")), /not a number of square meters/);
 });
 
-test("an area is proposed with the column of its unit, and without one only where its name says square meters", () => {
+test("an area column is proposed together with its unit column, and not at all if its unit is unknown", () => {
   const table = tableOf("PARCEL_NUM,DEED_AREA,DEED_AREA_UNIT,Shape_STArea\n02-022-003,0.72,AC,26636.07\n");
   assert.deepEqual(proposeMapping(table).area, ["DEED_AREA", "DEED_AREA_UNIT"]);
   assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
@@ -83,7 +83,7 @@ test("dates are stored in one format, and an ambiguous order of day and month is
   );
 });
 
-test("the end of an entry is read as a day, also where the mapping only names its column", () => {
+test("an entry's expiry is parsed as a date even if the mapping does not mark its column as dates", () => {
   const mapping = { number: ["no"], holder: ["who"], entry: { text: "lease" }, until: ["ends"] };
   const endOf = (cell: string) =>
     gatherRecords(tableOf(`no;who;ends\n1;Ana;${cell}\n`), mapping).records[0]?.record.entries?.[0]?.until;

@@ -38,7 +38,8 @@ export function ownColumns(fields: Iterable<string>): string[] {
 
 /** Undefined when it is another table. */
 export function ownMapping(table: Table): Mapping | undefined {
-  // GeoJSON leaves out what is empty everywhere; tables of earlier versions have no currencies.
+  // A GeoJSON export omits columns that are empty in every row, and exports of earlier versions have no currency
+  // column.
   const all = Object.values(columns).filter((name) => name !== columns.currency);
   const needed: Column[] = table.separator === undefined && table.format === undefined ? ["number", "state"] : all;
   if (!needed.every((name) => table.columns.includes(name))) return undefined;

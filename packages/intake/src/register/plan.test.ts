@@ -48,7 +48,7 @@ const titles = (...outlines: string[]): string =>
 const box = (x: number, y: number, width = 10, height = 10): string =>
   `POLYGON ((${x} ${y},${x + width} ${y},${x + width} ${y + height},${x} ${y + height},${x} ${y}))`;
 
-test("a workbook of owners joins parcels in feet, in every format, to the same titles in degrees", async () => {
+test("joining owners to parcels measured in feet gives the same titles, in degrees, in every format", async () => {
   const drawn = /"(.*)"/.exec(sample("parcels.csv").toString())?.[1];
   for (const name of ["parcels.csv", "shapefile.zip", "geopackage.zip", "geojson.zip"]) {
     const { records, refused, warnings } = await plan(sample("owners.xlsx"), {
@@ -81,7 +81,7 @@ test("a workbook of owners joins parcels in feet, in every format, to the same t
   }
 });
 
-test("a shapefile's deleted rows are left out, and its numbers and letters are never guessed", async () => {
+test("a shapefile's deleted rows are left out, and its encoding and coordinate system are never guessed", async () => {
   const mapping = { number: ["APN"], holder: { text: "Al" }, area: ["ACRES"], fields: { outline: ["geometry"] } };
   const header = (dbf: Uint8Array): number => Buffer.from(dbf).readUint16LE(8);
   const deleted = await plan(edited("shapefile.zip", { "parcels.dbf": (dbf) => dbf.with(header(dbf), 0x2a) }), {
@@ -98,7 +98,7 @@ test("a shapefile's deleted rows are left out, and its numbers and letters are n
   assert.equal((await plan(bare, { mapping, crs: "EPSG:2272" })).records.length, 5);
 });
 
-test("outlines are stored in degrees or in the office's own meters, and those of one title together", async () => {
+test("outlines are stored in degrees or in local meters, and the outlines of one title are merged", async () => {
   const outlineOf = async (text: string, crs?: string): Promise<string[][]> =>
     cornersOf((await plan(text, crs === undefined ? {} : { crs })).records[0]?.record.fields?.["outline"]);
   const bern = box(2_600_000, 1_200_000);
@@ -146,7 +146,7 @@ test("overlaps and crossed outlines are warned of; shared borders, slivers and e
   }
 });
 
-test("a file that cannot be imported is named for what it is, with the cure", async () => {
+test("a file that cannot be imported gets an error that names its type and what to do", async () => {
   const zip = (...names: string[]): Uint8Array =>
     zipSync(Object.fromEntries(names.map((name) => [name, strToU8("a,b")])));
   const claiming = (size: number, level: 0 | 9): Uint8Array => {

@@ -170,7 +170,7 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     const about = { name: name(cells), key: key(cells), until: until(cells), text: words(cells) };
     const [what, sum] = [kind(cells), amount(cells)];
     const isNone = sum === "" && Object.values(about).every((one) => one === "");
-    // A constant kind does not apply to rows without such an entry.
+    // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
     if (what === "" && !isNone)
       throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
     if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;

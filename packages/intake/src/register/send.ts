@@ -9,7 +9,7 @@ const batchSize = 4_000_000;
 export interface Outcome {
   readonly imported: number;
   readonly unchanged: number;
-  /** By the notary or before, in the order of the rows. */
+  /** Rows refused by the notary or before sending, in row order. */
   readonly refused: readonly RefusedRow[];
 }
 

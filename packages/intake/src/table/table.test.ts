@@ -129,7 +129,7 @@ function officeFile(t: TestContext, name: string): Uint8Array | undefined {
   return undefined;
 }
 
-test("Iceland's list of places", (t) => {
+test("Iceland's list of places is read, with its separator detected", (t) => {
   const bytes = officeFile(t, "is-stadfang.dsv");
   if (bytes === undefined) return;
   const table = readTable(bytes, { wanted: [] });
@@ -147,7 +147,7 @@ test("Iceland's list of places", (t) => {
   });
 });
 
-test("Berlin's addresses, in an older code page", (t) => {
+test("Berlin's addresses are read once their legacy code page is named", (t) => {
   const bytes = officeFile(t, "de-berlin-hauskoordinaten.txt");
   if (bytes === undefined) return;
   assert.throws(() => readTable(bytes, { wanted: [] }), /Otto-Braun-Straße/);
@@ -165,7 +165,7 @@ test("outlines without a number are not imported as titles", (t) => {
   assert.ok(refused.every(({ why }) => why === "it has no number"));
 });
 
-test("parcels as GeoJSON, with their outlines", (t) => {
+test("parcels in GeoJSON are read with their outlines", (t) => {
   const bytes = officeFile(t, "us-pa-bucks-parcels.geojson");
   if (bytes === undefined) return;
   const table = readTable(bytes, { wanted: [] });

@@ -161,7 +161,10 @@ function headOf(lines: readonly Row[], wanted: readonly string[]): number {
   );
 }
 
-/** Returns a function that says why a row has more cells than the header, which shifts those after an unquoted separator. */
+/**
+ * Returns a function that gives the error text for a row with more cells than the header. Such a row is refused,
+ * because an unquoted separator shifts all later cells.
+ */
 export function surplusOf({ columns, rows, separator }: Table): (cells: readonly string[]) => string | undefined {
   const named = columns.findLastIndex((column) => column !== "") + 1;
   // Some programs end every row but the header with a separator.

@@ -53,7 +53,10 @@ export interface Bridge {
   readNetwork(): Promise<CordaNetwork>;
   /** @param key the log's, as in `LogSignature`. Without it, the anchors of the CorDapp's version 1 are found. */
   findAnchors(origin: string, size?: number, key?: string): Promise<FoundAnchors>;
-  /** Resolves when the bridge has begun. Only version 1 takes an anchor without a signature. */
+  /**
+   * Resolves when the bridge has started to make the anchor. Only version 1 of the CorDapp accepts an anchor without a
+   * signature.
+   */
   beginAnchor(target: AnchorTarget, signed?: LogSignature): Promise<void>;
 }
 

@@ -14,7 +14,7 @@ export interface ConnectOptions {
 }
 
 /**
- * Checks the chain, and that the contract's code has this version.
+ * Checks the chain id, and that the deployed code is this version's contract.
  * @throws UNAVAILABLE_LEDGER; POLICY_LEDGER with the reason `wrong-chain`, `no-contract` or `other-contract`; USAGE
  *   when the node's address is malformed
  */

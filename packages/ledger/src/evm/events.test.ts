@@ -6,7 +6,7 @@ import type { Rpc, RpcAnswer } from "./rpc.ts";
 const newest = 250_000;
 const blocks = [0, 4999, 5000, 5001, 150_000, 150_001, newest];
 
-/** It refuses as Besu 26.8.0 does (EthGetLogs), and has an event in each of `blocks`. */
+/** A node that refuses ranges above `limit` as Besu 26.8.0 does (EthGetLogs), and has an event in each of `blocks`. */
 function nodeWith(limit: number): Rpc {
   const ask = async (method: string, [filter]: readonly unknown[]): Promise<RpcAnswer> => {
     if (method === "eth_blockNumber") return { result: `0x${newest.toString(16)}` };

@@ -159,7 +159,7 @@ async function crash(chain: Chain): Promise<void> {
   );
 }
 
-test("a decision survives a node's crash before its block, and is made once", async (t) => {
+test("a proposal is executed exactly once, even if the node crashes before mining it", async (t) => {
   const kept = folder();
   const { setting, chain } = await begin(t, {}, { keep: kept });
   const { url, chainId } = chain;
@@ -335,7 +335,7 @@ test("a gap in the account's nonces is filled", async (t) => {
   assert.equal(await nonceOf(chain, setting.account.address), nonce + 2);
 });
 
-test("a nonce gap below a transaction is filled, and the transaction does no harm later", async (t) => {
+test("a nonce gap below a pending anchor is filled, and only one anchor is made", async (t) => {
   const { setting, chain, notary } = await begin(t);
   const { address } = setting.account;
   await chain.control("evm_setAutomine", false);
@@ -420,7 +420,7 @@ for (const moment of ["stored", "sent"]) {
   });
 }
 
-test("a checkpoint that comes too late is skipped for the next one", async (t) => {
+test("an anchor overtaken by a larger one is marked as lost, and the next checkpoint is anchored", async (t) => {
   const { setting, chain, notary } = await begin(t);
   await chain.control("evm_setAutomine", false);
   notary.size = 5;

@@ -10,8 +10,8 @@ export interface Fee {
 }
 
 /**
- * A fee for one of the next blocks: twice the base fee, which is enough for six full blocks, and the usual tip.
- * @param broke on a chain without fees, an account without funds offers nothing
+ * A fee for one of the next blocks: twice the base fee, which covers its rise over six full blocks, and the usual tip.
+ * @param broke whether the account has no funds; if the base fee is also 0, the fee is 0
  * @throws UNAVAILABLE_LEDGER
  */
 export async function readFee(rpc: Rpc, broke: boolean): Promise<Fee> {

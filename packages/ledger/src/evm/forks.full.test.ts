@@ -9,7 +9,7 @@ import { findFinality } from "./finality.ts";
 import { readHeader } from "./header.ts";
 import type { Rpc } from "./rpc.ts";
 
-// Berlin has no base fee; each later one adds fields to the header.
+// Berlin has no base fee; later forks add fields to the header.
 for (const hardfork of ["berlin", "london", "shanghai", "cancun", "prague", "osaka"]) {
   test(`an anchor is made and proved under the rules of ${hardfork}`, async (t) => {
     const { chain, ledger, signer } = await createSetting(["--hardfork", hardfork]);

@@ -86,7 +86,10 @@ export async function submitAnchor(
   });
 }
 
-/** Blocks. After a deeper reorganization, an anchor can be in a block before the searched ones. */
+/**
+ * How many blocks before its submission the search for an anchor starts. After a deeper reorganization, the search
+ * could miss the anchor's block.
+ */
 const deepestReorganisation = 100;
 
 /**

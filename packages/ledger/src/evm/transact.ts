@@ -58,7 +58,8 @@ export async function transact(sending: Omit<Sending, "save">, pollMs = 500): Pr
       if (receipt !== undefined) return receipt;
       heard = Date.now();
     } catch (error) {
-      // Once sent, it will probably be executed: after an error message the user would send it a second time.
+      // A sent transaction will probably be executed, so a short outage of the node is waited out. An error would make
+      // the user send it a second time.
       const isAway = isAttestryError(error) && error.code === "UNAVAILABLE_LEDGER";
       if (previous === undefined || !isAway || Date.now() - heard > longestAbsence) throw error;
     }

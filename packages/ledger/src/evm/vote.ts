@@ -46,7 +46,8 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   const members = await readContract(at, "getMembers", []);
   const [first, ...approving] = accounts;
   const data = encodeProposal(action);
-  // An id follows from the action and the number of proposals so far: an approval sent ahead is for this action, or fails.
+  // A proposal's id is derived from its action and the number of proposals so far. So an approval that is sent early
+  // either approves this action or fails.
   const answer = await at.rpc.ask("eth_call", [{ from: first.address, to: at.contract, data }, "latest"]);
   const proposal = await sendAhead(call(first, data));
   await broadcast(others, proposal);
@@ -68,7 +69,10 @@ async function propose(at: ContractAt, { action, accounts, others = [] }: Vote):
   return readDecision(at, id);
 }
 
-/** A call that is refused when sent early is retried in order, and then fails with its reason. */
+/**
+ * A refusal of an early approval is ignored: the approval is sent again after the proposal, and any error is reported
+ * then.
+ */
 function ignoreRefusal(error: unknown): undefined {
   if (isAttestryError(error) && error.code === "POLICY_LEDGER") return undefined;
   throw error;

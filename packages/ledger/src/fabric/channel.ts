@@ -155,7 +155,10 @@ export async function readFirstHash(channel: Channel, proofsFrom = 0): Promise<s
   throw refuse("refused", `Block ${proofsFrom} is not a configuration block. ${await adviseOnStart(channel)}`);
 }
 
-/** A peer that joined from a snapshot has no earlier blocks. If it gives none at all, this throws its refusal. */
+/**
+ * Advice for a peer that lacks the starting block, as after joining from a snapshot. If the peer serves no block at
+ * all, its error is thrown.
+ */
 async function adviseOnStart(channel: Channel): Promise<string> {
   const newest = configurationOf(await channel.readBlock(await channel.height()), "UNAVAILABLE_LEDGER");
   return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/fabric.md.`;

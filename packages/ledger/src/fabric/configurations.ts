@@ -55,7 +55,8 @@ async function shorten(all: readonly FabricBlock[]): Promise<FabricBlock[]> {
 async function findFurthest(blocks: readonly FabricBlock[]): Promise<FabricBlock> {
   const [from, ...later] = blocks as [FabricBlock, FabricBlock, ...FabricBlock[]];
   const configuration = parseConfiguration(from);
-  // One Raft orderer vouches for nothing, so the trust file names the one in force, or the first with BFT.
+  // A Raft block is signed by a single orderer, which proves nothing. So the proof skips to the first BFT
+  // configuration, or else to the one in force, and the trust file must name that block.
   if (configuration.consensus !== "BFT")
     return unsigned(later.find((one) => parseConfiguration(one).consensus === "BFT") ?? later.at(-1) ?? later[0]);
   for (const block of later.toReversed()) {

@@ -22,7 +22,7 @@ export interface Caller {
   readonly organisation: string;
   /** PEM */
   readonly certificate: string;
-  /** Anchors are stored by it, so the same checkpoint under a new key is another transaction. */
+  /** Anchors are stored under the log's key, so the same checkpoint under a new key is another transaction. */
   readonly logKey: PublicKey;
 }
 

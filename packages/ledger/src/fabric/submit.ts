@@ -6,7 +6,7 @@ import { findAnchor } from "./position.ts";
 import { type Caller, proposeCall, transactionOf } from "./proposal.ts";
 import { refuse } from "./refusal.ts";
 
-/** The journal, as JSON. Losing it costs a second sending. */
+/** The journal, as JSON. If it is lost, the transaction is just sent again. */
 interface Journal {
   /** The newest transaction. */
   readonly transaction: string;

@@ -7,7 +7,7 @@ import { malformed } from "../reader.ts";
 export interface Chip {
   /** Versions of the firmware's parts, in the order of `parts`. */
   readonly firmware: readonly number[];
-  /** Where REPORTED_TCB has each of them. */
+  /** The byte position of each of those versions in REPORTED_TCB. */
   readonly positions: readonly number[];
   /** Undefined in a VLEK's certificate, which is a cloud provider's and not one chip's. */
   readonly id: Uint8Array | undefined;
@@ -42,7 +42,8 @@ function isComplete(versions: readonly (number | undefined)[]): versions is numb
 }
 
 /**
- * 64 bytes, on Turin 8. Some of AMD's certificates store them raw, others as an octet string with a header of 2 bytes.
+ * Reads the chip's ID: 64 bytes, or 8 on Turin. Some of AMD's certificates store it raw, others as an octet string with
+ * a header of 2 bytes.
  */
 function octets(value: Uint8Array): Uint8Array {
   return value.length % 8 === 2 ? value.subarray(2) : value;

@@ -73,7 +73,8 @@ async function checkRevocations(
 ): Promise<void> {
   const parsed = parseRevocationList(list);
   await checkRevocationList(parsed, chain.at(-1) ?? chain[0], at);
-  // The root revokes the keys that it certified; the serial numbers below those are all 0.
+  // The root's list covers only the certificates that the root issued. The leaf is skipped: its serial number is always
+  // 0.
   const revoked = chain.slice(1).find(({ serialNumber }) => parsed.revoked.has(serialNumber));
   if (revoked === undefined) return;
   throw new AttestryError("VERIFY_EVIDENCE_REVOKED", `AMD has revoked the certificate of ${revoked.subject}.`);

@@ -31,7 +31,8 @@ function readSgx(claims: Claims): Said {
     code: hex(claims, "x-ms-sgx-mrenclave"),
     signer: hex(claims, "x-ms-sgx-mrsigner"),
     isDebug: flag(claims, "x-ms-sgx-is-debuggable"),
-    // For held data, the quote has only the hash; the service has compared them.
+    // If the enclave supplied "enclave held data", the quote has only its hash. The service has checked that the two
+    // match.
     reportData: held === undefined ? bytes(claims, "x-ms-sgx-report-data") : base64(claims, "x-ms-sgx-ehd"),
   };
 }
@@ -60,7 +61,7 @@ function readTdx(claims: Claims): Said {
   };
 }
 
-/** The service's policy has to issue the enclave's claims. */
+/** These claims are in the token only if the service's attestation policy is set up to issue them. */
 function readVbs(claims: Claims): Said {
   return {
     platform: "vbs",

@@ -1,6 +1,7 @@
 /**
- * The HCL report, which the paravisor of an Azure confidential machine stores in the virtual TPM (NV index 0x01400001): the hardware's
- * report, and the runtime data whose hash it signs, with the TPM's attestation key.
+ * The HCL report, which the paravisor of an Azure confidential machine stores in the virtual TPM (NV index 0x01400001):
+ * the hardware's report and the runtime data. The hardware signs the hash of the runtime data, which contains the TPM's
+ * attestation key.
  */
 import { decodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -10,7 +11,7 @@ import { rsaKeyFromJwk } from "./rsa-key.ts";
 
 export interface HclReport {
   readonly platform: "sev-snp" | "tdx";
-  /** 1184 bytes; of a TDX machine a report that only its own processor can check. */
+  /** 1184 bytes. A TDX machine's report can be checked only by the processor that made it. */
   readonly hardwareReport: Uint8Array;
   /** SHA-256 of the runtime data: the first 32 bytes of the hardware report's data. */
   readonly digest: Uint8Array;

@@ -16,7 +16,7 @@ export interface IntelCollateral {
   readonly tcbInfo: Uint8Array;
   readonly tcbInfoSignature: Uint8Array;
   readonly tcbInfoSigners: Uint8Array;
-  /** The same of `enclaveIdentity`, for the quoting enclave. */
+  /** The same three parts for `enclaveIdentity`, which describes the quoting enclave. */
   readonly qeIdentity: Uint8Array;
   readonly qeIdentitySignature: Uint8Array;
   readonly qeIdentitySigners: Uint8Array;
@@ -53,7 +53,7 @@ export interface TcbInfo {
   readonly fmspc: string;
   readonly pceId: string;
   readonly levels: readonly TcbLevel[];
-  /** The known TDX modules by version; the components refer to version 0. */
+  /** The known TDX modules by version. Version 0 has no levels here: the TCB levels' `tdxComponents` rank it. */
   readonly modules: ReadonlyMap<number, Identity & { readonly levels: readonly VersionLevel[] }>;
 }
 

@@ -7,8 +7,9 @@ import type { Machine } from "./pck.ts";
 import type { EnclaveReport, MachineReport } from "./quote.ts";
 
 /**
- * The first level of which the machine has every version, together with those of its quoting enclave and TDX module.
- * @throws VERIFY_EVIDENCE_PLATFORM, VERIFY_EVIDENCE_LEVEL when it is below all of them
+ * The worst of the TCB levels of the machine's firmware, its quoting enclave and its TDX module. For each, the first
+ * listed level whose minimum versions it meets applies.
+ * @throws VERIFY_EVIDENCE_PLATFORM, VERIFY_EVIDENCE_LEVEL when a version is below all listed levels
  */
 export function levelOf(
   machine: Machine,

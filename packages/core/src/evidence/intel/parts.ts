@@ -19,7 +19,7 @@ export function collateralParts(collateral: IntelCollateral): [string, Uint8Arra
   return members.map((member) => [names[member], collateral[member]]);
 }
 
-/** Undefined when there is none of it. @throws MALFORMED_EVIDENCE when there is only some */
+/** Undefined when the bundle has no collateral. @throws MALFORMED_EVIDENCE when the collateral is incomplete */
 export function collateralFrom(parts: EvidenceBundle["parts"]): IntelCollateral | undefined {
   if (members.every((member) => !parts.has(names[member]))) return undefined;
   return Object.fromEntries(

@@ -39,7 +39,7 @@ export interface Quote {
     readonly report: EnclaveReport;
     readonly signed: Uint8Array;
     readonly signature: Uint8Array;
-    /** With the attestation key it hashes to the report's data. */
+    /** The quoting enclave's report data begins with the SHA-256 of the attestation key followed by these bytes. */
     readonly authentication: Uint8Array;
   };
   /** PEM: the machine's certificate, and each one's issuer after it. */

@@ -41,7 +41,7 @@ export function parseTpmQuote(message: Uint8Array, pcrs: Uint8Array): TpmQuote {
   return { data, registers: Object.fromEntries(selected.map((pcr, at) => [`pcr${pcr}`, value(at)])), digest };
 }
 
-/** One bit each, from the lowest bit of the first byte on. */
+/** The numbers of the selected PCRs. The bitmap has one bit per PCR, starting at the lowest bit of the first byte. */
 function selectedPcrs(bits: Uint8Array): number[] {
   return [...bits].flatMap((byte, at) =>
     [0, 1, 2, 3, 4, 5, 6, 7].flatMap((bit) => ((byte >> bit) & 1 ? [at * 8 + bit] : [])),

@@ -46,7 +46,7 @@ export function readMessage(unit: Uint8Array, header: number): Message | undefin
   }
   const signature = fields.get(tag.signature);
   const list = fields.get(tag.hashes)?.subarray(1) ?? new Uint8Array(); // after a byte for the version
-  // It has only certificates, and no later message hashes it.
+  // Such a message carries only certificates, and no later message hashes it.
   if (signature === undefined && (flags & flag.certificate) !== 0) return undefined;
   return {
     covered: (flags & flag.escaped) === 0 ? plain.subarray(0, end) : unit.subarray(0, positionOf(end)),
@@ -76,7 +76,7 @@ function readGeneral(field: Uint8Array | undefined): GroupFacts | undefined {
 
 /**
  * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row reveal that.
- * @returns `positionOf` gives the position in the unit of one in `plain`
+ * @returns `positionOf` converts an offset in `plain` to the offset in `unit`
  */
 function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; positionOf: (at: number) => number } {
   const escapes: number[] = [];

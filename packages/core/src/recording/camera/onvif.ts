@@ -11,12 +11,13 @@ import { isSignedWith } from "../../x509/signature.ts";
 import { type Message, readMessage } from "./onvif-message.ts";
 import type { Video } from "./video.ts";
 
-/** The most slices between two signatures. No camera has more; slices still unsigned by then count as unsigned. */
+/** The most slices between two signatures. No camera has more; past this limit, the oldest slices count as unsigned. */
 const mostOpen = 20_000;
-/** Positions where a group is looked for. */
+/** How many start positions are tried when searching for a group of pictures. */
 const mostTries = 1000;
 /**
- * Limits failed hash comparisons, so that a crafted video cannot take forever. By then thousands of slices are missing.
+ * Limits failed hash comparisons, so that a crafted video cannot take forever. A video reaches the limit only if
+ * thousands of slices are missing.
  */
 const mostInVain = 10_000_000;
 
@@ -129,7 +130,8 @@ function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: 
   const found: Open[] = [];
   const left: Open[] = [];
   const [first = new Uint8Array()] = hashes;
-  // Where a group's first slice was changed, its hash is still in the list, and the others are hashed with that.
+  // If a group's first slice was changed, the list still has its original hash, so the other slices are hashed with
+  // that one.
   const isThere = open.some(({ hash }) => equalBytes(hash, first));
   const other = isThere ? [] : open.map(({ own }) => sha256(concatBytes(first, own)));
   let next = 0;
@@ -148,7 +150,9 @@ function findEach(hashes: readonly Uint8Array[], open: readonly Open[], effort: 
   return { found, missing: hashes.length - found.length, left: [...left, ...open.slice(next)] };
 }
 
-/** The same for a camera that omits the list: then all of the group is there, or none of it counts. */
+/**
+ * As `findEach`, for a camera that omits the list of hashes. The group then matches either completely or not at all.
+ */
 function findGroup(general: Message["general"], open: readonly Open[], effort: WorkBudget): Comparison {
   if (general === undefined) return { found: [], missing: 0, left: [...open] };
   const { count, hash } = general;
@@ -175,7 +179,9 @@ function kindOf(unit: Uint8Array, codec: Video["codec"]): "first" | "slice" | "m
   return type <= 1 ? "slice" : type === 39 || type === 40 ? "message" : undefined;
 }
 
-/** The first bit of a slice says so: H.264 §7.3.3 (the first macroblock is number 0), H.265 §7.3.6.1. */
+/**
+ * A slice's first bit shows whether it begins a frame: H.264 §7.3.3 (its first macroblock is number 0), H.265 §7.3.6.1.
+ */
 function beginsFrame(unit: Uint8Array, codec: Video["codec"]): boolean {
   return ((unit[codec === "H.264" ? 1 : 2] ?? 0) & 128) !== 0;
 }

@@ -5,7 +5,7 @@ import type { Content } from "../content.ts";
 
 export interface Video {
   readonly codec: "H.264" | "H.265";
-  /** Without their lengths; valid until the next one is asked for. */
+  /** The NAL units without their length prefixes. Each is valid only until the next one is read. */
   readonly units: AsyncIterable<Uint8Array>;
 }
 
@@ -17,7 +17,7 @@ interface Extent {
 interface Track {
   readonly id: number;
   readonly codec: Video["codec"];
-  /** Bytes of each unit's length. */
+  /** The size in bytes of the length prefix before each unit. */
   readonly lengthSize: number;
   readonly samples: readonly Extent[];
   readonly defaultSize: number;
@@ -75,7 +75,10 @@ function trackOf(movie: Uint8Array): Track | undefined {
   return undefined;
 }
 
-/** §12.1.3: a picture's description has 78 bytes before its boxes. ISO 14496-15 §5.3.3, §8.3.3: where the size of lengths is. */
+/**
+ * §12.1.3: a picture's description has 78 bytes before its boxes. ISO 14496-15 §5.3.3, §8.3.3: the position of the
+ * field that gives `lengthSize`.
+ */
 function codecOf({ type, body }: Box): Pick<Track, "codec" | "lengthSize"> | undefined {
   const boxes = body.subarray(78);
   if (/^avc[13]$/.test(type)) return { codec: "H.264", lengthSize: ((boxAt(boxes, "avcC")?.[4] ?? 3) & 3) + 1 };

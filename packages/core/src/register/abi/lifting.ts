@@ -1,6 +1,6 @@
 /**
  * The hash that a court signs instead of the step's hash when it also lifts blocking entries. Ledgers do not read
- * orders, so this is how the court tells them.
+ * orders, so this signature is how a ledger learns which entries are lifted.
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";

@@ -26,7 +26,7 @@ const about = {
 };
 const notary = signer("notary");
 
-test("born before 2008 is shown without the date", async () => {
+test("a credential can show a birth before 2008 without revealing the date", async () => {
   const whole = await issueCredential({ ...about, claims: claimsOf(birth, ["2008"]) }, notary);
   const shown = await discloseOnly(whole, ["date-of-birth before 2008"]);
   assert.deepEqual(await readCredential(shown), {

@@ -1,6 +1,6 @@
 /**
- * The rules of a court's register of its orders. An order takes effect when it is made, others act on the sealed one,
- * and a stay with an end date expires automatically.
+ * The rules of a court's register of its orders. An order takes effect when it is made, others act on it once a clerk
+ * has sealed it, and a stay with an end date expires automatically.
  */
 import { courtOrderVisibility } from "./visibility.ts";
 

@@ -46,7 +46,7 @@ export function defaultVisibility({
   steps,
 }: Pick<Rules, "register" | "officials" | "steps">): object {
   const inOffice = Object.fromEntries(Object.keys(officials).map((office) => [office, withoutValues]));
-  // A file that has added a step with a sealed link was never public, whatever its name.
+  // A rule file with an added step that hides a link was never public, even if it has the name of a public register.
   const isAltered = register !== "births" && Object.values(steps).some(hidesLink);
   return (
     (isAltered ? undefined : shipped.get(register)) ?? { recordParties: withoutValues, offices: inOffice, ...staff }

@@ -116,7 +116,7 @@ function Body(): VNode {
 
 interface PaperProps {
   readonly text: string;
-  /** In place of the deed's own. */
+  /** The price to show instead of the one in the deed. */
   readonly price: string | undefined;
   readonly verdict: string | undefined;
 }

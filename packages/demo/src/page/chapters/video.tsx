@@ -134,7 +134,7 @@ function Player({ cut, missing, chosen, seconds, describe }: PlayerProps): VNode
 
 type StripProps = Pick<PlayerProps, "missing" | "chosen" | "seconds"> & { readonly time?: number };
 
-/** Small pictures of the original. It repeats what the slider and the verdict say. */
+/** A strip of thumbnails of the original video. It only illustrates what the slider and the verdict already say. */
 function Strip({ missing, chosen, seconds, time }: StripProps): VNode {
   const words = useWords({ en, es });
   const place = ({ from, to }: Span): { left: string; width: string } => ({

@@ -1,4 +1,4 @@
-/** Icons of 24 by 24, in the colour of the text. They only repeat it, so screen readers skip them. */
+/** Icons of 24 by 24, in the colour of the text. They add nothing to the text, so screen readers skip them. */
 import type { VNode } from "preact";
 
 const shapes = {

@@ -27,7 +27,7 @@ export function saveLanguage(language: Language): void {
   history.replaceState(null, "", url);
 }
 
-/** A browser may refuse storage; then only the address keeps the choice. */
+/** A browser may refuse access to storage; the chosen language is then saved only in the URL. */
 function withStorage<T>(use: () => T): T | undefined {
   try {
     return use();

@@ -21,11 +21,11 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
   const [results, setResults] = useState<ChapterControl["results"]>({});
   const [running, setRunning] = useState<string>();
   const [failure, setFailure] = useState<ChapterControl["failure"]>();
-  // Between a step and the next answer, the commands are those from before it.
+  // The server's state from before the last step. Its commands are out of date until the next answer arrives.
   const [outdated, setOutdated] = useState<object>();
   const latest = useRef(value);
   latest.current = value;
-  // The picture stays while the notary is stopped.
+  // The last view is still shown while the notary is stopped.
   const view = useRef<View | undefined>(undefined);
   view.current = value?.view ?? view.current;
 

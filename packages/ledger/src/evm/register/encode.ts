@@ -58,7 +58,7 @@ export async function encodeTake(
   const judges = lifts.length === 0 ? [] : (rules.officials["court"] ?? []);
   const isSame = (one: Approval): boolean =>
     !judges.includes(partyOf(one.key)) || (one.kind === "key" && one.lifts?.join() === lifts.join());
-  // Some parties sign twice.
+  // A party may have signed twice; only one approval per party is sent.
   const byParty = new Map(checkable.filter(isSame).map((approval) => [partyOf(approval.key), approval]));
   const records = before.map(encodeLedgerRecord);
   const admission = { step: hash, terms: termsInForce(table), until, dropped, heads: records.map(sha256) };

@@ -28,7 +28,7 @@ export interface EvmRegisterOptions {
   readonly chainId: number;
   /**
    * Pays for transactions. Rules need the approval of more than half of the anchor contract's members; this account
-   * gives its own.
+   * supplies one of those approvals.
    */
   readonly account: EvmAccount;
   /** As `EvmLedgerOptions.finality`. */

@@ -1,6 +1,4 @@
-/**
- * Reads record heads from the contract. Concurrent reads are batched into one call, and use as many nodes as needed.
- */
+/** Reads record heads from the contract. Concurrent reads are batched, up to a thousand versions per call. */
 import type { Hash } from "@attestry/core/register";
 import { decodeFunctionResult, encodeFunctionData } from "viem";
 import type { LedgerVersion } from "../../register-ledger.ts";

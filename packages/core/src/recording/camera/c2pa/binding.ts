@@ -54,7 +54,7 @@ async function compareBytes(content: Content, store: Store, map: CborMap, digest
   return { isSame: isHash(map, hasher.digest()), leftOut: others.map(({ from, to }) => `bytes ${from} to ${to}`) };
 }
 
-/** §18.6.2: each box at the top of the file after its position in the file, so that none can be moved. */
+/** §18.6.2: each top-level box is hashed after its offset in the file, so that no box can be moved. */
 async function compareBoxes(content: Content, map: CborMap, digest: DigestName): Promise<Binding> {
   const roots = await boxRangesIn(content);
   const gaps = await findGaps(content, roots, map.get("exclusions"));

@@ -23,14 +23,14 @@ import { parseSubjectKey, type SubjectKey } from "../../../x509/subject-key.ts";
 export interface ClaimSignature {
   /** Undefined when it cannot be checked here. */
   readonly isGood: boolean | undefined;
-  /** The signer's first; empty when they cannot be read. */
+  /** The certificates, starting with the signer's; empty when they cannot be read. */
   readonly chain: readonly Certificate[];
   /** Absent if there is none, or it is not valid. */
   readonly stamp: Stamp | undefined;
 }
 
 export interface Stamp extends TimeStamp {
-  /** Whether it leads to one of the given roots. */
+  /** Whether the authority's certificate chains to one of the given roots. */
   readonly isVouched: boolean;
 }
 
@@ -68,7 +68,7 @@ export async function checkClaimSignature(
   return { isGood: await isSignedWith(keyOf(own), { signed, signature }, scheme), chain, stamp };
 }
 
-/** rsaEncryption and RSASSA-PSS (RFC 4055 §1.2): the same key, and WebCrypto reads it under the first name alone. */
+/** rsaEncryption and RSASSA-PSS (RFC 4055 §1.2) identify the same kind of key, but WebCrypto imports only the first. */
 const [rsa, pss] = [derSequence(derOid("1.2.840.113549.1.1.1"), derNull), "1.2.840.113549.1.1.10"];
 
 function keyOf({ subjectKey }: Certificate): SubjectKey {
@@ -77,7 +77,7 @@ function keyOf({ subjectKey }: Certificate): SubjectKey {
   return isPss ? parseSubjectKey(new DerReader(derSequence(rsa, reader.element().whole)).element()) : subjectKey;
 }
 
-/** §14.5: under its number, or, as older programs wrote it, under its name. */
+/** §14.5: the chain is under the header's integer label or, in files from older programs, under its text label. */
 function readChain({ protectedHeader, unprotected }: Sign1): readonly Certificate[] {
   const value = [protectedHeader, unprotected]
     .flatMap((header) => [header.get(33), header.get("x5chain")])

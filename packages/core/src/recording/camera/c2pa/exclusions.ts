@@ -88,7 +88,7 @@ function isThere(map: CborMap, name: string): boolean {
   return (map.get(name) ?? null) !== null;
 }
 
-/** A length of 0 goes up to the end, so nothing may follow. */
+/** A length of 0 means "up to the end of the box", so no further range may follow. */
 function endOf(part: { readonly offset: number; readonly length: number } | undefined): number {
   return part === undefined ? 0 : part.length === 0 ? Number.POSITIVE_INFINITY : part.offset + part.length;
 }

@@ -17,7 +17,7 @@ export interface Store {
   readonly to: number;
 }
 
-/** A store has thumbnails and the manifests of what the content was made from. */
+/** The size limit is generous because a store includes thumbnails and the manifests of the content's source files. */
 const mostBytes = 64 * 1024 * 1024;
 
 /** Undefined when the file has none. @throws MALFORMED_EVIDENCE */
@@ -76,7 +76,7 @@ function openStore(bytes: Uint8Array): Superbox {
 /** What is in each segment before its part of the box: marker, length, "JP", number of the box, number of the part. */
 const segmentHeader = 12;
 
-/** A store of the largest size has a thousand; other data has a few. */
+/** Limit on JPEG segments. A store of the maximum size needs a thousand, and the file's other data only a few. */
 const mostSegments = 5000;
 
 async function inJpeg(content: Content): Promise<Store | undefined> {
