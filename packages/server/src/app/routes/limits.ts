@@ -38,7 +38,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get(`${register}/search`, `${register}/records/:number`, `${register}/orders/:number`),
       ...get(`${register}/applications`, application, `${register}/news`),
       ...get(`${register}/records/:number/extracts/:version`),
-      ...get(`${register}/feed.atom`, `${register}/records/:number/feed.atom`),
+      ...get(`${register}/feed.atom`, `${register}/records/:number/feed.atom`, `${register}/records/:number/map`),
     ],
     body: 0,
     requests: rate(100, 1000),
