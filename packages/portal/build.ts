@@ -59,7 +59,7 @@ async function build(stamp: string): Promise<void> {
   try {
     await bundle(folder);
     await compressAll(folder);
-    await updateManual(root, folder); // after the list of files that the service worker caches
+    await updateManual(root, folder); // after bundling, so that the service worker does not cache it
     writeFileSync(join(folder, stampFile), stamp);
     replaceDist(folder, stamp);
   } finally {
@@ -93,12 +93,18 @@ function moveIfThere(from: string, to: string): void {
 
 const importModules = /packages[\\/]intake|registers[\\/]import|node_modules[\\/](proj4|fflate|sql\.js)/;
 
-/** The import's readers are large and need the notary anyway, so their names keep them out of the offline copy. */
+/**
+ * The file readers for register imports are large and need the notary anyway. The prefix `import-` keeps them out of
+ * the offline cache.
+ */
 function fileNameOf({ moduleIds }: { readonly moduleIds: readonly string[] }): string {
   return `assets/${moduleIds.some((id) => importModules.test(id)) ? "import-" : ""}[name]-[hash].js`;
 }
 
-/** What is loaded together is one file: shared modules would otherwise be twenty small ones, which compress badly. */
+/**
+ * Modules that load together go into one file. Shared modules would otherwise become twenty small files, which compress
+ * badly.
+ */
 async function bundle(outDir: string): Promise<void> {
   const { build: viteBuild } = await import("vite");
   const { styleSheets } = await import("./style-sheets.ts");

@@ -10,7 +10,7 @@ import { writeAtomicallySync } from "../files/src/index.ts";
 import { type Content, filesPath, type ManualPage, pageHref, textOf } from "./src/pages/manual/content.ts";
 
 const documents = ["docs/**/*.md", "*.md"];
-/** Of these, the manual has the ones that its documents link to. */
+/** A file that matches these patterns is included only if a document of the manual links to it. */
 const attachments = ["docs/**/*", "deploy/**/*", "examples/**/*", "LICENSE"];
 const picture = /\.(png|svg)$/;
 
@@ -39,7 +39,9 @@ function filesOf(root: string, patterns: readonly string[]): string[] {
     .sort();
 }
 
-/** No file is read for it: an operator's keys may lie in `deploy/`. */
+/**
+ * Hashes the files' names, sizes and change times. Contents are not read, since `deploy/` may hold an operator's keys.
+ */
 function stampOf(root: string, files: readonly string[]): string {
   const hash = createHash("sha256");
   for (const file of files) {

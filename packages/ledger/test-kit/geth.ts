@@ -44,7 +44,7 @@ const forks = "homestead eip150 eip155 eip158 byzantium constantinople petersbur
 /** All forks up to London, from the first block on. */
 const forkBlocks: Readonly<Record<string, number>> = Object.fromEntries(forks.map((fork) => [`${fork}Block`, 0]));
 
-/** The developer's chain of geth: proof of stake, a block as soon as there is something to put into it, and finalized blocks. */
+/** geth's development chain: proof of stake, a block as soon as a transaction is pending, and finalized blocks. */
 export async function startGeth(): Promise<GethNode> {
   const folder = newFolder();
   const network = ["--port", "0", "--maxpeers", "0", "--authrpc.port", "0", "--http.api", "eth"];
@@ -52,7 +52,9 @@ export async function startGeth(): Promise<GethNode> {
   return { url: node.url, close: () => node.close().finally(() => remove(folder)) };
 }
 
-/** A Clique chain of one signer, the test kit's first validator, with a block a second and money on that account. */
+/**
+ * A Clique chain with one signer (the test kit's first validator), a block a second, and funds in the account `rich`.
+ */
 export async function startClique(rich: string): Promise<GethNode> {
   const folder = newFolder();
   const key = validatorKey(0);
@@ -84,7 +86,7 @@ export interface QuorumNetwork {
   close(): Promise<void>;
 }
 
-/** A network of this many GoQuorum validators, with a block a second where there is something to put into it. */
+/** A network of this many GoQuorum validators, with a block a second while transactions are pending. */
 export async function startQuorum(consensus: QuorumConsensus, count: number): Promise<QuorumNetwork> {
   const chainId = 1337;
   const folder = newFolder();

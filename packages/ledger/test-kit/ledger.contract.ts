@@ -126,7 +126,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       }
     });
 
-    test("proves nothing that is not there", async () => {
+    test("gives no proof for a target that was not anchored", async () => {
       const target = await anchored();
       const place = await awaitFinality(ledger, target, { pollMs: 10 });
       await assert.rejects(ledger.collectProof(nextTarget(), place), { code: "UNAVAILABLE_LEDGER" });
@@ -162,7 +162,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       assert.ok(Math.abs(health.time - Date.now() / 1000) < 3600);
     });
 
-    test("says that an unreachable node is unreachable, and nothing else", async () => {
+    test("fails every call with UNAVAILABLE_LEDGER when the node is unreachable", async () => {
       const { unreachable } = fixture;
       const place = { block: 1, id: "00".repeat(32), time: 1 };
       const target = nextTarget();

@@ -1,4 +1,4 @@
-/** A title on a contract of its own, and a sale of it that all have signed. */
+/** A land title on a newly deployed contract, and a sale of that title which all parties have signed. */
 import { encodeHex, sha256 } from "@attestry/core";
 import { type Hash, type LedgerRecord, partyOf, type Rules } from "@attestry/core/register";
 import { forge, openTitle } from "../../core/test-kit/register-forgeries.ts";
@@ -22,7 +22,7 @@ export interface Sale {
   encode(step?: PlayedStep, until?: number): Promise<Hex>;
 }
 
-/** "A" sells to the party that other tests use as the thief. @param put further entries on the title */
+/** Party "A" sells to the party "thief", which is an ordinary buyer here. @param put further entries on the title */
 export async function openSale(
   { chain, deploy, open }: RegisterChain,
   put: (rules: Rules) => Partial<LedgerRecord> = () => ({}),

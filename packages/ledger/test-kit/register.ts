@@ -28,7 +28,7 @@ export interface RegisterChain {
   deploy(): Promise<string>;
   /** The contract with these rules, which name it. */
   open(rules: Rules): Promise<PlayedLedger>;
-  /** Sends as anybody could. @returns why it was refused */
+  /** Sends a call to the contract, as any account could. @returns why the call was refused */
   send(contract: string, data: Hex, time?: number): Promise<string | undefined>;
 }
 

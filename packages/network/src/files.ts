@@ -95,7 +95,10 @@ export async function writeFiles(
 const networksAmong = (names: readonly string[]): string[] =>
   names.filter((name) => basename(name) === "network.yaml").map(dirname);
 
-/** A trial gives each member a network's folder. Once that is in use, its plan and keys are newer than the trial's. */
+/**
+ * The files generated from a trial include a network folder for each member. Once that network has started, its plan
+ * and keys are newer than the trial's and must not be overwritten.
+ */
 function checkNotInUse(out: string, names: readonly string[]): void {
   const used = networksAmong(names).find((folder) => existsSync(join(out, folder, "contract.json")));
   if (used === undefined) return;

@@ -145,7 +145,7 @@ export interface Observation {
   readonly peers?: number | undefined;
   /** The problem and its fix: the node is not running, or does not answer. */
   readonly failure?: string | undefined;
-  /** Reported if there is no other problem: no new block for a while. */
+  /** Says that there has been no new block for a while. It is reported only if there is no other problem. */
   readonly silence?: string | undefined;
 }
 
@@ -177,7 +177,7 @@ export interface Registration {
 }
 
 export interface LedgerAccess {
-  /** The ledger's name until it is opened. */
+  /** The name to use for the ledger before `open` has returned it. */
   readonly name: string;
   /** @param log The notary's log, which the members may have to accept first (POLICY_LEDGER). */
   open(log: { readonly origin: string; readonly receiptKey: PublicKey }): Promise<{

@@ -49,7 +49,7 @@ export interface StartOptions {
   readonly folder: string;
   readonly program: string;
   readonly arguments: readonly string[];
-  /** Added to this process's own. */
+  /** Variables to add to the current process's environment. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly ipc?: string;
   /**

@@ -20,7 +20,7 @@ export interface Request {
   readonly fields: Fields;
   /** What earlier voters have added. */
   readonly carried: unknown;
-  /** Milliseconds since 1970; 0 where it does not say. */
+  /** Milliseconds since 1970; 0 if the request has no time. */
   readonly made: number;
   /** For people to compare over a different channel than the one the file came by. */
   readonly fingerprint: string;
@@ -72,8 +72,8 @@ export async function readRequest(file: string): Promise<Request> {
 }
 
 /**
- * A member's request is checked with the card that is known here. An unsigned request can add a newcomer, which only
- * its fingerprint authenticates anyway; it cannot change a member.
+ * A member's request is checked with the card that is known here. An unsigned request cannot change a member. It can
+ * add a newcomer, since only the fingerprint authenticates a newcomer's request anyway.
  * @returns whether it is signed
  * @throws USAGE
  */

@@ -27,11 +27,11 @@ test("QBFT: whether the network survives the loss of a node and of a region", ()
   assert.match(assessPlan(plan("quorum", 3, 1)).warning ?? "", /at least 4 nodes/);
 });
 
-test("a plan that survives both gets no warning", () => {
+test("a plan that survives the loss of a node and of a region gets no warning", () => {
   for (const kind of ["ethereum", "quorum"]) assert.equal(assessPlan(plan(kind, 9, 3)).warning, undefined);
 });
 
-test("one region: only nodes can be lost", () => {
+test("with a single region, only the loss of nodes is assessed", () => {
   const { spareNodes, survivesRegion, warning } = assessPlan(plan("ethereum", 4, 1));
   assert.deepEqual([spareNodes, survivesRegion, warning], [1, undefined, undefined]);
 });

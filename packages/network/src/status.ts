@@ -36,7 +36,10 @@ export async function readStatus(path: string): Promise<NodeStatus[]> {
   );
 }
 
-/** The nodes alone, whatever happens to anchors: an upgrade may be the fix for those. @throws NOT_FOUND, USAGE_FILE */
+/**
+ * Like `readStatus`, but ignores anchoring problems, so that they do not block an upgrade that may fix them.
+ * @throws NOT_FOUND, USAGE_FILE
+ */
 export async function readNodes(path: string): Promise<NodeStatus[]> {
   const network = await openFolder(path);
   const kind = kindFor(network.plan);
@@ -72,7 +75,7 @@ function commonest(values: readonly string[]): string | undefined {
 }
 
 export interface Whole {
-  /** The first block of most nodes. */
+  /** The hash of the first block, as most nodes report it. */
   readonly origin: string | undefined;
   readonly count: number;
   /** The nodes needed to produce a block. */

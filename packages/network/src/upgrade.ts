@@ -60,7 +60,7 @@ export async function restartNodes(path: string, tell?: (node: string) => void):
 }
 
 export interface Upgrade {
-  /** Null if all have the version. */
+  /** The node to upgrade now; null if all of the member's nodes have the version. */
   readonly node: string | null;
   /** The member's nodes that are still to be upgraded after this one. */
   readonly left: readonly string[];

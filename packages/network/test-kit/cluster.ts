@@ -1,4 +1,6 @@
-/** What Kubernetes makes of a generated manifest. Each rule names the page of kubernetes.io/docs that has it. */
+/**
+ * Models how Kubernetes interprets a generated manifest. Each rule names the page of kubernetes.io/docs that has it.
+ */
 import { parseAllDocuments } from "yaml";
 import type { Schema } from "./arm.ts";
 
@@ -9,7 +11,7 @@ export interface Cluster {
   file(program: string, name: string): string;
   /** One for each external address: the program behind each of its ports, and whether it sees who connects. */
   readonly balancers: readonly { readonly ports: Record<number, string[]>; readonly keepsSource: boolean }[];
-  /** The program whose pod a name in the cluster's DNS gives the address of. */
+  /** The program whose pod this name resolves to in the cluster's DNS. */
   podOf(name: string): string | undefined;
   /** Whether `kubectl rollout restart` replaces a pod that is not ready. */
   restartsUnready(program: string): boolean;

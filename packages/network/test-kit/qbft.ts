@@ -13,13 +13,13 @@ export type Program = "besu" | "goquorum";
 
 export interface QbftChain {
   readonly chainId: number;
-  /** By validator. */
+  /** Each node's URL, by its validator's address. */
   readonly urls: ReadonlyMap<string, string>;
   /** Ids of nodes that have connected. */
   readonly connected: Set<string>;
   /** A test may lower it, since anvil takes long to make 5,000 blocks. */
   readonly limits: { logRange: number };
-  /** Accounts with a transaction that stays pending, as those without funds have on Besu 26.4.0 to 26.7.0. */
+  /** Accounts with a transaction that stays pending, as happens to unfunded accounts on Besu 26.4.0 to 26.7.0. */
   readonly leavesOut: Set<string>;
   /** Methods that were called, in order. */
   readonly called: string[];

@@ -19,7 +19,8 @@ export async function fetchCertificate(index: number, language: string): Promise
 const maxEmptyPages = 30;
 
 /**
- * The forgiving search.
+ * Searches with inexact matching: the subject may differ in case and leading zeros, and the issuer may be a part of a
+ * name.
  * @param terms of `GET /v1/search`
  * @throws UNAVAILABLE_SERVER, POLICY_RATE, MALFORMED_REQUEST
  */

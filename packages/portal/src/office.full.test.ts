@@ -38,9 +38,9 @@ test("a day at the office", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const office = await openOffice(t);
   await t.test("fifty scans: progress and proofs are visible, and system files are skipped", () => fiftyScans(office));
-  await t.test("a missing number and a second registration are asked about", () => questions(office));
-  await t.test("a citizen sees signer, record, date and the file, on paper too", () => result(office));
-  await t.test("the QR code's page names record and agency; a wrong address is a page", () => qrCode(office));
+  await t.test("the page asks about a missing record number and about duplicates", () => questions(office));
+  await t.test("a citizen sees signer, record, date and the file, also in print", () => result(office));
+  await t.test("the QR code's page names record and agency; a bad URL shows an error page", () => qrCode(office));
   await t.test("the signer replaces and revokes, with a reason", () => amend(office));
   await t.test("recordings of one case are told apart", () => recordings(office));
   await t.test("an exported package verifies", () => exportPackage(office));

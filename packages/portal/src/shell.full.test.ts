@@ -50,7 +50,7 @@ for (const width of ["phone", "desktop"] as const) {
   });
 }
 
-test("every page names the signed-in person and signs out by one key, at the provider too", async (t) => {
+test("every page names the signed-in user, and one key press signs them out, at the provider too", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const session = await sessionOf(server, "<b>R. Diaz</b> of the Office of Records and Very Long Names", "custodian");

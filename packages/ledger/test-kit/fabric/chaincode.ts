@@ -41,7 +41,7 @@ export interface Simulation {
 
 export interface RunningChaincode {
   /**
-   * Runs a call over the state, and changes nothing there.
+   * Runs a call against `state` without modifying it.
    * @param input `protos.ChaincodeInput`
    * @param proposal `protos.SignedProposal`
    */
@@ -86,7 +86,8 @@ export async function startChaincode(
   let last: Promise<unknown> = Promise.resolve();
   return {
     async simulate({ transaction: id, channel, input, proposal }, state) {
-      // The chaincode distinguishes conversations by transaction id, and here several peers run the same transaction.
+      // Calls run one at a time: the chaincode distinguishes them by transaction id, and here several peers run the
+      // same transaction.
       const before = last;
       const done = Promise.withResolvers<Simulation>();
       last = done.promise;

@@ -1,4 +1,4 @@
-/** What the stand-ins for peers use of `@grpc/grpc-js`, beside what the driver does. */
+/** The parts of `@grpc/grpc-js` that the stand-in peers need, in addition to those that the driver uses. */
 import { createRequire } from "node:module";
 import type { FabricLibraries } from "../../src/fabric/libraries.ts";
 

@@ -18,15 +18,15 @@ export interface FabricNetwork {
   /** The gateway's address: grpc://127.0.0.1:… */
   readonly url: string;
   readonly blocks: readonly FabricBlock[];
-  /** What goes wrong, until it is set to something else. */
+  /** The simulated fault. It lasts until the test changes this field. */
   fault: Fault;
   /** The oldest block that the peer has: later than 0 if it joined from a snapshot. */
   oldest: number;
-  /** Adds a configuration block, signed by the orderers so far. @returns its number */
+  /** Adds a configuration block, signed by the previous configuration's orderers. @returns its number */
   reconfigure(members: readonly TestMember[]): Promise<number>;
-  /** Orders what was submitted: one block. */
+  /** Puts the submitted transactions into one block. */
   order(): Promise<void>;
-  /** How many transactions took effect that wrote a key with that text in it. */
+  /** Counts the valid transactions that wrote a key containing `text`. */
   countWrites(text: string): number;
   /** What the chaincode has stored. */
   readonly state: Map<string, Uint8Array>;
@@ -289,7 +289,7 @@ async function serve(
   return { port, close: () => server.forceShutdown() };
 }
 
-/** With `gateway.ErrorDetail` messages in a `google.rpc.Status`, as the gateway answers. */
+/** Builds a gRPC error as the gateway does: `gateway.ErrorDetail` messages in a `google.rpc.Status`. */
 function explain(grpc: GrpcForPeers, { code: grpcCode, message, details }: Refusal): object {
   const metadata = new grpc.Metadata();
   const each = details.map((said) => encodeProto({ 1: "peer0.example:7051", 2: "County", 3: said }));

@@ -77,7 +77,7 @@ describe("a Corda network of three members", { skip, timeout: 1_800_000 }, () =>
     };
   });
 
-  test("another member's token is refused with a remedy", async () => {
+  test("a wrong token is refused, and the error gives the token as the reason", async () => {
     const stranger = createCordaLedger({ name: "Corda", url: access.url, token: "guessed" });
     await assert.rejects(stranger.health(), { code: "POLICY_LEDGER", data: { reason: "token" } });
   });

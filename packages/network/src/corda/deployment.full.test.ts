@@ -58,7 +58,7 @@ test("other members reach the node and the notary, and nobody reaches RPC", asyn
   );
 });
 
-test("a node's version changes that node's settings alone, and one with another Java or database is refused", async () => {
+test("setting a node's version changes only its settings; incompatible Corda versions are refused", async () => {
   const planWith = (version: string): Plan =>
     withNodes(planned, (node) => (node.name === "court-1" ? { ...node, version } : node));
   const [{ files: before }, { files }] = [await filesFor("systemd"), await filesFor("systemd", planWith("4.10.6"))];

@@ -31,7 +31,8 @@ export const membership: Membership = {
     const known = cards.find((one) => one.member === member.name);
     checkNames([...cards.filter((one) => one !== known), card]);
     if (known !== undefined) checkSuccessor(known, card);
-    // A founder that left rejoins with keys of its own: its old keys in this folder start no node.
+    // A founder that left rejoins with new keys. Its old keys in this folder are moved aside, so that no node starts
+    // with them.
     const keys = pathsOf(network.path).keys(member.name);
     if (known === undefined && isHere(network.path, member.name)) await rename(keys, `${keys}.left-${Date.now()}`);
     await writeCard(network.path, card);

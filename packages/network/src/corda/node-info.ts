@@ -1,4 +1,7 @@
-/** A node's description of itself (`NodeInfo`), as Corda serialises it (AMQP 1.0 §1.6). So a member signs it without Java. */
+/**
+ * A node's description of itself (`NodeInfo`), as Corda serialises it (AMQP 1.0 §1.6). Encoding it here lets a member
+ * sign it without Java.
+ */
 import { decodeBase64 } from "@attestry/core";
 import { joinSerialized } from "@attestry/core/corda";
 import { derSequence } from "@attestry/core/timestamp";
@@ -17,7 +20,7 @@ export function encodeNodeInfo({ host, port }: Address, path: readonly Uint8Arra
   const certificates = typed("java.security.cert.CertPath", sized(0xb0, derSequence(...path)), text("X.509"));
   const addresses = typed("9xPTMAygl1pGTAXRpGVtiA==", address);
   const identities = typed("aWe8j2aAdn/K21a2A3CKmA==", typed("GaPpq/rL9KtfTOQDN9ZCbA==", certificates));
-  // constant: a node's cache of the other nodes is cleared when one of them changes.
+  // The serial number can be constant, because a node's cache of the other nodes is cleared when one of them changes.
   const serial = Uint8Array.of(0x55, 1);
   const object = typed("ncUcZzvT9YGn0ItdoWW3QQ==", addresses, identities, integer(platformVersion), serial);
   return joinSerialized({ object, schema: decodeBase64(schema.join("")) });

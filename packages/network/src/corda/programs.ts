@@ -8,7 +8,7 @@ import type { NetworkFolder } from "../folder.ts";
 import { curedBy, installedCorda } from "../install/install.ts";
 
 export interface Programs {
-  /** Java 11, which the node needs. The bridge needs a whole runtime, which the script does not get. */
+  /** Java 11, which the node needs. The bridge needs a full Java runtime, which get-corda.sh does not download. */
   readonly java: string;
   readonly bridgeJava: string;
   /** The node's libraries. */
@@ -63,7 +63,7 @@ export const plainCode: string =
   "org.h2**;org.hibernate**;org.jboss**;org.objenesis**;org.slf4j**;org.w3c**;org.xml**;org.yaml**;rx**;com.lmax**;picocli**;" +
   "liquibase**;com.github.benmanes**;nonapi.io.github.classgraph**;io.opentelemetry**";
 
-/** The JVM options for all Corda programs. They need a third of the processor time of the defaults. */
+/** The JVM options for all Corda programs. They cut processor time to a third, compared with the defaults. */
 function javaArguments(logging: string, megabytes: number): string[] {
   const frugal = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", `-Xmx${megabytes}m`];
   return [...opened, ...frugal, `-Dlog4j.configurationFile=${logging}`];
@@ -75,7 +75,7 @@ export function nodeArguments({ libraries }: Programs, logging: string): string[
   return [...javaArguments(logging, 400), quasar, "-cp", join(libraries, "*"), "net.corda.node.Corda"];
 }
 
-/** The name of a class in the bridge's jar comes next. */
+/** Java's arguments for a program in the bridge's jar. The caller appends the name of the main class. */
 export function bridgeArguments({ libraries, cordapps, bridge }: Programs, logging: string): string[] {
   const path = [bridge, ...cordapps, join(libraries, "*")].join(process.platform === "win32" ? ";" : ":");
   return [...javaArguments(logging, 300), "-cp", path];

@@ -28,7 +28,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   refuseSecondCopy(network);
   const programs = await findPrograms();
   if (!hasCards(network) && !existsSync(loggingFile(network))) {
-    // An earlier version planned this network, and it has never run.
+    // An earlier version of Attestry created this network, which has never run, so its keys can be made afresh.
     await rm(join(network.path, "nodes"), { recursive: true, force: true });
     await makeFounders(network);
   }
@@ -79,7 +79,7 @@ async function update(programs: Programs, network: NetworkFolder, node: LocalNod
   const isUpgrade = !(await hasCurrentPrograms(programs, node));
   if (!isUpgrade && (await hasCurrentMap(network, node))) return;
   if (isUpgrade) await runTool(programs, network, "bridge.Drain", [await writeBridgeSettings(network, node)]);
-  // Otherwise the bridge would wait forever for the flows that it has started.
+  // The bridge is stopped with its node, or it would wait forever for the flows that it has started.
   const bridge = await runningProcess(bridgeFolder(node));
   await stopProcess(bridgeFolder(node));
   await stopProcess(node.folder, 120_000);

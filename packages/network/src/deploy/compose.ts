@@ -117,7 +117,10 @@ function serviceOf(program: Program): object {
   };
 }
 
-/** The keys belong to the operator, and a new volume to root: the program's user could read neither. */
+/**
+ * A setup container that gives the program's user its files. The keys belong to the operator and a new volume to root,
+ * so that user could otherwise read neither.
+ */
 function setupOf({ name, container }: Program): object {
   return {
     image: container.image,

@@ -72,7 +72,7 @@ export interface Program {
 /** The vendor's download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
 export interface Distribution {
   readonly url: string;
-  /** Its SHA-256, or the address where the vendor publishes it. Without it the operator has to give it. */
+  /** Its SHA-256, or the address where the vendor publishes it. If absent, the operator has to supply the checksum. */
   readonly checksum?: string;
   readonly folder: string;
   /** Whether the archive has one folder around everything. */

@@ -1,4 +1,7 @@
-/** The script that installs a node on a machine with systemd. All that can fail comes before the first change. */
+/**
+ * The script that installs a node on a machine with systemd. Every step that can fail runs before the first change to
+ * the machine.
+ */
 import { basename } from "node:path";
 import type { Distribution, Program } from "./deployment.ts";
 import { type Alias, portTest, printHosts, shellWord } from "./machines.ts";

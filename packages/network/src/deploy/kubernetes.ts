@@ -92,10 +92,13 @@ const nodeLabel = "ledger-node";
 
 const portName = (number: number): string => `port-${number}`;
 
-/** One load balancer for all programs of a node, since they share its host. A named port leads to the pod that has it. */
+/**
+ * One load balancer for all programs of a node, since they share its host. A named port is routed to the pod that
+ * declares that name.
+ */
 function servicesForMembers({ name, host, programs }: Machine): object[] {
   const open = programs.flatMap(openPorts);
-  // A node is ready when it has peers, so they have to reach it before that.
+  // A node becomes ready only once it has peers, so peers must be able to reach it while it is not ready.
   const selecting = { selector: { [nodeLabel]: name }, publishNotReadyAddresses: true };
   const checksSource = open.some((port) => port.checksSource === true);
   const balancer = {

@@ -54,7 +54,8 @@ export function printHosts(aliases: readonly Alias[]): string {
   const lines = [...Map.groupBy(aliases, ({ host }) => host)].map(([host, same]) => {
     const names = same.map(({ name }) => name).join(" ");
     if (isIP(host) !== 0) return `echo ${host} ${names}`;
-    // IPv4, since the firewall admits a name by that address. `getent hosts` gives only IPv6 where there are both.
+    // Looks up IPv4, since the firewall admits hosts by their IPv4 address. `getent hosts` gives only IPv6 for a host
+    // that has both.
     return `getent ahostsv4 ${host} | awk '$2 == "STREAM" { print $1, "${names}" }'`;
   });
   return lines.join("\n");
@@ -89,5 +90,5 @@ export const json = (value: unknown): string => `${JSON.stringify(value, undefin
 export const shellWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
-/** For bash: it succeeds where the program's port takes connections. The images have no curl. */
+/** A bash command that succeeds if the program's port accepts connections. The images have no curl. */
 export const portTest = ({ health }: Program): string => `exec 3<>/dev/tcp/127.0.0.1/${health.port}`;

@@ -65,7 +65,7 @@ test("only the ports for members are open, and no member's files have a key of a
   }
 });
 
-test("in a cluster one address leads to a node's orderer and to its peer", () => {
+test("in a cluster a node's orderer and peer share one address", () => {
   assert.deepEqual(applyManifest(read("fabric/kubernetes/court/ledger.yaml")).balancers, [
     { ports: { 7050: ["court-1"], 7051: ["court-1-peer"] }, keepsSource: false },
   ]);
@@ -172,7 +172,7 @@ test("ShellCheck accepts all scripts, those inside Azure's templates too", { ski
     "--exclude=SC2043",
     ...find("scripts/*"),
     ...find("{quorum,fabric}/*/court/**/*.sh"),
-  ); // warns of a loop over one node
+  ); // SC2043 is excluded because it warns of a loop over a single node
 });
 
 test("systemd accepts the units, and finds them hardened", { skip: lacks("systemd-analyze") }, () => {

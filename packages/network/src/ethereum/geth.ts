@@ -109,7 +109,7 @@ async function startNode(geth: string, { network, member, node }: NodeAt): Promi
   return start(httpPort, peerPort).catch(orElse("0", peerPort)).catch(orElse("0", "0"));
 }
 
-/** "0" where the node has none yet. */
+/** Returns "0" if the node has no peer port yet. */
 async function readPeerPort(config: string): Promise<string> {
   const text = existsSync(config) ? await readFile(config, "utf8") : "";
   return /^ListenAddr = "127\.0\.0\.1:(\d+)"$/m.exec(text)?.[1] ?? "0";
@@ -192,7 +192,9 @@ export async function readPeers(ipc: string): Promise<{ readonly self: string; r
   return { self: enode, others: peers.map((peer) => /^enode:\/\/([0-9a-f]{128})@/.exec(peer.enode)?.[1] ?? "") };
 }
 
-/** Nodes that made blocks before they knew one another could each wait for the others for ever. */
+/**
+ * Call this after the nodes are connected: nodes that made blocks in isolation could each wait for the others forever.
+ */
 export async function startSigning({ ipc }: ProcessRecord): Promise<void> {
   await callIpc(ipc, "miner_start");
 }

@@ -1,4 +1,4 @@
-/** Votes at a node of geth (Clique, EIP-225), over the socket that takes its administrator's calls. */
+/** Casts validator votes at a geth node (Clique, EIP-225), over its admin socket. */
 import { blockName, type Voter, votesInSnapshot } from "../evm/voter.ts";
 import { readPeers } from "./geth.ts";
 import { callIpc } from "./ipc.ts";

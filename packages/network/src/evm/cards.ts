@@ -81,7 +81,7 @@ export function settingsOf({ settings }: Plan): EvmSettings {
 }
 
 /**
- * These settings cannot change, since the nodes would ignore it.
+ * These settings cannot change, since the nodes would ignore the change.
  * @param first Their values in the genesis block.
  * @throws USAGE_FILE
  */

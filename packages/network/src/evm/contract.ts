@@ -17,8 +17,8 @@ import { type EvmNetwork, evmPathsOf, type MemberCard } from "./cards.ts";
 
 /**
  * The contract's address.
- * @param waiting Nodes that cannot produce blocks yet. They are always started, and a newly deployed contract is in
- * their first block.
+ * @param waiting Nodes that are not producing blocks yet. They are started whether or not the contract exists; a new
+ * contract is deployed in their first block.
  * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
  */
 export async function findContract(

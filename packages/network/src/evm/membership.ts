@@ -91,7 +91,8 @@ export async function accept(
   await writeJson(pathsOf(network.path).card(member.name), replaced.length === 0 ? card : { ...card, replaced });
   const { access, voters, howToConnect } = await open();
   const connected = new Set((await Promise.all(voters.map((voter) => voter.peers()))).flat());
-  // Once its nodes are voted in, a newcomer votes on the rest itself. A node is not its own peer.
+  // Validators need not be among the peers: once its nodes are voted in, a newcomer casts the remaining votes itself,
+  // and a node is not its own peer.
   const validators = (await voters[0]?.validators()) ?? [];
   const missing = card.nodes.find(
     ({ id, validator }) => !connected.has(id) && !validators.includes(validator.toLowerCase()),

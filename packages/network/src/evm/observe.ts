@@ -44,7 +44,7 @@ export async function judgeByBlocks(voter: Voter, validator: string): Promise<st
   }
   const turns = 2 * validators.length;
   const first = (await voter.newest()) - turns + 1;
-  // It has not been a validator for long enough.
+  // The node has not been a validator for long enough to be judged by its blocks.
   if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined;
   const makers = await Promise.all(Array.from({ length: turns }, (_, at) => voter.makerOf(first + at)));
   if (makers.includes(validator)) return undefined;

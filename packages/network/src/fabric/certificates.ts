@@ -20,7 +20,7 @@ export interface Issued {
 export interface Subject {
   readonly organisation: string;
   readonly name: string;
-  /** Fabric tells peers, orderers, clients and administrators apart by it. */
+  /** The organizational unit (OU), by which Fabric distinguishes peers, orderers, clients and administrators. */
   readonly unit?: string;
   /** Host names, for TLS. */
   readonly hosts?: readonly string[];
@@ -84,14 +84,15 @@ function partyOf({ name, key }: Omit<Issued, "certificate">): Party {
   return { name, spki: createPublicKey(key).export({ type: "spki", format: "der" }) };
 }
 
-/** Fabric rewrites certificates whose signature has a high s, which changes their bytes. */
+/** Makes an ECDSA signature with a low s. Fabric rewrites certificates with a high s, which changes their bytes. */
 export function signLow(data: Uint8Array, key: KeyObject): Uint8Array {
   for (;;) {
     const signature = new Uint8Array(sign("sha256", data, key));
     const parts = new DerReader(signature).inside();
     parts.unsigned();
     const s = parts.unsigned();
-    // Half the order begins with 7fffffff, so an s that is shorter or begins lower is certainly low.
+    // Half the curve's order begins with 7fffffff, so an s that is shorter or has a smaller first byte is certainly
+    // low.
     if (s.length < 32 || (s[0] ?? 0) < 0x7f) return signature;
   }
 }

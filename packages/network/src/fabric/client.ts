@@ -166,7 +166,7 @@ export async function readPeers({ peer, administrator, channel }: Client): Promi
   };
 }
 
-/** The orderer forwards it to the leader. */
+/** Sends an envelope to the node's orderer, which forwards it to the leader. */
 export async function broadcast({ orderer }: Client, envelope: Uint8Array): Promise<void> {
   const sent = await callGrpc(orderer, "orderer.AtomicBroadcast/Broadcast", envelope);
   const answer = decode(broadcasts.BroadcastResponse, sent);

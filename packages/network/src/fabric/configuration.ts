@@ -65,8 +65,8 @@ function mapParts<From, To>(parts: Named<From>, change: (part: From, name: strin
 }
 
 /**
- * Each member gets the same bytes for the same group.
- * @param known Parts that this group has at the same version are referenced, not included.
+ * Builds the group's message deterministically, so that every member computes the same bytes.
+ * @param known Parts that `known` has at the same version are referenced, not included.
  */
 export function buildGroup(group: Group, known?: Group): configtx.ConfigGroup {
   return build(configtx.ConfigGroup, {

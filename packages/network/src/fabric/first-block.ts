@@ -137,7 +137,7 @@ function channelGroup(members: readonly FabricCard[]): Group {
 
 /**
  * The values of Fabric's sample configuration. `requestMaxBytes` is left out, as there: it then equals the size of a block,
- * and an orderer refuses to join a channel where it is larger.
+ * and an orderer refuses to join a channel whose limit for requests exceeds that size.
  */
 function smartBftOptions(): Uint8Array {
   return encode(smartBft.Options, {
@@ -213,7 +213,7 @@ function principalOf(kind: "ROLE" | "IDENTITY", principal: Uint8Array): principa
   return build(MSPPrincipal, { principalClassification: MSPPrincipal.Classification[kind], principal });
 }
 
-/** `common.Policy`: `n` of those must have signed. */
+/** `common.Policy`: `n` of the listed identities must have signed. */
 function outOf(n: number, identitiesList: readonly principals.MSPPrincipal[]): Uint8Array {
   const { Policy, SignaturePolicy, SignaturePolicyEnvelope } = policies;
   const rulesList = identitiesList.map((_, signedBy) => build(SignaturePolicy, { signedBy }));

@@ -112,7 +112,11 @@ function readGivenBlock(invitation: Fields, field: string, channel: unknown): Ui
   throw wrong();
 }
 
-/** The channel may have members that this folder has not heard of. @throws USAGE */
+/**
+ * Refuses a card whose organization is already in the channel under another authority. The channel may have members
+ * that this folder has no card for.
+ * @throws USAGE
+ */
 function checkAuthority({ organisation, authority }: FabricCard, known: readonly Uint8Array[] | undefined): void {
   if (known === undefined || known.some((one) => hasSameKey(one, authority))) return;
   throw new AttestryError(

@@ -53,7 +53,9 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
 
 const grpcs = (url: string): string => url.replace("https:", "grpcs:");
 
-/** Only the channel's members may read it, even at their own peers. */
+/**
+ * Whether the client's organization is in the channel. Non-members cannot read the channel, even at their own peers.
+ */
 async function isAdmitted(client: Client): Promise<boolean> {
   try {
     await readHeight(client);
@@ -116,7 +118,7 @@ async function observeOwn({ path, isTrial }: FabricNetwork, client: Client): Pro
   return { height, peers: count - 1, failure };
 }
 
-/** Peers gossip their block heights. */
+/** The status of another member's node, from the block heights that peers gossip. */
 async function observeOther(node: FabricNode, clients: readonly Client[]): Promise<Omit<Observation, "url">> {
   if (clients.length === 0)
     return {
@@ -154,7 +156,7 @@ export async function openMember(folder: NetworkFolder, name?: string): Promise<
     proofsFrom: Number(network.plan.settings["proofsFrom"] ?? 0),
   };
   const ownFirst = clients.toSorted((a, b) => Number(b.node.member === member) - Number(a.node.member === member));
-  // Certificates have names, and no IP addresses.
+  // Uses "localhost", because the TLS certificates contain host names but no IP addresses.
   return {
     gateways: ownFirst.map(({ peer }) => ({
       ...same,

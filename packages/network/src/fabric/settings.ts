@@ -4,7 +4,7 @@ import { addressOf, nameOf, usualPorts } from "./addresses.ts";
 import type { FabricNode } from "./folder.ts";
 import type { FabricCard } from "./members.ts";
 
-/** Where the ports for other members listen: in a trial those are on the same machine. */
+/** The listen address for ports that other members use: loopback in a trial, where all members share one machine. */
 const openAt = ({ ports }: FabricNode): string => (ports === undefined ? "0.0.0.0" : "127.0.0.1");
 
 export function ordererSettings(node: FabricNode, { config, data, listen }: Layout): Record<string, string> {

@@ -16,7 +16,7 @@ export interface Endpoint {
   /** The name that its certificate must have, and the issuing authority (PEM). */
   readonly servername: string;
   readonly ca: string;
-  /** The certificate that is shown to it, and its key (PEM). */
+  /** The TLS client certificate and its key (PEM). */
   readonly client?: { readonly cert: string; readonly key: string };
 }
 

@@ -13,7 +13,7 @@ import { type FabricNetwork, latestFile, writeBlock } from "./folder.ts";
 import { hasKeys } from "./members.ts";
 
 export interface ChannelState {
-  /** The node that returned it. */
+  /** The node that returned this configuration. */
   readonly client: Client;
   readonly block: Uint8Array;
   readonly configuration: ChannelConfiguration;

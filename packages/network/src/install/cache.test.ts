@@ -1,4 +1,4 @@
-/** Installing from a maker's server, played by one on loopback. */
+/** Tests installation against a loopback server that stands in for the maker's. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
@@ -83,7 +83,7 @@ test("a mirror is asked for the file and its checksum, and the maker for nothing
   assert.deepEqual(asked, ["GET /mirror/node.tar.gz.sha256", "GET /mirror/node.tar.gz"]);
 });
 
-test("a download that broke off is continued", async () => {
+test("an interrupted download is resumed", async () => {
   fault = "breaks off";
   await assert.rejects(install(), { code: "UNAVAILABLE_SERVER", message: /continues where it stopped/ });
   assert.deepEqual(readdirSync(cache), ["node.tar.gz.part"]);
@@ -92,7 +92,7 @@ test("a download that broke off is continued", async () => {
   assert.equal(asked.at(-1), "GET /node.tar.gz bytes=1000-");
 });
 
-test("a kept download that is whole is used, and one that the server cannot continue is replaced", async () => {
+test("a complete leftover download is used, and one that the server cannot resume is replaced", async () => {
   writeFileSync(partial, archive);
   await install();
   writeFileSync(partial, archive.subarray(0, 1000));
@@ -113,7 +113,7 @@ test("a wrong checksum, a missing file and a file that is no archive leave nothi
   assert.deepEqual(readdirSync(cache), []);
 });
 
-test("a full disk is named", { skip: !existsSync("/dev/full") && "this system has no /dev/full" }, async () => {
+test("a full disk is reported", { skip: !existsSync("/dev/full") && "this system has no /dev/full" }, async () => {
   symlinkSync("/dev/full", partial);
   await assert.rejects(install(), { code: "USAGE_FILE", message: /Free some space/ });
   assert.deepEqual(readdirSync(cache), ["node.tar.gz.part"]);

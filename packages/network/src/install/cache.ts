@@ -15,7 +15,10 @@ const cacheFolder = (): string =>
 /** Where something of that name is, or would be, installed. */
 export const folderOf = ({ name }: Pick<Release, "name">): string => join(cacheFolder(), name);
 
-/** Makes `folder` from what `make` writes, unless it exists. `make` may also use its second argument, which is deleted. */
+/**
+ * Creates the folder from what `make` writes, unless the folder exists. The second argument of `make` is scratch space,
+ * which is deleted afterwards.
+ */
 export async function installFolder(
   what: Pick<Release, "name">,
   make: (folder: string, scratch: string) => Promise<void>,

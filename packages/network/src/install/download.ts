@@ -12,14 +12,14 @@ export interface DownloadOptions {
   readonly from?: string | undefined;
   /** Called when a download begins, with the bytes to come if they are known. */
   progress?(file: string, bytes: number | undefined): { add(bytes: number): void; end(): void };
-  /** Called for each file that was checked, with a sentence that says against what. */
+  /** Called for each file that was checked, with a sentence that names the checksum used. */
   tell?(sentence: string): void;
 }
 
 interface Expected {
   readonly algorithm: "sha256" | "md5";
   readonly digest: string;
-  /** Its source, as the end of a sentence. */
+  /** Where the digest comes from, worded to follow "The file matches". */
   readonly basis: string;
 }
 
@@ -105,7 +105,7 @@ async function receive(url: string, partial: string, { progress }: DownloadOptio
         yield piece.value;
       }
     } finally {
-      await reader?.cancel().catch(() => {}); // after a failure of the disk; otherwise it has ended
+      await reader?.cancel().catch(() => {}); // needed after a disk error; otherwise the stream has already ended
     }
   }
   // A server that ignores the range sends the whole file.
@@ -114,7 +114,7 @@ async function receive(url: string, partial: string, { progress }: DownloadOptio
   );
 }
 
-/** The answer to a range that begins at the file's end. */
+/** The HTTP status for a range that begins at the file's end. */
 const nothingLeft = 416;
 
 const useMirror = "Without internet, name a mirror or a folder with --from (docs/networks.md).";

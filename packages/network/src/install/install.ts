@@ -19,7 +19,7 @@ import {
   thisPlatform,
 } from "./releases.ts";
 
-/** `fabric` is the notary's driver. */
+/** Fabric's programs are `fabric-nodes`, because `attestry install fabric` installs the notary's driver. */
 export type ProgramName = "geth" | "besu" | "fabric-nodes" | "corda";
 
 const installers: Readonly<Record<ProgramName, (options: DownloadOptions) => Promise<string>>> = {
@@ -64,7 +64,7 @@ export function installedBesu(): { readonly home: string; readonly javaHome: str
 
 export const installedFabric = (): string | undefined => ifInstalled(thisPlatform && fabric(thisPlatform));
 
-/** Undefined also if the CorDapp there is that of another version of Attestry. */
+/** Undefined if a part is not installed, or if the installed CorDapp belongs to another version of Attestry. */
 export async function installedCorda(): Promise<
   Readonly<Record<"java" | "libraries" | "cordapp", string>> | undefined
 > {

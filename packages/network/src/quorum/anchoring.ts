@@ -1,4 +1,6 @@
-/** Whether a member's anchors become final. A QBFT block is final at once, but a chain can grow by empty blocks alone. */
+/**
+ * Whether a member's anchors become final. A QBFT block is final at once, but a chain may produce only empty blocks.
+ */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { connect, isWriter } from "@attestry/ledger/evm";
@@ -33,7 +35,7 @@ export async function findAnchoringProblem(
   }
 }
 
-/** True at once if the account has no pending transaction. */
+/** Whether one of the account's pending transactions gets into a block in time; true at once if it has none. */
 async function includesTransactions(rpc: Rpc, account: string, patienceMs: number): Promise<boolean> {
   const count = async (block: string) => Number(await rpc.call("eth_getTransactionCount", [account, block]));
   const included = await count("latest");

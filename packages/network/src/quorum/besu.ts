@@ -3,7 +3,7 @@ import { isIP } from "node:net";
 import type { Layout } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
 
-/** Earlier ones do not start with this first block, or leave accounts without funds out of their blocks. */
+/** Earlier versions reject this genesis block, or leave transactions from unfunded accounts out of their blocks. */
 export const oldestBesu = "26.7.1";
 
 export type BesuPorts = Readonly<Record<"peers" | "rpc" | "metrics", number>>;

@@ -1,4 +1,4 @@
-/** The generated files, given to the rules of Besu and of Kubernetes. */
+/** Checks the generated files against models of Besu's and Kubernetes's rules. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

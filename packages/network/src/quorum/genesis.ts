@@ -10,7 +10,9 @@ export interface QbftGenesis {
   readonly config: { readonly chainId: number; readonly qbft: { readonly blockperiodseconds: number } };
 }
 
-/** All forks from the start: the one of Osaka brings the P-256 precompile, with which an anchor costs a tenth. */
+/**
+ * Enables all forks from the start. Osaka brings the P-256 precompile, which cuts an anchor's gas to about a quarter.
+ */
 export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): QbftGenesis {
   const { chainId, blockPeriod } = settingsOf(plan);
   const validators = cards.flatMap(({ nodes }) =>

@@ -98,7 +98,7 @@ for (const program of ["besu", "goquorum"] as const) {
   });
 }
 
-test("after a lone founder, the newcomer gives the last vote", { timeout: 120_000 }, async (t) => {
+test("when there is only one founder, the newcomer casts the last vote", { timeout: 120_000 }, async (t) => {
   const { chain, at } = await startConsortium(t, "besu", ["county"]);
   const [invitation, request, url = ""] = [at("invitation.json"), at("request.json"), ...chain.urls.values()];
   await writeInvitation(at("county"), invitation);
@@ -119,7 +119,7 @@ test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t
   const rpc = openRpc([...chain.urls.values()][0] ?? "");
   const problem = async () => (await readStatus(at("county")))[0]?.problem;
 
-  await t.test("a vote is counted over more blocks than a node takes connections", async () => {
+  await t.test("counting votes over many blocks stays within a node's connection limit", async () => {
     await rpc.call("anvil_mine", [120, 0]);
     assert.deepEqual((await removeMember(at("county"), "court")).votes?.[0], { on: "court-1", given: 1, needed: 2 });
   });

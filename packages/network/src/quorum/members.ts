@@ -15,7 +15,7 @@ import { type Member, type PlannedNode, runsElsewhere } from "../plan.ts";
 import { startTrial, trialPeers } from "./trial.ts";
 import { openVoter } from "./voter.ts";
 
-/** @throws USAGE if the plan names none */
+/** @throws USAGE if none of the member's nodes has a known address */
 async function ownNodes(network: EvmNetwork): Promise<NodeAddress[]> {
   const nodes = await ownAddresses(network);
   if (nodes.length > 0) return nodes;

@@ -1,4 +1,4 @@
-/** Votes at a node of Besu (QBFT) over JSON-RPC; at one of GoQuorum, whose methods have other names. */
+/** Casts validator votes over JSON-RPC at a Besu node (QBFT), or at a GoQuorum node, whose methods have other names. */
 import { AttestryError } from "@attestry/core";
 import { openRpc, type Rpc } from "@attestry/ledger/rpc";
 import { fromRlp, type Hex } from "viem";
@@ -85,7 +85,7 @@ async function countInBlocks(
   for (let last = newest; last > newest - (newest % epoch); last -= atOnce) {
     const numbers = Array.from({ length: Math.min(atOnce, last - (newest - (newest % epoch))) }, (_, at) => last - at);
     for (const { validators, vote, voter } of await Promise.all(numbers.map(voteIn))) {
-      // The vote was decided there; earlier blocks belong to another vote.
+      // This block already has the proposed outcome, so it and all earlier blocks belong to an earlier vote.
       if (validators.includes(subject) === join) return voters.size;
       if (vote?.subject === subject && vote.join === join) voters.add(voter);
     }

@@ -46,7 +46,10 @@ function portOf(address = ""): number {
 const listen = (address?: string, server: Server = createServer((socket) => socket.destroy())): Server =>
   server.listen(portOf(address), "127.0.0.1");
 
-/** The generated services check an answer's class, which fails where two copies of the definitions share their classes. */
+/**
+ * Serializes responses without the generated services' class check, which fails when two copies of the message
+ * definitions are loaded.
+ */
 function serviceOf(methods: Record<string, object>): object {
   const responseSerialize = (answer: Message): Buffer => Buffer.from(answer.serializeBinary());
   return Object.fromEntries(Object.entries(methods).map(([name, method]) => [name, { ...method, responseSerialize }]));
@@ -80,7 +83,8 @@ const serveOrderer =
     const { orderer, common } = protos();
     const get = (name: string): string => settings[`ORDERER_${name}`] ?? "";
     const node = nodeOf(get("GENERAL_LOCALMSPID"), get("GENERAL_LOCALMSPDIR"), get("FILELEDGER_LOCATION"));
-    // Fabric 3.1.5 waits two minutes (sampleconfig/orderer.yaml), and so misses the leader's heartbeat of one.
+    // By default Fabric 3.1.5 backs off for up to two minutes (sampleconfig/orderer.yaml), which exceeds the leader's
+    // one-minute heartbeat timeout.
     assert.match(get("GENERAL_BACKOFF_MAXDELAY"), /^[1-5]?\ds$/, "the follower will leave the consensus");
     const orders = (): boolean =>
       world.channel

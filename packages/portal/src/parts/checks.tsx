@@ -107,7 +107,7 @@ function Explained({ words, check, basis }: ItemProps): VNode {
   );
 }
 
-/** The basis of a result, as a text for users; core's own text is exact. */
+/** Chooses the simplified text that tells users what a check's result relies on. The precise wording is core's. */
 function restsOn({ name, status, facts }: Check, basis: TrustBasis): keyof VerdictWords["checks"]["trust"] {
   const own = basis === "nothing" ? "none" : basis;
   switch (name) {

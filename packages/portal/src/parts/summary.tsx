@@ -25,7 +25,7 @@ const captions: { readonly [outcome in Outcome]?: "ofProof" | "claims" } = {
   invalid: "claims",
 };
 
-/** The record and version that an extract from a register shows, if its history holds. */
+/** The record and version that an extract from a register shows, if the check of its history passed. */
 export function extractOf(report: Answer["report"]): [register: string, record: string, version: string] | undefined {
   const facts = report?.checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
   return facts && [String(facts["register"]), String(facts["record"]), String(facts["version"])];
@@ -38,7 +38,7 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
   const checkedAt = useMemo(() => new Date().toISOString(), [answer]);
   const caption = captions[outcome];
   const extract = extractOf(report);
-  // Under the same number, another log or a rewritten one has another record.
+  // The certificate is fetched by entry index, and in another log or a rewritten one that index is another record.
   const isHere = caption === undefined && contact === "reached" && warnings.length === 0;
   return (
     <>

@@ -1,4 +1,4 @@
-/** A part of the portal could not be loaded, perhaps including its texts: so both languages. */
+/** Says that a part of the portal could not be loaded. It uses both languages, since the texts may be missing too. */
 import type { VNode } from "preact";
 
 export function Unloaded(): VNode {

@@ -3,7 +3,7 @@ import type { Sighting } from "./position.ts";
 
 const number = "(-?\\d{1,3}(?:\\.\\d{1,20})?)";
 const space = "\\s{0,20}";
-/** Longitude, latitude, and perhaps a height; a box has more numbers. */
+/** Longitude, latitude, and perhaps a height; bounding boxes have more numbers, and so do not match. */
 const position = new RegExp(
   `\\[${space}${number}${space},${space}${number}${space}(?:,${space}-?\\d{1,10}(?:\\.\\d{1,20})?${space})?\\]`,
   "g",

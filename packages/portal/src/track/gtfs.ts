@@ -14,7 +14,7 @@ interface Field {
   readonly value: number;
 }
 
-const [header, entity] = [1, 2]; // of a feed message
+const [header, entity] = [1, 2]; // field numbers in a feed message
 
 export function* readGtfs(content: Uint8Array): Generator<Sighting> {
   let [offset, published]: [number, number | undefined] = [0, undefined];

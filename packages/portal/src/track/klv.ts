@@ -27,7 +27,7 @@ export function* readKlv(content: Uint8Array): Generator<Sighting> {
       at = set.end + set.length;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      at += 1; // it was cut short
+      at += 1; // the set is truncated
     }
   }
 }

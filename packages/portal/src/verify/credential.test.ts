@@ -19,7 +19,7 @@ const content = {
   ],
 };
 
-test("what is shown of a credential verifies, and one that somebody else signed does not", async (t) => {
+test("a credential's disclosed fields verify, and a credential from another signer does not", async (t) => {
   const server = await startTestServer(t);
   const judged = async (text: string) => {
     const hash = encodeHex(sha256(new TextEncoder().encode(text)));

@@ -5,7 +5,7 @@ import { notePin } from "./trust-store.ts";
 export async function meetNotary(): Promise<void> {
   try {
     const response = await fetch("/v1/status");
-    // The pin refuses anything that does not look like keys. Key changes are followed where their signatures are checked.
+    // `notePin` ignores malformed keys. `earlierKeys` is left out, because their signatures are not checked here.
     if (response.ok) notePin({ ...(await response.json()), earlierKeys: undefined });
   } catch {
     // unreachable: this says nothing about any file

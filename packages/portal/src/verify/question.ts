@@ -27,7 +27,7 @@ export interface Question {
   readonly trust: TrustInput;
 }
 
-/** Whether the step in that entry is the record's last. */
+/** Asks whether the step in `lastEntry` is the record's last. */
 export interface RecordQuestion extends Pick<Question, "notary" | "trust"> {
   readonly register: string;
   readonly record: string;

@@ -48,7 +48,7 @@ test("no recording details are shown for an untrusted proof or an unreadable fil
   await assert.rejects(reading, (error) => isAttestryError(error) && error.code === "USAGE_FILE");
 });
 
-test("a channel that was left out is named, and a part with several channels is as long as they are", async (t) => {
+test("a missing channel is named, and the lengths of a part's channels are not added together", async (t) => {
   const server = await startTestServer(t);
   const seconds = Array.from({ length: 6 }, () => new Uint8Array(randomBytes(5000)));
   const taken = seconds.map((bytes, at) => ({ bytes, seconds: 1, channel: (at % 2) + 1 }));

@@ -29,7 +29,7 @@ export interface RecordingFound extends SegmentsReport {
   readonly name: string;
   /** When the device began to sign it, by its own clock: milliseconds of Unix time. */
   readonly began: number;
-  /** From its beginning to its end, in its unit; of a part, from its first position to its last. */
+  /** The recording's span, in its unit. For a part of a recording: from that part's first position to its last. */
   readonly extent: Span;
   /**
    * Where the segments are in the file; `start` and `length` are in bytes. Empty if the file differs from what was
@@ -120,7 +120,7 @@ function piecesOf(recording: Recording, { isIntact, unit }: SegmentsReport): Rec
 function extentOf(recording: Recording, { parts }: SegmentsReport): Span {
   if (parts !== undefined) {
     const [first] = parts;
-    // Each channel's positions start from the beginning.
+    // Each channel counts positions from the beginning, so the parts overlap and are not in order.
     return {
       from: parts.reduce((least, { from }) => Math.min(least, from), first?.from ?? 0),
       to: parts.reduce((most, { to }) => Math.max(most, to), 0),

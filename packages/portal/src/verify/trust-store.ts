@@ -19,7 +19,10 @@ export function loadPins(): readonly Pin[] {
   return load<Pin[]>(pinsKey, (value) => Array.isArray(value) && value.every(isPin)) ?? [];
 }
 
-/** Pins the keys unless their origin has some; those follow the key changes. `earlierKeys` must have been checked. */
+/**
+ * Pins the keys, or updates the origin's existing pin by following its key changes. `earlierKeys` must have been
+ * checked.
+ */
 export function notePin({ origin, verifierKeys, receiptKey, earlierKeys }: LogKeys): void {
   const pins = loadPins();
   const pin = { origin, verifierKeys, receiptKey, earlierKeys, firstSeen: new Date().toISOString() };

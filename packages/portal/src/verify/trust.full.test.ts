@@ -27,7 +27,7 @@ test("pinned keys and those of a trust file pass, of any generation, but no mixt
   assert.throws(() => checkKeys({ ...first, verifierKeys: first.verifierKeys.slice(1) }, named), refused);
 });
 
-test("the keys of an unknown log are not checked here, but by its receipts", async (t) => {
+test("checkKeys lets an unknown log's keys pass, leaving them to the check of its receipts", async (t) => {
   const [known, other] = await Promise.all([keysOf(t), keysOf(t, "log.example/b")]);
   checkKeys(other, trustFrom({ pins: [{ ...known, firstSeen: "2026-11-22T10:00:00.000Z" }] }));
 });

@@ -91,7 +91,7 @@ test("storage is zone-redundant only where Azure Government has zones", () => {
 
 const { variables, resources: deployed } = makeFiles(true)["county/mainTemplate.json"] as Schema;
 
-test("the deployment fills in every mark of the notary's script", () => {
+test("the deployment fills in every placeholder in the notary's script", () => {
   const { source } = deployed.find(({ name }: Schema) => name === "notary/configure").properties;
   for (const [mark] of variables.notaryScript.matchAll(/__[A-Z]+__/g)) assert.ok(source.script.includes(mark), mark);
 });

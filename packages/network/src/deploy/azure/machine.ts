@@ -1,6 +1,7 @@
 /**
  * A virtual machine that runs containers, with a public name and a persistent disk. Azure cannot change a machine's
- * first-boot configuration, so that is the same for all. The rest is a script that each deployment runs again.
+ * first-boot configuration, so all machines get the same one. The rest of the setup is a script that each deployment
+ * runs again.
  */
 import { dirname } from "node:path/posix";
 import { gzipSync } from "node:zlib";

@@ -21,7 +21,7 @@ export const marks = {
 } as const;
 
 export interface NotarySettings {
-  /** By their names in the notary's data folder. */
+  /** File contents, by file name in the notary's data folder. */
   readonly files: Readonly<Record<string, string>>;
   /** The arguments of `attestry`, given the data folder `folder`. */
   arguments(folder: string, secrets: string, anchors: boolean): readonly string[];

@@ -89,7 +89,10 @@ const everywhere = {
 const name = "parameters('notaryName')";
 const hasNoRegistry = "empty(parameters('registry'))";
 
-/** The registry is not part of the template. Azure evaluates its name even where the condition is false. */
+/**
+ * Lets the notary pull images from an existing registry. Without a registry the name is a dummy, because Azure
+ * evaluates it even if the condition is false.
+ */
 function pullRole(): object {
   const registry = `format('Microsoft.ContainerRegistry/registries/{0}', if(${hasNoRegistry}, 'none', parameters('registry')))`;
   return {

@@ -18,7 +18,7 @@ export interface WatchedBackups {
   readonly pause?: string;
   /** The program or file that supplies the metrics. */
   readonly source: string;
-  /** The command that shows why one failed. */
+  /** The command that shows why a backup failed. */
   readonly log: string;
 }
 

@@ -29,7 +29,10 @@ export function unitCopier(name: string, units: readonly string[], parent: strin
   };
 }
 
-/** The lock for all backups. Its file `stopped` names the part that a daily backup still has to restart. */
+/**
+ * This folder serves as the lock for all backups. Its file `stopped` names the part that a daily backup still has to
+ * restart.
+ */
 export const stateFolder = "/var/lib/ledger-backup";
 
 /** KiB that a daily backup leaves free: the node may have its data on the same disk. */
@@ -46,7 +49,7 @@ export function backupScript(copier: Copier, own: readonly Machine[], others: re
       .slice(0, 1)
       .map(({ number }) => `${host}/${number}`),
   );
-  // Every kind tolerates (n - 1) / 3 of its n nodes being down, and this node counts as the first.
+  // Every kind of network tolerates (n - 1) / 3 of its n nodes being down. The node being backed up is one of them.
   const mayBeAway = Math.max(0, Math.floor(others.length / 3) - 1);
   return shellScript("backup.sh", {
     KEPT: retainedBackups,

@@ -29,7 +29,7 @@ export async function findLodestar(): Promise<string> {
 export interface BeaconChain {
   /** Seconds since 1970. */
   readonly time: number;
-  /** The block of geth that it builds on. */
+  /** The geth block that the beacon chain builds on. */
   readonly block: string;
   readonly slotSeconds: number;
   readonly validators: number;

@@ -93,7 +93,7 @@ async function awaitAnswer({ folder }: BeaconNode): Promise<void> {
 
 const readHeight = async (url: string): Promise<number> => Number(await openRpc(url).call("eth_blockNumber", []));
 
-/** Undefined if the node has none. */
+/** Undefined if the node has no block with that tag. */
 export async function readBlock(url: string, tag: string): Promise<{ number: number; hash: string } | undefined> {
   const answer = await openRpc(url).ask("eth_getBlockByNumber", [tag, false]);
   const block = "result" in answer ? (answer.result as { number: string; hash: string } | null) : null;

@@ -71,7 +71,7 @@ function Line({ context, action }: { readonly context: AdminContext; readonly ac
   );
 }
 
-/** As in the event. */
+/** Shows an action's facts as its event records them, untranslated. */
 function Facts({
   label,
   facts,

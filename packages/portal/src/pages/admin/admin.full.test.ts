@@ -41,7 +41,7 @@ interface AdminContext {
 
 interface Wanted extends OpenOptions {
   readonly server?: Partial<ServerOptions>;
-  /** After `/admin`. */
+  /** The part of the path after `/admin`. */
   readonly at: string;
 }
 

@@ -83,7 +83,7 @@ function Nodes({ words, nodes }: { readonly words: Words; readonly nodes: readon
   );
 }
 
-/** The template with a notary next to the nodes also targets Azure. */
+/** An extra choice in the form: the Azure target, with a notary deployed next to the nodes. */
 const withNotary = "azure-notary";
 
 function Plan({ context, kinds }: { readonly context: AdminContext; readonly kinds: readonly Kind[] }): VNode {
@@ -109,7 +109,7 @@ function Plan({ context, kinds }: { readonly context: AdminContext; readonly kin
   };
   const countIsWrong = !/^([1-9]|[1-4]\d|50)$/.test(count.trim());
   const isWrong = wish.members.length === 0 || countIsWrong;
-  /** The advice applies to the previous plan only. */
+  /** Wraps a setter so that each change clears the advice, which was for the previous plan. */
   const changing = (set: (value: string) => void) => (value: string) => {
     setAdvice(undefined);
     set(value);

@@ -74,7 +74,8 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
 }
 
 /**
- * The key first: a recorder stays in the list until its token is revoked, so a partial failure can be retried.
+ * Revokes the key before the token: a recorder stays in the list until its token is revoked, so a partial failure can
+ * be retried.
  * @returns false, with nothing done, when its key was revoked before as of another time: that cannot be changed
  */
 async function revoke({ access, notary }: AdminContext, name: string, reason: string, since?: Date): Promise<boolean> {

@@ -37,7 +37,9 @@ export function Amend(props: AmendProps): VNode | null {
   );
 }
 
-/** This browser's key, if it is enrolled under that name; otherwise the name that it is enrolled under. */
+/**
+ * This browser's key, if it is enrolled under that name. Otherwise who holds that issuer's key: "notary" or "another".
+ */
 async function keyOf(name: string): Promise<Signer | "another" | "notary"> {
   const enrolled = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);
   if (enrolled.some(({ isNotary }) => isNotary)) return "notary";

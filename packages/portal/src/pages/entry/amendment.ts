@@ -15,7 +15,7 @@ import { trustInput } from "../../verify/trust-store.ts";
 
 export interface Amendment {
   readonly reason: string;
-  /** The new version's; undefined to revoke. */
+  /** The new version's content; undefined to revoke. */
   readonly content?: { readonly digest: Uint8Array; readonly contentType?: string } | undefined;
 }
 
@@ -32,8 +32,8 @@ export async function findCopies({ digest, issuer, entry }: Statement): Promise<
 }
 
 /**
- * The statements about the registration and its copies under the same record number: one that was left out would keep
- * the file valid.
+ * Signs a statement for the registration and for each of its copies under the same record number. A copy that was left
+ * out would keep the file valid.
  */
 export async function signAmendment(
   statement: Statement,
@@ -43,7 +43,7 @@ export async function signAmendment(
   const { issuer, subject, digest } = statement;
   const targets = [statement];
   for (const { index } of (await findCopies(statement)).filter((one) => one.subject === subject)) {
-    // The change is permanent, so the notary's summary is not enough.
+    // The change is permanent, so the copy's own statement is compared, not just the notary's summary of it.
     const { statement: copy } = parseProofFile(await notary.proofFile(index));
     if (copy.issuer === issuer && copy.subject === subject && equalBytes(copy.digest, digest)) targets.push(copy);
   }

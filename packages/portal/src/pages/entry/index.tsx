@@ -91,8 +91,8 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   if (report === undefined && answer.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(answer) ? report?.statement?.relation : undefined;
-  // A revocation has its record's number and hash. With the file, `verify()` reports it as revoked; without the file,
-  // the page must too.
+  // A revocation carries the revoked record's number and hash. With the file, `verify()` reports "revoked"; without the
+  // file, the page must too.
   const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
   return (
     <>

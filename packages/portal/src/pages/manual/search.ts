@@ -4,7 +4,7 @@ import { type ManualPage, pageHref, sectionsOf } from "./content.ts";
 
 export interface Found {
   readonly href: string;
-  /** The page's, then the section's. */
+  /** The page's title, followed by the section's heading. */
   readonly title: string;
   readonly excerpt: string;
 }

@@ -29,7 +29,7 @@ function isEntered(item: Item): item is Entered {
 
 type Content = Pick<Statement, "digest" | "subject">;
 
-/** Cached by its source: hundreds of items are searched for each new file. */
+/** Parsed statements, cached by the bytes that they came from: hundreds of items are searched for each new file. */
 const known = new WeakMap<Uint8Array, Content>();
 
 function contentOf(item: Entered): Content {

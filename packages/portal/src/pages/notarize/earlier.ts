@@ -4,7 +4,7 @@ import { collectEntries, type EntrySummary, maxLookedUp, type NotaryClient } fro
 import type { Signed } from "./journal.ts";
 
 /**
- * The entry that fits best: by the same issuer, then under the same number, then the newest. Undefined when there is
+ * The best match: prefers the same issuer, then the same record number, then the newest entry. Undefined when there is
  * none, or when the statement itself is in the log and only its answer was lost.
  */
 export async function findEarlier(

@@ -37,7 +37,7 @@ export function Files({ words, ownKey, issuer, journal, session }: FilesProps): 
     if (was.current === undefined && issuer !== undefined) heading.current?.focus(); // the form that had the focus is closed
     was.current = issuer;
   }, [issuer]);
-  // The list is below the fold on a laptop, and shows the dropped files only a moment later.
+  // The list is below the fold on a laptop, so it is scrolled into view once it shows the dropped files.
   const list = useRef<HTMLDivElement>(null);
   const isDropped = useRef(false);
   useEffect(() => {

@@ -9,11 +9,11 @@ import type { Database } from "./database.ts";
 
 /** Settings and state of a file that is also stored in the vault. */
 export interface StoreRequest {
-  /** Default: the vault's own. */
+  /** Default: the vault's default class. */
   readonly recordClass?: string;
 }
 
-/** The progress. */
+/** The progress of storing a file in the vault. */
 export interface StoreProgress extends StoreRequest {
   readonly statement: Uint8Array;
   /** SHA-256. */

@@ -16,9 +16,9 @@ export interface ListState {
 }
 
 export interface List {
-  /** Including items from earlier visits. */
+  /** Initializes the list, including items from earlier visits. */
   begin(entries: readonly Item[]): void;
-  /** Undefined for an item that was removed. */
+  /** Adds or updates an item; undefined removes it. */
   show(id: number, item: Item | undefined): void;
   setTrouble(trouble: SendBlocker | undefined): void;
   setListed(names: readonly string[]): void;

@@ -23,7 +23,7 @@ export interface NotarizerParts extends OutboxParts {
   /** The item with that content and record number; undefined for any number. */
   find(digest: Uint8Array, subject: string | undefined): Entered | undefined;
   readonly uploader: Pick<Uploader, "offer" | "withdraw" | "claim" | "store" | "alsoStore">;
-  /** Called for a file that belongs to an earlier item. */
+  /** Called when an item is removed, such as when its file turns out to belong to another item. */
   onGone(id: number): void;
   /** Called for a file that was already in the list. */
   onListed(name: string): void;

@@ -126,7 +126,7 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
   };
 }
 
-/** @throws temporary errors: then everything is sent again */
+/** @throws the error if it is temporary, so that the batch is sent again */
 function refusal({ id, name, size }: Signed, answer: { readonly error: AttestryError } | undefined): Refused {
   const error = answer?.error ?? new AttestryError("UNAVAILABLE_SERVER");
   const code: ErrorCode = isAttestryError(error) ? error.code : "FATAL_INTERNAL";

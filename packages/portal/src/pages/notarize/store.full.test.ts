@@ -227,7 +227,7 @@ test("work continues while other pages of the portal are open, which link to it"
   await page.evaluate(() => void setTimeout(() => location.reload()));
   assert.equal(await warned, "beforeunload", "closing the tab would still lose what is not signed");
   held.resolve();
-  await page.locator(".under-way a").waitFor({ state: "detached" }); // of both files
+  await page.locator(".under-way a").waitFor({ state: "detached" }); // both files are done
   await page.getByRole("link", { name: "Verify" }).waitFor();
   assert.deepEqual((await objectsOf(server)).map(({ subject }) => subject).toSorted(), ["one", "two"]);
   await page.getByRole("link", { name: "Notarize", exact: true }).click();

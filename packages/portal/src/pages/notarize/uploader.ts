@@ -26,9 +26,9 @@ export interface UploaderParts {
 }
 
 export interface Uploader {
-  /** Announces the file of an entry that will follow. */
+  /** Holds a file until `store` is called for the entry with this id. */
   offer(id: number, file: File): void;
-  /** Withdraws it: the entry will not follow. */
+  /** Drops an offered file, because `store` will not be called for it. */
   withdraw(id: number): void;
   /** Accepts the file if an entry waits for it. @returns whether one does */
   claim(hash: string, file: File): boolean;
@@ -49,7 +49,7 @@ export interface Uploader {
 
 type Wanted = Registered & { readonly keep: StoreProgress };
 
-/** Small files wait for the server's disk, not for the network. */
+/** Uploads run in parallel, because small files are limited by the server's disk, not by the network. */
 const filesAtOnce = 3;
 const pieceLength = 4 * 1024 * 1024;
 const purpose = "storing";
@@ -71,7 +71,7 @@ export function createUploader(parts: UploaderParts): Uploader {
     running -= 1;
   }
 
-  /** Until it is done, or cannot be continued now. */
+  /** Retries the upload until it is done, or cannot be continued for now. */
   async function run(entry: Wanted, file: File): Promise<void> {
     let current = entry;
     const note = async (keep: StoreProgress): Promise<void> => {
@@ -120,7 +120,7 @@ export function createUploader(parts: UploaderParts): Uploader {
     const own = { ...entry, tab: thisTab() };
     waiting.delete(entry.id);
     files.delete(entry.id);
-    // The journal is written again with the upload, and only that write must succeed.
+    // A failure is harmless here: the journal is written again during the upload, and only that write must succeed.
     void parts.journal.write(own).catch(() => {});
     begin(own, file);
   }
@@ -195,7 +195,7 @@ async function send(
   let upload = keep.upload;
   const stands = upload === undefined ? undefined : await orNothing(vault.upload(upload));
   if (upload !== undefined && stands === undefined) {
-    // It is an object already, without the page having received the answer; or it was cancelled.
+    // The upload is gone: either it was committed and the response was lost, or it was cancelled.
     const object = await orNothing(vault.commit(upload, statement, purpose));
     if (object !== undefined) return done(object.id);
     upload = undefined;

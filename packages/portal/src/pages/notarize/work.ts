@@ -51,7 +51,7 @@ interface Running extends Work {
 }
 
 let current: { readonly id: string; readonly work: Running } | undefined;
-/** Depends on the user: signing in again in another tab changes it without ending anything. */
+/** The current session. It is replaced when the user signs in again in another tab, and running work continues. */
 let session: Session | undefined;
 
 /** The tab's work, started if there is none yet; another user, or another enrollment, ends the previous one's. */

@@ -50,7 +50,7 @@ test("a birth is shown to its mother's passkey, and to nobody else", async (t) =
   await page.getByText("There is no record with this number, or it is not public.").waitFor();
 });
 
-test("a buyer's own words reach the seller by a link, and nobody else before the seller approves", async (t) => {
+test("an application with free text is shown only to its parties until the seller approves", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   await buildIfNeeded();
   const server = await startTestServer(t, { portal: distFolder });

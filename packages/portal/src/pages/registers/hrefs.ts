@@ -34,7 +34,10 @@ export function applyHref(
   return at(register, `apply${query.size === 0 ? "" : `?${query}`}`);
 }
 
-/** @param values names for whoever opens the link: behind the "#", so that no server ever sees them. Outlines of land are public. */
+/**
+ * @param values Names to show to whoever opens the link. They go after the "#", so that no server sees them. Outlines
+ * of land are left out, since they are public.
+ */
 export function applicationHref(register: string, application: number, values: readonly RegisterValue[] = []): string {
   const names = values.filter(({ field }) => field !== "outline");
   return `${at(register, `applications/${application}`)}${names.length === 0 ? "" : `#${encodeValues(names)}`}`;

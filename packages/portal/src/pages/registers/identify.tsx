@@ -13,7 +13,7 @@ import type { Terms } from "./terms.ts";
 export interface IdentifyProps {
   readonly terms: Terms;
   readonly register: string;
-  /** Also in a public register, where a pass adds only free text and unlisted applications. */
+  /** Shows this section even in a public register, where a pass adds only free text and unlisted applications. */
   readonly always?: boolean;
   /** The page has a section for signing, which says where passkeys work. */
   readonly besideSigning?: boolean;

@@ -55,7 +55,7 @@ function ringsOf(geometry: unknown): Point[][] {
 
 const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** Survey offices add a height. */
+/** Further coordinates are allowed, since survey offices add a height. */
 function isPoint(value: unknown): value is Point {
   return Array.isArray(value) && Number.isFinite(value[0]) && Number.isFinite(value[1]);
 }

@@ -42,7 +42,7 @@ async function approve(page: Page, becomes: string): Promise<void> {
   await page.getByRole("heading", { name: becomes }).first().waitFor();
 }
 
-test("a title is sold by phones alone, frozen by a court, and its extract says when it is no longer current", async (t) => {
+test("a title is sold using only phones, a court freezes it, and its extract shows as outdated", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const site = server.url.replace("127.0.0.1", "localhost"); // passkeys need a host name, not an IP address
@@ -151,7 +151,7 @@ test("a title is sold by phones alone, frozen by a court, and its extract says w
   await judge.locator("input[type=file]").setInputFiles(testFile("order.txt", new TextEncoder().encode("Frozen.\n")));
   await judge.locator(".outlook .approvals").waitFor();
   await judge.getByRole("button", { name: "Apply" }).click();
-  await approve(judge, "Registered"); // it counts at once
+  await approve(judge, "Registered"); // the freeze takes effect at once
   await ana.goto(`${site}/registers/land/records/KT4711`);
   await ana.getByText("A court has frozen this record.").waitFor();
   await look(ana, "record-frozen-phone");

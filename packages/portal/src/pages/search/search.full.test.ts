@@ -30,7 +30,7 @@ async function startFilled(t: TestContext): Promise<TestServer> {
   return server;
 }
 
-test("entries are found by record number, issuer and day, a page at a time, under an address of their own", async (t) => {
+test("entries are found by record number, issuer and day, page by page, and each search has a URL", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);

@@ -13,7 +13,7 @@ const spans: readonly HistorySpan[] = ["hour", "day", "month"];
 
 export interface HistoryProps {
   readonly words: StatusWords;
-  /** As in the address. */
+  /** The time span from the page's URL: "hour", "day" or "month". */
   readonly span: string | null;
   /** Milliseconds between updates; undefined while they are paused. */
   readonly every: number | undefined;

@@ -19,7 +19,7 @@ export interface CopyProps {
   /** `download`: a view, for the user alone. `package`: an export with its evidence. */
   readonly way: "download" | "export" | "package";
   readonly purpose: string;
-  /** Called when it is recorded. */
+  /** Called when the access is recorded. */
   onUsed(): void;
 }
 

@@ -27,7 +27,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const mayRead = context.may("object:read");
   const { value, problem } = useRemote(async () => (mayRead ? await vault.object(reference) : "unseen"), reference);
   const [changed, setChanged] = useState<VaultObject>();
-  const [acts, setActs] = useState(0); // called after custody was extended
+  const [acts, setActs] = useState(0); // incremented after each new custody event, to reload the events
   const object = changed ?? (value === "unseen" ? undefined : value);
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(

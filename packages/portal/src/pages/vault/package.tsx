@@ -48,7 +48,7 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob) 
       const { entryIndex, event } = read.given;
       const eventProof = await notary.proofFile(entryIndex);
       const proofFile = async (index: number) => (index === entryIndex ? eventProof : notary.proofFile(index));
-      // The bytes that are checked are those that are packed.
+      // The check reuses the fetched proof, so that the package holds exactly the bytes that were checked.
       events.unshift(await checkCustodyEvent(read, custody, { ...means, notary: { ...notary, proofFile } }));
       const path = `custody/${entryIndex}.cbor`;
       files.push({ name: path, content: decodeBase64(event) });

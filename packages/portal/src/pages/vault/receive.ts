@@ -10,8 +10,8 @@ export function addressOf({ id }: VaultObject, purpose: string): string {
 const pieceLength = 8 * 1024 * 1024;
 
 /**
- * All of the content. Its type is never a document's: HTML from others, in an address of this page's origin, could run
- * as a part of the portal.
+ * Reads all of the content. The blob never gets a document's media type, since untrusted HTML at a URL of this origin
+ * could run as a part of the portal.
  * @throws errors of reading; the signal's reason
  */
 export async function receive(

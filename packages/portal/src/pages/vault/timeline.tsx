@@ -15,7 +15,7 @@ import { checkOf, useChecks } from "./use-checks.ts";
 type Words = VaultWords["custody"];
 type Status = CheckedEvent["status"] | "waiting";
 
-/** Each needs a proof to be fetched and verified. */
+/** Events per page. Each event needs a proof to be fetched and verified. */
 const pageLength = 20;
 
 export interface TimelineProps {

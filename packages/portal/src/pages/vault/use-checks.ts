@@ -15,8 +15,8 @@ import { trustInput } from "../../verify/trust-store.ts";
 export type Checks = ReadonlyMap<string, CheckedEvent>;
 
 /**
- * The results so far. They depend on the previous event, so an event is checked again once its missing predecessor is
- * loaded.
+ * An event's result, if it has been checked. The result depends on the previous event, so an event is checked again
+ * once its missing predecessor is loaded.
  */
 export function checkOf(checks: Checks, read: ReadEvent): CheckedEvent | undefined {
   return checks.get(keyOf(read));

@@ -272,7 +272,7 @@ test("a copy too large for the browser is not saved, and the page shows the comm
   await page.evaluate(async () => {
     const lost = document.querySelector<HTMLInputElement>("#lost")?.files?.[0];
     document.querySelector("#lost")?.remove();
-    if ((await lost?.arrayBuffer())?.byteLength !== 5000) throw new Error("the file is not there"); // as it was first
+    if ((await lost?.arrayBuffer())?.byteLength !== 5000) throw new Error("the file is not there"); // still intact
     Object.assign(globalThis, {
       Blob: function Blob() {
         return lost;

@@ -18,7 +18,10 @@ export type Kind = "video" | "audio" | "image" | "file";
 
 const pictures: readonly string[] = ["image/png", "image/jpeg", "image/gif", "image/webp", "image/avif", "image/bmp"];
 
-/** How it can be displayed: `file` if only another program can, or if the page draws its contents. */
+/**
+ * The browser element that can display the object; `file` if there is none, including telemetry that the page draws
+ * itself.
+ */
 export function kindOf({ contentType = "" }: VaultObject): Kind {
   const [type = ""] = contentType.toLowerCase().split(";");
   if (type.trim() === "video/mp2t") return "file"; // no browser plays it

@@ -87,7 +87,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   );
 }
 
-/** Undefined unless a mail or archive had some. */
+/** The documents found in a dropped mail or archive; undefined if there are none. */
 function documentsOf(stage: Stage): readonly JudgedDocument[] | undefined {
   return stage.kind === "done" && typeof stage.contents === "object" && stage.contents.length > 0
     ? stage.contents
@@ -103,7 +103,7 @@ function linkOf(query: URLSearchParams): Link | "bad" | undefined {
   return undefined;
 }
 
-/** Loaded in advance for offline use, without delaying the page itself. */
+/** Pins the notary's keys and loads the workers in advance for offline use, without delaying the page itself. */
 function prepare(): void {
   void meetNotary();
   const later = globalThis.requestIdleCallback ?? setTimeout;

@@ -11,7 +11,8 @@ export interface Dropped {
 
 /**
  * Undefined when there is more than one file and one proof. The content decides first, since an ordinary file may be
- * called `brochure.proof`. The name decides beside another file, since a damaged proof may begin with anything.
+ * called `brochure.proof`. The name is used only if another file was dropped too, since a damaged proof may begin with
+ * anything.
  * @param waiting the name of a file that was dropped before and has no proof yet
  */
 export async function sortDropped(dropped: readonly File[], waiting?: string): Promise<Dropped | undefined> {

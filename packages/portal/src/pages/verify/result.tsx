@@ -63,7 +63,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
   );
 }
 
-/** Offers the beginning of a PDF that was registered, without what was added to it. */
+/** Offers to save the registered revision of a PDF: the file without the bytes that were appended later. */
 function Revision({ words, file, length }: { words: VerifyWords; file: File; length: number }): VNode {
   const onClick = (): void =>
     saveFile(file.slice(0, length, "application/pdf"), `${file.name.replace(/\.pdf$/i, "")}.registered.pdf`);
@@ -108,7 +108,7 @@ function Shown({ words, credential }: { words: VerifyWords; credential: ShownCre
   );
 }
 
-/** Verdicts for which the proof's problem is displayed; a notary that could not be asked is mentioned separately. */
+/** Notes beside the verdict, such as its reason, or that the notary could not be asked. */
 function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode {
   const { outcome, obstacle, reason, contact, ended, ownEntry, report, others, withdrawn } = answer;
   const isOpen = report?.checks.some(({ name, status }) => name === "later" && status === "unknown") === true;

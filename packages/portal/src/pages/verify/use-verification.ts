@@ -22,7 +22,7 @@ interface LoadedProof {
   readonly bytes: Uint8Array;
 }
 
-/** The current subject. A later drop adds what is missing, or starts a new one. */
+/** What is being verified. A later drop adds a missing part, or starts a new subject. */
 export interface Subject {
   readonly file?: HashedFile;
   readonly proof?: LoadedProof;

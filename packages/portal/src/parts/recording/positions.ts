@@ -36,7 +36,7 @@ export function timeText(seconds: number, language: Language): string {
   return hours > 0 ? `${hours}:${minutes.toLocaleString(language, two)}:${rest}` : `${minutes}:${rest}`;
 }
 
-/** What is at a position, the worst first. */
+/** The state of the recording at a position; the worst one if several apply. */
 export function kindAt(recording: RecordingFound, at: number): Difference | "gap" | "signed" {
   const holds = ({ from, to }: Span): boolean => at >= from && at < to;
   const found = differences.find((kind) => recording[kind].some(holds));

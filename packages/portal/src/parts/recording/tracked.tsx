@@ -1,4 +1,4 @@
-/** A recording with positions: its strip moves along its track on the map. */
+/** A recording with geographic positions. Seeking on its strip moves the current position on the map. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Position, Track } from "../../track/position.ts";

@@ -10,7 +10,7 @@ export interface Loaded {
   readonly rules: Rules;
   /** The current record; undefined when the step opens it. */
   readonly record: RegisterRecord | undefined;
-  /** Others that it closes. */
+  /** Other records that the step closes. */
   readonly joined: readonly RegisterRecord[];
 }
 

@@ -132,7 +132,10 @@ function readEntry({ form, draft, rules, applicant, change, wrong, hashed }: She
   });
 }
 
-/** The form asks for the last day: its end where the user is, or in UTC if that is earlier. So pages and documents both name this day. */
+/**
+ * The end of the entered day in local time or in UTC, whichever is earlier, so that pages and documents show the same
+ * day.
+ */
 function endOf(day: string): number {
   return Math.min(Date.parse(`${day}T23:59:59`), Date.parse(`${day}T23:59:59Z`)) / 1000;
 }

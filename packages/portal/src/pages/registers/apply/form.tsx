@@ -76,7 +76,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
   const isRight =
     asked.wrong.size === 0 && outlook.decision === "possible" && (record !== undefined || number.trim() !== "");
-  /** The input is kept, and now applies to the current record. */
+  /** Reloads the records after they have changed, and keeps the user's input. */
   const catchUp = async (): Promise<void> => {
     const giver = form.givers[Number(draft.from || -1)]?.party;
     const [now, ...others] = await Promise.all([
@@ -178,7 +178,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   );
 }
 
-/** What can be determined before any input. */
+/** The initial draft, prefilled with what can be determined before any input. */
 function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): Draft {
   const { givers, adds, rule } = form;
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));

@@ -33,7 +33,7 @@ export interface StepForm {
   readonly isForParties: boolean;
 }
 
-/** `kind`: that of their entry, if they have no share. */
+/** A party that can give a share. `kind` is set for a party without a share: the kind of the entry that it holds. */
 export type Giver = RegisterRecord["holders"][number] & { readonly kind?: string };
 
 /** Who receives a share that is given in this step. */
@@ -105,7 +105,10 @@ function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | un
   );
 }
 
-/** A key replaces a party in all their shares and entries. Somebody with only an entry counts as holding the whole. */
+/**
+ * The parties that a new key can replace, in all their shares and entries. A party that holds only an entry is listed
+ * with the share 1/1.
+ */
 export function replaceable({ holders, entries }: RegisterRecord): Giver[] {
   const parties = new Set(holders.map(({ party }) => party));
   const others = entries.flatMap(({ party, name, kind }) =>

@@ -5,7 +5,7 @@ import type { RegisterRecord } from "@attestry/core/client";
 import type { Parcel } from "@attestry/core/register";
 
 export interface Feature {
-  /** All names that it has in the file. */
+  /** The feature's id and property values, any of which may be its parcel number. */
   readonly names: ReadonlySet<string>;
   /** The coordinates of its polygons. */
   readonly polygons: readonly unknown[];

@@ -12,7 +12,7 @@ export interface ApplyFormProps {
   readonly form: StepForm;
   readonly rules: Rules;
   readonly record: RegisterRecord | undefined;
-  /** The giver, according to the link. */
+  /** The party that gives a share, if the page's URL names one. */
   readonly from: string | null;
   /** Reloads the rules and the record after they have changed, and returns the updated form. */
   renew(): Promise<StepForm | undefined>;

@@ -3,8 +3,8 @@ import { registers } from "../api.ts";
 import { signPass } from "../pass.ts";
 
 /**
- * A new application with its applicant's own words is shown to its parties alone, in a public register too.
- * Never throws: the application is lodged, and its page asks for the passkey again.
+ * Signs a pass if the new application is hidden. An application with free text is shown only to its parties, even in a
+ * public register. Never throws: the application is already submitted, and its page asks for the passkey again.
  */
 export async function showPassIfNeeded(register: string, application: number): Promise<void> {
   const isHidden = await registers.application(register, application).then(

@@ -22,7 +22,7 @@ export function blankPart(place: string): PartTyped {
   return { number: "", holders: [], parcels: [blankParcel], place, released: [] };
 }
 
-/** For a split, two halves of the land; for a merge, all of it. */
+/** The form's initial successor records: two for a split; for a merge, one with all of this record's land. */
 export function firstParts({ succession }: StepForm, record: RegisterRecord | undefined): PartTyped[] {
   if (succession === undefined || record === undefined) return [];
   const place = record.fields.find(({ name }) => name === "place")?.value ?? "";
@@ -67,7 +67,7 @@ export function readSuccession({ form, draft, record, change, wrong, hashed }: S
   const outlines = [...draft.outlines, ...[record, ...draft.joined].flatMap(featuresOf)];
   const successors = draft.parts.map((part): Successor => {
     const holders = readHolders(part.holders);
-    // An area without a number would be left out.
+    // An area without a parcel number is an error, since it would otherwise be dropped silently.
     const areClear = part.parcels.every(
       ({ number, area }) => readArea(area) !== undefined && (number.trim() !== "" || area.trim() === ""),
     );

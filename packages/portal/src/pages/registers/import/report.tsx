@@ -63,7 +63,7 @@ export function Findings({ words, report }: { readonly words: ImportWords; reado
 interface SampleProps {
   readonly words: ImportWords;
   readonly records: readonly GatheredRecord[];
-  /** Given once the records are in it. */
+  /** The register's name; set only after the records have been imported. */
   readonly register: string | undefined;
 }
 

@@ -85,7 +85,7 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
   );
 }
 
-/** A column that gets a meaning is no longer kept under its own name too. */
+/** Maps `name` to a column. That column is then no longer imported as an extra field under its own name. */
 function remap({ fields: kept = {}, ...parts }: MappingFile, name: string, column: string): MappingFile {
   const others = Object.fromEntries(Object.entries(kept).filter(([field]) => field !== column));
   const chosen = { [name]: column || undefined };

@@ -18,7 +18,7 @@ import {
 } from "@attestry/intake";
 import { fetchAs, type Session } from "../../../session.ts";
 
-/** As the command's options; empty for what is detected. */
+/** The same options as on the command line; an empty value is detected automatically. */
 export type Settings = Readonly<Record<"on" | "sheet" | "layer" | "crs" | "encoding" | "decimal" | "mapping", string>>;
 
 export interface ImportRequest {

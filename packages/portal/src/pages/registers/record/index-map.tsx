@@ -10,7 +10,7 @@ import { ParcelMap } from "../map.tsx";
 import { ends, readOutline } from "../outline.ts";
 import type { Terms } from "../terms.ts";
 
-/** The outline stands alone while the neighbours load, and if there are none. */
+/** Only the parcel's own outline is drawn while the neighbours load, or if there are none. */
 export function IndexMap({ words, record }: { readonly words: Terms["map"]; readonly record: RegisterRecord }): VNode {
   const { register, number, outline, parcels } = record;
   const { value: neighbours = [] } = useRemote(() => registers.neighbours(register, number), `${register} ${number}`);

@@ -70,7 +70,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
   const { register, number, outline, steps } = record;
   const { version = 0, opened: successors = [] } = steps.at(-1) ?? {};
-  // The history links to its predecessors.
+  // Predecessors ("from") are left out here, because the history section links to them.
   const related = (record.links ?? []).flatMap(({ kind, record: one }) =>
     kind === "from" || kind === "freeze" ? [] : [one],
   );

@@ -106,7 +106,7 @@ function Work({ words, route }: PageProps<Words>): VNode {
   );
 }
 
-/** What people have signed who have no right in the record, and that is not in the public list. */
+/** Applications that are not in the public list, because their signers have no right in the record. */
 function Unlisted({ words, register }: { readonly words: Words; readonly register: string }): VNode | null {
   const [before, setBefore] = useState<number>();
   const { value: page } = useRemote(

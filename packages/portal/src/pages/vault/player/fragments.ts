@@ -53,7 +53,7 @@ export function beginsOf(bytes: Uint8Array, header: FragmentedHeader): number[] 
   }
 }
 
-/** @throws RangeError when it is not specified */
+/** @throws RangeError if the fragment does not state its start time */
 function timeOf(fragment: DataView, { scales }: FragmentedHeader): number {
   const times = boxesOf(fragment)
     .filter(({ name }) => name === "traf")
@@ -114,7 +114,7 @@ function codecOf(track: DataView): string {
   const [entry] = boxesOf(part(samples, 8));
   if (entry === undefined) throw new RangeError("A track names no codec.");
   const { name, body } = entry;
-  // After the 78 bytes that all pictures share (ISO 14496-12 §12.1.3).
+  // The codec's box follows the 78 bytes common to all visual sample entries (ISO 14496-12 §12.1.3).
   if (name === "avc1" || name === "avc3") return `${name}.${hex(find(boxesOf(part(body, 78)), "avcC"), 1, 4)}`;
   if (name === "hvc1" || name === "hev1") return `${name}.${hevcProfile(find(boxesOf(part(body, 78)), "hvcC"))}`;
   if (name === "mp4a") return "mp4a.40.2"; // AAC, which ffmpeg makes of every camera's sound

@@ -36,7 +36,7 @@ export function Played(props: PlayedProps): VNode {
   }, [list.isKnown]);
   if (source === undefined) return <p role="status">{context.words.loading}</p>;
   const fail = (error?: AttestryError): void => {
-    // The browser may still play directly what cannot be fed to it.
+    // If feeding segments fails, the browser may still be able to play the content from its URL.
     if (source === "address" || error !== undefined) props.onError(error);
     else setSource("address");
   };

@@ -18,7 +18,10 @@ export async function findSource(recording: Recording, address: string): Promise
   return (await isInStep(segments, beginsIn)) ? { header, described, segments, read } : undefined;
 }
 
-/** Whether the video's clock matches recording time: a finished file that was piped in arrives all at once. */
+/**
+ * Whether the video's clock matches recording time. It does not if a finished file was piped into the recorder, since
+ * all of it arrived at once.
+ */
 async function isInStep(
   segments: readonly SegmentMark[],
   beginsIn: (segment: SegmentMark) => Promise<readonly number[]>,
