@@ -19,7 +19,7 @@ test("an archive contains every file unchanged, listed in its directory", async 
   assert.deepEqual(readZip(await (await createZip([])).bytes()), []);
 });
 
-test("files of one name get a number each, whatever their case", async () => {
+test("files with the same name are numbered, even if the names differ in case", async () => {
   const files = ["a.pdf.proof", "A.pdf.proof", "a.pdf.proof", "a (2).pdf.proof", ".x", ".x"].map((name) => ({
     name,
     content: bytes(name),
@@ -30,7 +30,7 @@ test("files of one name get a number each, whatever their case", async () => {
   );
 });
 
-test("other programs can open it, in the form for large files too", async (t) => {
+test("other programs can open an archive, also in the ZIP64 format", async (t) => {
   if (spawnSync("unzip", ["-v"]).error) return t.skip("needs unzip: apt-get install unzip");
   const folder = mkdtempSync(join(tmpdir(), "attestry-zip-"));
   t.after(() => rmSync(folder, { recursive: true }));

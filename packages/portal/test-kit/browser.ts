@@ -17,7 +17,7 @@ import { observe } from "./conformance.ts";
 const screenshots = join(import.meta.dirname, "../../../.tmp/screenshots");
 const axeSource: string = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** The widths that pages are looked at in. */
+/** The viewport sizes in which pages are tested. */
 export const widths = { phone: { width: 360, height: 740 }, desktop: { width: 1280, height: 900 } } as const;
 
 export interface OpenOptions extends BrowserContextOptions {

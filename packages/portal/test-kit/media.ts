@@ -63,7 +63,7 @@ export async function recordVideo(page: Page): Promise<{ readonly webm: Uint8Arr
 /**
  * A WebM file (Matroska, RFC 9559) of VP8 that players can seek in: a picture a second, each in a cluster of its own, with cues. The
  * browser encodes the pictures; empty elements between the clusters make it as long as a real recording.
- * @param padding bytes of each of them
+ * @param padding the size of each empty element in bytes
  */
 export async function encodeVideo(page: Page, seconds: number, padding: number): Promise<Uint8Array> {
   const frames = await page.evaluate(async (count) => {

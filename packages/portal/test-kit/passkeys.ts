@@ -72,7 +72,7 @@ export function openOwnPhone(
   return openPhone(t, url, { ...options, passkey, storageState: kept });
 }
 
-/** Makes a passkey on the page for that; returns its code. */
+/** Creates a passkey with the form on the open page, and returns the code that the page shows for it. */
 export async function makePasskey(page: Page, name: string): Promise<string> {
   await page.getByLabel("What should it be called?").fill(name);
   await page.getByRole("button", { name: "Create a passkey" }).click();

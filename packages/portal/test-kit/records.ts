@@ -13,7 +13,7 @@ export interface TestFile {
 export interface TestRecord {
   readonly index: number;
   readonly file: TestFile;
-  /** As the notary gives it now. */
+  /** The entry's proof file, as the notary returned it. */
   readonly proof: TestFile;
   /** The leaf hash, for a later statement about the entry. */
   readonly leaf: Uint8Array;
@@ -27,7 +27,7 @@ export interface RecordOptions {
   readonly issuer?: Issuer;
 }
 
-/** Registers a file and gives it with its proof. */
+/** Registers a file, and returns it with its proof. */
 export async function register(server: TestServer, options: RecordOptions = {}): Promise<TestRecord> {
   const { name = "deed.pdf", content = randomBytes(2000), claims = {}, issuer = server.issuer } = options;
   const statement = await issuer.statement({ subject: "deed 4711", digest: sha256(content), ...claims });

@@ -10,7 +10,7 @@ import type { Report } from "./report.ts";
 import type { Scene } from "./scene.ts";
 import { pinned, pinnedByNpm, type Toolset } from "./tools.ts";
 
-/** Adds entries, so it comes after the checks that count them. */
+/** This check adds entries to the log, so it must run after the checks that count entries. */
 export async function checkClients(report: Report, typescript: Toolset, python: Toolset, scene: Scene): Promise<void> {
   const what = "its client registers, finds, verifies and uploads";
   const document = join(scene.work, "openapi.json");

@@ -9,7 +9,10 @@ export function trustFrom({ file, pins }: TrustInput): Trust {
   return { ...emptyTrust, logs: pins.flatMap(pinnedLog) };
 }
 
-/** Nothing may be sent to a notary that shows other keys for a log than the trusted ones. @throws VERIFY_UNTRUSTED */
+/**
+ * Checks that a notary shows the trusted keys for its log. If it shows others, nothing may be sent to it.
+ * @throws VERIFY_UNTRUSTED
+ */
 export function checkKeys(shown: LogKeys, trust: Trust): void {
   if (!showsTrustedKeys(shown, trust)) throw new AttestryError("VERIFY_UNTRUSTED");
 }

@@ -28,14 +28,20 @@ export function prepareVerifier(): void {
   start();
 }
 
-/** @throws MALFORMED_TRUST_FILE for an installed one that cannot be used; FATAL_INTERNAL when the verifier cannot be started */
+/**
+ * @throws MALFORMED_TRUST_FILE when the installed trust file cannot be used; FATAL_INTERNAL when the verifier cannot be
+ *   started
+ */
 export async function ask(question: Question, options: AskOptions = {}): Promise<Answer> {
   const message = await send({ question }, options);
   if ("answer" in message) return message.answer;
   throw failure(message);
 }
 
-/** Reads it in the worker, since its keys need the cryptography. @throws MALFORMED_TRUST_FILE with what is wrong with it */
+/**
+ * Parses a trust file in the worker, since reading its keys needs the cryptography code that only the worker loads.
+ * @throws MALFORMED_TRUST_FILE with the reason
+ */
 export async function readTrustFile(trustFile: Uint8Array): Promise<ReadTrustFile> {
   const message = await send({ trustFile });
   if ("read" in message) return message.read;

@@ -29,7 +29,7 @@ test("the English is American", () => {
   assert.deepEqual(matching(english, british), []);
 });
 
-test("citizens read of registrations and digital fingerprints", () => {
+test("texts for citizens avoid the terms 'entry', 'thumbprint' and a bare 'fingerprint'", () => {
   const found = matching(english, /thumbprint|\bentr(y|ies)\b|(?<!digital )fingerprint/i);
   assert.deepEqual(
     found.filter(([key]) => /^(common|verify|entry|search|status|certificate)\./.test(key)),
@@ -37,7 +37,7 @@ test("citizens read of registrations and digital fingerprints", () => {
   );
 });
 
-test("the Spanish promises no lawyer, and has a word for the log alone", () => {
+test("the Spanish texts avoid 'notario', which means a lawyer, and never call the log 'registro'", () => {
   assert.deepEqual(matching(spanish, /\bnotar[ií]/i), []);
   const isOfRegisters = (key: string): boolean => /regist(er|ration)s?\b/i.test(`${key} ${english.get(key)}`);
   assert.deepEqual(

@@ -33,7 +33,7 @@ export interface Access {
   /** Enrollment codes for devices. */
   readonly invitations: Invitations;
   readonly enrollment: Enrollment;
-  /** The retention of each record class that an action has set, as of the start. */
+  /** The retention periods that administrative actions had set when the notary started, by record class. */
   readonly loggedClasses: ReadonlyMap<string, number | "forever">;
   /** The session's id. */
   readonly sessionCookie: CookieJar;

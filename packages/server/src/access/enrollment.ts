@@ -67,7 +67,8 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
       else mismatches.clear("access", `the issuer ${stored.id}`);
       if (proved === undefined) continue;
       all.push(proved);
-      // The seal is the only proof that other notaries of the database have. A full disk must not prevent the start.
+      // Other notaries of the database can prove this enrollment only by its seal, so one is added. A failed write is
+      // only logged: a full disk must not prevent the start.
       if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
     }
     const ids = new Set(rows.map(({ id }) => id));

@@ -29,7 +29,7 @@ export interface MarkWriterParts {
 /** Milliseconds between checks for new anchors and cosignatures. */
 const interval = 5000;
 
-/** Call it before any issuer is enrolled, so that the mark of a new notary is complete. */
+/** Call it before any issuer is enrolled, so that a new notary's `notary.mark` lists all issuers. */
 export async function startMarkWriter({ path, issuer, keys, notary, logger }: MarkWriterParts): Promise<MarkWriter> {
   const isNew = notary.status.head.size === 0 && notary.issuers.list().length === 0;
   const begun: NotaryMark = { isWhole: isNew, issuers: new Map(), anchors: new Map(), cosigned: 0 };

@@ -193,7 +193,7 @@ test("private_key_jwt and claims from the userinfo endpoint work, as Login.gov n
   );
 });
 
-test("the secret is sent as the provider's metadata says, or as the operator does", async (t) => {
+test("the secret is sent by the method that the provider's metadata or the configuration names", async (t) => {
   const basic = "client_secret_basic";
   for (const options of [{ clientAuthMethods: [basic] }, { provider: { clientSecretMethod: basic } }]) {
     const scene = await createScene(t, { ...options, client: { token_endpoint_auth_method: basic } });

@@ -72,7 +72,7 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
   const kept = new Set<number>();
   for (const row of rows) {
     const index = entries.get(encodeHex(sha256(row.event)));
-    // The newest may lack its entry because it was interrupted; the next start completes it.
+    // The newest action's row may lack its entry index after a crash; the next start completes that action.
     if (index !== undefined && !kept.has(index) && (row.entry_index ?? newest) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {
       await saveEvidence("actions", row);
@@ -166,7 +166,7 @@ async function repairIssuers(
     const own = row && (await proveIssuer(parts, toIssuer(row), Number.POSITIVE_INFINITY));
     if (own !== undefined && own.row !== "edited") continue;
     const earlier = copy && (await proveIssuer(parts, copy, Number.POSITIVE_INFINITY));
-    // Only a seal has the exact time of an enrollment.
+    // Only a sealed row proves the exact time of an enrollment, so that time is taken from the backup's row.
     const time = earlier?.row === "sealed" && copy !== undefined ? { addedAt: copy.addedAt } : {};
     const proved = own?.proved ? { ...own.proved, ...time } : earlier?.proved;
     if (proved === undefined && known.has(id)) needsBackup.push(`the issuer ${id}`);
@@ -186,7 +186,7 @@ async function repairChains(
   tables: Tables<IssuerTables>,
   older: Tables<IssuerTables> | undefined,
 ): Promise<void> {
-  // While a root is lost, the chains that lead to it cannot be judged.
+  // While an issuer's root certificate may be missing, the chains under that root cannot be validated.
   if (needsBackup.some((what) => what.startsWith("the issuer "))) return;
   const issuers = await issuerStore(tables).list();
   const rowOf = ({ db }: Tables<IssuerTables>, x5t: Uint8Array) =>

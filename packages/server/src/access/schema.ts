@@ -78,7 +78,10 @@ async function addInvitations({ hasTable, createTable }: Migrator): Promise<void
   });
 }
 
-/** Nothing shows who wrote the earlier rows, so users sign in again, and unused codes are issued again. */
+/**
+ * Existing rows have no seal to prove who wrote them, so they are deleted: users must sign in again, and unused codes
+ * must be issued again.
+ */
 async function addSeals({ db, addColumn }: Migrator): Promise<void> {
   for (const table of ["sessions", "invitations"]) {
     await db.deleteFrom(table).execute();

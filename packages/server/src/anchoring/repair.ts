@@ -19,7 +19,10 @@ export interface AnchorRepairParts {
 
 const hasAnchors = ({ folder }: Storage): boolean => existsSync(join(folder.folder, "anchors.db"));
 
-/** A valid anchor of a tree that the log lacks stays, since it shows a loss. @throws as `openTables` */
+/**
+ * A valid anchor of a tree that the log lacks is not removed: it is evidence that the log lost entries.
+ * @throws as `openTables`
+ */
 export async function repairAnchors({ storage, older, log, saveEvidence }: AnchorRepairParts): Promise<Repaired> {
   const copy = older !== undefined && hasAnchors(older) ? older : undefined;
   if (!hasAnchors(storage) && copy === undefined) return { mended: [], needsBackup: [] };

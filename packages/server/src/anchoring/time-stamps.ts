@@ -5,7 +5,7 @@ import { hostOf, scheduleOf } from "./settings.ts";
 
 export interface TimeStampAuthoritySettings extends Partial<Schedule> {
   readonly url: string;
-  /** DER certificates; the authority's must lead to one of them. */
+  /** Root certificates in DER. The authority's certificate must chain to one of them. */
   readonly roots: readonly Uint8Array[];
 }
 

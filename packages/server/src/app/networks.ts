@@ -22,7 +22,7 @@ export interface NetworkAdvice {
   readonly spareNodes: number;
   /** Undefined if all nodes are in one region. */
   readonly survivesRegion?: boolean | undefined;
-  /** What is missing, and the smallest plan that has it. */
+  /** Which failure the plan would not survive, and the smallest plan that would. */
   readonly warning?: string | undefined;
 }
 

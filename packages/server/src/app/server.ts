@@ -62,11 +62,14 @@ export interface ServerOptions
   readonly noticeTimes?: OutboxTimes;
   /** Private networks whose addresses may get alerts of registers, besides the internet: IP addresses or CIDR ranges. */
   readonly alertNetworks?: readonly string[];
-  /** What strangers may have stored in the registers; default: docs/limits.md. */
+  /** Limits on the data that strangers may store in the registers; default: docs/limits.md. */
   readonly strangerLimits?: StrangerLimits;
   /** Registers whose steps the first configured ledger must also accept: "land". */
   readonly ledgerRegisters?: readonly string[] | undefined;
-  /** Allows another address or a first ledger to end the pending applications of registers. */
+  /**
+   * Allows a start with a new public address, or with a register's first ledger, although that ends the pending
+   * applications.
+   */
   readonly endPendingApplications?: boolean | undefined;
   /** Allows a folder of `attestry demo`, and changes nothing else. */
   readonly isDemo?: boolean;

@@ -7,7 +7,7 @@ import { isSqlServerUrl } from "./sqlserver/settings.ts";
 
 /** A store that was opened from it is closed separately, and may stay open after this is closed. */
 export interface Storage {
-  /** Every process that writes its files holds its lock (`lockFolder`). */
+  /** Every process that writes files in this folder holds the folder's lock (`lockFolder`). */
   readonly folder: DataFolder;
   /** Undefined: the tables are in files of the folder. */
   readonly database: Database | undefined;

@@ -31,7 +31,7 @@ test("when several notaries start at once, only one runs each migration", { skip
   assert.equal(runs, 1);
 });
 
-test("a user who may not migrate is told what to do, and reads what needs no migration", { skip }, async (t) => {
+test("a user who may not migrate is told what to do, and can still read up-to-date tables", { skip }, async (t) => {
   const server = await postgres.server();
   const url = new URL(await server.createDatabase());
   const owner = await connect(t, url.href);

@@ -354,7 +354,7 @@ test("without a public address a certificate links to the request's Host, and an
   assert.equal(server.notary.status.head.size, size, "the notary does not sign a link that the client chose");
 });
 
-test("beyond the allowance, and while nothing can be registered, certificates are not sealed", async () => {
+test("beyond the hourly limit, and while nothing can be registered, certificates are not sealed", async () => {
   const log = testLog("log.example.gov/1", time);
   const pdf = testPdf("Certificate");
   const notary = { proofFile: (index: number) => log.proof(index) };

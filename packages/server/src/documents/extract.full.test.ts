@@ -43,7 +43,7 @@ test("a birth is shown by its labeled fields, without the sections of a title", 
   assert.doesNotMatch(text, /Holders|Charges/);
 });
 
-test("without the add-on a further script is refused, with the command that brings it", () => {
+test("without the add-on other scripts are refused, and the error names the command that installs it", () => {
   const doc = createDocument({}, undefined);
   for (const name of furtherNames)
     assert.throws(() => doc.text(name), { code: "UNAVAILABLE_FONT", message: /attestry install fonts$/ }, name);

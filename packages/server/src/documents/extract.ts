@@ -106,7 +106,7 @@ const row = (label: string, value: string, note?: string): Row => ({
   ...(note !== undefined && { note }),
 });
 
-/** A title is about who holds it. A birth or an order is about its fields, and has no holders. */
+/** Writes a record's sections. A land title lists its holders; a birth or a court order has fields but no holders. */
 function writeRecord(sheet: Sheet, record: RegisterRecord, text: Text): void {
   const { words } = text;
   const layout = Object.hasOwn(words.layouts, record.register) ? words.layouts[record.register] : undefined;

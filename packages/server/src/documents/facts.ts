@@ -41,7 +41,7 @@ export interface CertificateFacts {
   readonly rootHash: Uint8Array;
   /** By the log's own clock. */
   readonly registeredAt: number;
-  /** The earliest time that the trust in the log confirms. */
+  /** The earliest time at which the statement is proved to have existed, given trust in the log and its witnesses. */
   readonly notAfter: TimeBound;
   /** By the clock of the log whose checkpoint the statement quotes; undefined without one. */
   readonly notBefore: TimeBound | undefined;

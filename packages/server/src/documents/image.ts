@@ -1,4 +1,7 @@
-/** Which pictures can go on a page. An agency's seal that cannot is left out: it must not stop its documents. */
+/**
+ * Decides which images can be printed. An agency's seal that cannot be printed is left out, so that it does not prevent
+ * documents from being created.
+ */
 import { crc32 } from "node:zlib";
 import type { Document } from "./paper.ts";
 

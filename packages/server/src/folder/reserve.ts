@@ -1,6 +1,7 @@
 /**
- * Disk space for starts on a full disk. SQLite needs some to open a database, even to read it. Each such start frees
- * only one portion of the file `reserve`, since whatever filled the disk would take all that is freed.
+ * Reserves disk space for starting on a full disk: SQLite needs some space to open a database, even to read it. Each
+ * such start frees only one portion of the file `reserve`, since whatever filled the disk would soon use up all that is
+ * freed.
  */
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";

@@ -34,7 +34,7 @@ export function createMeter({ requests, bytes, underWay = Number.POSITIVE_INFINI
     requestLimiter?.take(ip, 1);
     const isChunked = headers["transfer-encoding"] !== undefined;
     const declared = Number(headers["content-length"] ?? 0);
-    // A body beyond the size limit is refused unread, with a better message than there is here.
+    // A body beyond the route's size limit is not metered: it is refused later, unread and with a clearer message.
     if (
       bytes === undefined ||
       reply.raw.closed ||

@@ -10,7 +10,7 @@ import { encodeKeyPem, parseKeyPem } from "./pkcs8.ts";
 
 const [typed, normal] = ["Mu\u0308ller\u00a0\uff11", "M\u00fcller 1"];
 
-test("a new key opens however its passphrase is encoded, and an earlier one as it was typed", async () => {
+test("a new key opens with any Unicode form of its passphrase, and an old key with the original form", async () => {
   const { privateKey } = generateKeyPairSync("ed25519");
   const key = await encodeKeyPem(privateKey, typed);
   assert.ok(createPrivateKey({ key, passphrase: normal }).equals(privateKey));

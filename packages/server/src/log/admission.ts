@@ -56,7 +56,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
     return enrolled.key;
   }
 
-  /** No promise is needed if the threads knew the key, as they usually do. */
+  /** Returns synchronously if the checking threads knew the issuer's key, as they usually do. */
   function admitChecked(checked: CheckedStatement, bytes: Uint8Array): AdmittedEntry | Promise<AdmittedEntry> {
     const time = now();
     checkTime(checked.issuedAt, time, maxAhead);
@@ -155,7 +155,8 @@ function createCertifiedKeys(
   }
 
   return async (statement, bytes, time) => {
-    // A proof cannot replace a signed chain by the stored one, so each signed chain must hold by itself.
+    // A chain in the signed header cannot be replaced by the stored one in a proof. So each such chain must be valid by
+    // itself, and is part of the cache key.
     const id = encodeBase64Url(statement.key.thumbprint) + statement.chainId;
     let key = known.get(id);
     const root = key && issuers.find(key.root);

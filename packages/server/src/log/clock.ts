@@ -33,8 +33,8 @@ export interface ClockCheckOptions {
 }
 
 /**
- * The most seconds that clocks may differ. A notary that was ahead by this much can continue minutes after the
- * correction.
+ * The most seconds that clocks may differ. If a notary's clock was ahead by this much and is corrected, the notary has
+ * to wait only minutes until it can sign heads again.
  */
 const tolerance = 300;
 /** Time-out for the other clocks, and how long their answer is reused; milliseconds. */
@@ -48,7 +48,7 @@ export function createClockCheck({ others, path, isRight, logger }: ClockCheckOp
 
   function accept(time: number): void {
     refused = undefined;
-    // Both clocks drift a little, and slowly.
+    // The wall clock and the uptime slowly drift apart, so only a jump of more than 10 seconds is saved.
     if (boot !== undefined && (started === undefined || Math.abs(time - started) > 10)) writeStart(path, boot, time);
     started = time;
   }

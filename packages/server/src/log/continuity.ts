@@ -79,7 +79,7 @@ export async function createContinuity({ store, signer, path, logger }: Continui
     const what =
       seen.size > here ? `${seen.size} entries, but this copy has ${here}` : `entries that differ from this copy`;
     refuse(`${who} has seen this log with ${what}.`);
-    // Other notaries of the database may have no witness or ledger of their own.
+    // Tell the other notaries of the database: they may have no witness or ledger from which to learn of the loss.
     await store.shared
       ?.reportLoss(seen)
       .catch((err: unknown) => logger.error({ err }, "the other notaries could not be told"));

@@ -27,7 +27,10 @@ export interface Currency {
    * @throws as `LogState.read`
    */
   loss(): Promise<Loss | undefined>;
-  /** Why the log may lack a later statement about that entry: it was lost, or only a ledger has the step behind it. */
+  /**
+   * Why the log may lack a later statement about that entry: entries were lost, or a ledger has a later register step
+   * that the log lacks. Undefined if there is no such reason.
+   */
   whyUnknown(entry: FoundEntry): Promise<string | undefined>;
   readonly ledgers: LedgerDoubts;
   askLedgers(doubts: LedgerDoubts): void;
@@ -41,7 +44,7 @@ export interface CurrencyOptions {
 }
 
 export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: CurrencyOptions): Currency {
-  let unread: string | undefined; // until the database answers again
+  let unread: string | undefined; // set while the database's newest head cannot be read
   let ledgers: LedgerDoubts = { ofEntry: async () => undefined, ofRecord: async () => undefined };
   let knownLoss: Promise<Loss | undefined> | undefined;
   const ownKeys = async (): Promise<Uint8Array[]> => (await readOwnKeys()).map(keyThumbprint);

@@ -149,7 +149,7 @@ export function createHeadVerifier(origin: string, keys: LogPublicKeys): HeadVer
     checkCurrent: (head) => keysAt(head.size).checkCurrent(head),
     checkNote: async (note) => keysAt(sizeOf(note)).checkNote(note),
     async readOwnCheckpoint(note) {
-      // Later keys sign earlier heads again for proofs.
+      // Proofs contain earlier heads that later keys have signed again, so later generations of keys are accepted too.
       const { signatures } = parseNote(note);
       const hasSigned = ({ verifierKeys }: OneGeneration): boolean =>
         verifierKeys.some((key) => signatures.some(({ keyId }) => equalBytes(keyId, key.keyId)));

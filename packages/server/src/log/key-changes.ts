@@ -108,7 +108,7 @@ export async function checkLastChange(
   const first = index === undefined ? undefined : await statementAt(store, index);
   if (first?.contentType !== keyChangeKind.contentType || !equalBytes(first.key.thumbprint, receiptKeyThumbprint))
     return;
-  // A successor log has its predecessor's entries, under heads of its own.
+  // In a successor log, the key change may be an inherited entry. Then the current keys signed even the oldest head.
   const oldest = await store.readHeadOf(0);
   if (
     oldest !== undefined &&

@@ -150,7 +150,8 @@ export async function createLogWriter({
   const withWriteLock = store.shared?.withWriteLock ?? (<T>(act: (size?: number) => Promise<T>) => act());
   const runLocked = <T>(act: () => Promise<T>): Promise<T> =>
     withWriteLock((size) => {
-      // Also when the head was only followed: no batch may extend a store that was restored to the same size.
+      // The size is also compared with the newest head read from other processes. Otherwise a batch could extend a
+      // store that was restored to the size of the loaded tree.
       const isCurrent = size === loaded?.tree.size && size === newest.value?.size;
       if (size !== undefined && !isCurrent) loaded = undefined;
       return untilNoConflict(act);

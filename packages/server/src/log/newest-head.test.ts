@@ -14,7 +14,7 @@ function openStore(t: TestContext): LogStore {
 
 const corrupt = { code: "FATAL_CORRUPT" };
 
-test("it follows other writers' heads and reports each new one once", async (t) => {
+test("other writers' heads are followed, and each new one is reported once", async (t) => {
   const store = openStore(t);
   const first = await appendEntries(store, sampleEntries(300));
   const told: number[] = [];

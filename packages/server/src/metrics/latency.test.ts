@@ -59,7 +59,7 @@ test("minutes are kept for a day and hours for a month", (t) => {
   assert.equal(latency.between(start, start + hour).count, 0);
 });
 
-test("it survives a restart, and starts empty if its file is damaged", async (t) => {
+test("the latency history survives a restart, and starts empty if its file is damaged", async (t) => {
   const { latency, path } = opened(t);
   latency.observe(20);
   const before = latency.between(start, start + hour);

@@ -7,7 +7,7 @@ import { encodeHex, leafHash, parseProofFile, parseStatement, withStatusProof } 
 import { judge, reachNotary, reachNotaryForMany } from "@attestry/core/client";
 import { bytesOf, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
 
-/** Entry 0 is revoked by entry 2; each of the four has a head of its own. */
+/** Starts a notary with four entries, each in its own batch. Entry 2 revokes entry 0. */
 async function startWithRevocation(t: TestContext) {
   const server = await startTestServer(t);
   const statements = [await server.issuer.statement(), await server.issuer.statement()];
@@ -102,7 +102,7 @@ test("an older copy reports the revocations that it has, but never says that an 
   const context = { pins: { list: () => [], add() {} }, reach: () => reachNotary({ url: old.url }) };
   const found = await judge({ digest: parseProofFile(lost).statement.digest }, context);
   assert.deepEqual([found.outcome, found.obstacle], ["incomplete", "behind"]);
-  // Earlier versions conclude nothing without the list of issuers.
+  // The list of issuers is refused too: without it, older verifiers do not conclude that an entry is current.
   const paths = ["/v1/entries/1/status", "/v1/record-status?register=land&record=1", "/v1/issuers"];
   for (const path of paths) assert.equal((await old.fetch(path)).status, 503, path);
   assert.equal((await old.fetch("/v1/issuers?behind=accepted")).status, 200);

@@ -54,7 +54,7 @@ test("an event that was decided on an outdated fact does not count at all", asyn
   assert.deepEqual(await own.indexesOf(contentType, "record 17"), [first]);
 });
 
-test("an old event does not become the newest by its twin signature", async (t) => {
+test("an old event does not become the newest when resubmitted with its other valid ECDSA signature", async (t) => {
   const { own, issuer, submit, state } = await open(t);
   const old = await issuer.statement({ contentType });
   const indexes = [await submit(old), await state([])];

@@ -65,7 +65,7 @@ test("a status proof states when no later statement existed, and counts for as l
   assert.deepEqual(await outcome(undefined), ["verified", undefined]);
 });
 
-test("an entry from after the time as of which its issuer is revoked gets no status proof", async (t) => {
+test("an entry registered after its issuer's revocation took effect gets no status proof", async (t) => {
   const { notary, clerk, clock, register } = await open(t);
   const [before, since] = [await register(), clock.seconds];
   clock.seconds += 5;
@@ -75,7 +75,7 @@ test("an entry from after the time as of which its issuer is revoked gets no sta
   await assert.rejects(after.status(), { code: "POLICY_ISSUER_REVOKED" });
 });
 
-test("a revocation cannot be left out, and counts only by somebody who may revoke", async (t) => {
+test("a revocation cannot be left out, and counts only if its signer may revoke", async (t) => {
   const { notary, register } = await open(t);
   const [revoked, contested] = [await register(), await register()];
   await revoked.status(); // a recent root from before the revocation is not reused

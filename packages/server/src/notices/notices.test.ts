@@ -28,7 +28,7 @@ async function open(data: string, logged: unknown[] = []): Promise<Notices> {
   return notices;
 }
 
-test("a thousand notices are one mail, over STARTTLS and over implicit TLS", async (t) => {
+test("a thousand notices are bundled into one mail, over STARTTLS and over implicit TLS", async (t) => {
   for (const secure of [false, true]) {
     const [smtp, data] = [await startMailServer(t, { secure }), temporaryFolder(t)];
     smtp.configure(data);
@@ -93,7 +93,7 @@ test("the password goes only to a trusted server over TLS, and into no message",
   assert.doesNotMatch(JSON.stringify([logged, notices.waiting()]), /mistyped/);
 });
 
-test("a webhook gets the bundle until it accepts it, with no user's text where chat programs read markup", async (t) => {
+test("a webhook is retried until it accepts the bundle, and users' text stays out of the markup field", async (t) => {
   const hook = createServer().listen(0, "127.0.0.1");
   t.after(() => void hook.close().closeAllConnections());
   await once(hook, "listening");

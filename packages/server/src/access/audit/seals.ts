@@ -1,4 +1,7 @@
-/** Audits the rows that only a seal vouches for, and those that a fact in the log has ended. */
+/**
+ * Audits sessions, enrollment codes and issuers: each row must have a valid seal, and the log must not show that a
+ * stored session or code has ended.
+ */
 import { encodeHex } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";

@@ -2,7 +2,7 @@
 import type { CborValue } from "@attestry/core";
 import type { RecordedAction } from "../action-event.ts";
 
-/** The log's entry that records it; undefined when only the notary's mark does. */
+/** The index of the log entry that records an action; undefined when only `notary.mark` records it. */
 type Entry = number | undefined;
 
 export interface ExpectedIssuer {
@@ -10,9 +10,9 @@ export interface ExpectedIssuer {
   readonly issuer: string | undefined;
   readonly addedBy: Entry;
   readonly kind?: "key" | "root";
-  /** The time of that action. */
+  /** The time of the action that enrolled the issuer. */
   readonly addedAt?: number;
-  /** Whether that action says that its row is sealed, so that a row without a seal was edited. */
+  /** Whether the enrolling action says that the issuer's row is sealed. If so, a row without a seal was edited. */
   readonly isSealed?: boolean;
   readonly revoked:
     | {
@@ -33,7 +33,7 @@ export interface ExpectedToken {
   readonly key: string | undefined;
   readonly addedBy: number;
   readonly revokedBy: number | undefined;
-  /** The times of those actions. */
+  /** The times of the actions in `addedBy` and `revokedBy`. */
   readonly addedAt: number;
   readonly revokedAt: number | undefined;
 }

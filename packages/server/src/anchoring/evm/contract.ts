@@ -55,7 +55,7 @@ const gone: readonly string[] = ["no-contract", "other-contract"];
 
 /**
  * @param consortium The anchor contract, whose members also vote on the registers' rules.
- * @param deployer As in `options`.
+ * @param deployer Returns the account that deploys a new contract. Default: `options.account`.
  */
 export function registerHost(
   evm: Evm,

@@ -6,7 +6,10 @@ export function storedName(chainId: number, contract: string): string {
   return `chain ${chainId} ${contract.toLowerCase()}`;
 }
 
-/** Whether a stored name is that of another chain or contract than the ledger's. Names of other forms say nothing. */
+/**
+ * Whether a stored name refers to another chain or contract than the ledger's. False for a name that does not begin
+ * with "chain ".
+ */
 export function namesOtherChain(name: string, ledger: TrustedLedger): boolean {
   const { chainId, contract } = ledgerFacts(ledger);
   if (/^chain \d+ 0x/.test(name)) return name !== storedName(Number(chainId), String(contract));

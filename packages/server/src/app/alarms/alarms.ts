@@ -43,7 +43,10 @@ const subjects: Readonly<Record<Alarm["kind"], string>> = {
 /** Milliseconds between polls for the result of an `attestry audit`, which runs in another process. */
 const lookEvery = 10_000;
 
-/** Open it before the features that check their data, so that alarms about data that they find repaired are cleared. */
+/**
+ * Call it before opening the features that check their data, so that they can clear the saved alarms about data that
+ * has been repaired.
+ */
 export function openAlarms({ folder, mismatches, notices, isPublicRegister, registry, logger }: AlarmParts): Alarms {
   const saved = readSavedAlarms(folder);
   let { toldAudits } = saved;

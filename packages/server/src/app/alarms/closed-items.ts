@@ -1,4 +1,7 @@
-/** Administrators and the people on duty read no registers. They learn that a closed one is damaged, but not where. */
+/**
+ * Administrators and the people on duty may not read registers. So alarms and audit reports tell them that a non-public
+ * register is damaged, but not which of its items.
+ */
 import type { Alarm } from "@attestry/core/client";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditReport } from "../audit/report.ts";

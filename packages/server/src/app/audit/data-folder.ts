@@ -171,7 +171,8 @@ async function* auditBeside(
   yield* settings.findings;
   yield* auditChains(storage, certificates);
   const anchors = yield* auditAnchors({ folder: folder.folder, log: store });
-  // Earlier actions count a predecessor's anchors. Unreadable entries are reported by the log's own audit.
+  // Actions inherited from a predecessor log are left out, because their counts are of that log's anchors. Unreadable
+  // entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
   const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
   const unknown = await checkCounts({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);

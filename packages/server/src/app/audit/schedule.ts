@@ -74,7 +74,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
       wait();
       return;
     }
-    due = now() + patience; // replaced by its result at the end
+    due = now() + patience; // the time to retry; set again when the audit ends
     start(schedule)
       .catch((error: unknown) => logger.error({ err: error }, "a scheduled audit could not start"))
       .then(wait);
@@ -171,7 +171,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
   };
 }
 
-/** An audit that was due while the notary was stopped runs after its start, but not during it. */
+/** When the first scheduled audit is due. Even an overdue audit waits `patience` seconds after the notary starts. */
 function firstDue(last: AuditReport | undefined, every: number, now: number): number {
   const ended = last === undefined ? Number.NaN : Date.parse(last.endedAt) / 1000;
   return Math.max(now + patience, Number.isNaN(ended) ? 0 : Math.min(ended, now) + every);

@@ -122,7 +122,7 @@ test("the backups of one notary", async (t) => {
     await assert.rejects(createVaultClient(copy).label(deed.id));
   });
 
-  await t.test("a successor of that snapshot records the erasure again, and keeps its registers", async (t) => {
+  await t.test("a successor from that snapshot records the erasure again, and keeps its registers", async (t) => {
     const options = { location, data: at("successor"), snapshot: 4 };
     await assert.rejects(restore({ ...options, successor: server.notary.origin }), /already used the origin/);
     await restore({ ...options, successor: "log.example/2" });
@@ -137,7 +137,7 @@ test("the backups of one notary", async (t) => {
     await assert.rejects(backUp(options), /a separate location/);
   });
 
-  await t.test("damage at the notary is named, and removes no earlier snapshot", async () => {
+  await t.test("damage at the notary is reported, and no earlier snapshot is removed", async () => {
     const [changed, lost] = [await store(), await store()];
     await server.close();
     flipBit(join(data, "objects", changed.id.slice(0, 2), changed.id));

@@ -161,7 +161,8 @@ async function copyWithRecords(options: BackupOptions, copy: string, writer: Wri
     let opening: ReturnType<RecordSource["keys"]> | undefined;
     const keys: RecordSource["keys"] = () => {
       const needed = (): string[] => [...new Set(wholeRecords(copy).map((row) => row.wrapper_id))];
-      // The copy's keyring fits its catalogue; paths in vault.json are relative to the real folder.
+      // The copied keyring is used, since it matches the copied catalogue. Paths in vault.json are relative to the real
+      // folder.
       opening ??= openKeysToRead({ folder: { ...dataFolder(copy), folder: data }, passphrase }, needed());
       return opening;
     };

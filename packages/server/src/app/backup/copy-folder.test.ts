@@ -7,13 +7,14 @@ import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { rowsOf } from "./rows.ts";
 
-// A writer comes between the reads of two databases, and after the copy of the first.
+// Each case writes at one point of the copy: before a database's read transaction begins, or after the first database
+// was copied.
 for (const [statement, nth, changesSetting, rows] of [
   ["BEGIN", 2, false, 1],
   ["BEGIN", 1, true, 1],
   ["COMMIT", 1, true, 0],
 ] as const)
-  test(`the copy is of one moment, with a write before ${statement} ${nth}`, async (t) => {
+  test(`the copy is a consistent snapshot, with a write before ${statement} ${nth}`, async (t) => {
     const [data, copy] = [temporaryFolder(t), join(temporaryFolder(t), "copy")];
     using opened = new DisposableStack();
     const names = ["a.db", "b.db"];

@@ -12,7 +12,10 @@ import type { Snapshot } from "./repository/snapshot.ts";
 import { chunkName, type Writer } from "./repository/writer.ts";
 import { together } from "./together.ts";
 
-/** Stored records are copied from the catalogue's list, and the caches follow from the log. The others are specific to this machine or this run. */
+/**
+ * Files and folders that are not backed up as files. `objects` is copied record by record, from the catalogue; the
+ * caches can be rebuilt from the log; the others are specific to this machine or this run.
+ */
 const leftOut = new Set([
   "objects",
   "lock",

@@ -8,7 +8,7 @@ import { diagnose } from "../doctor/doctor.ts";
 import { backUp } from "./backup.ts";
 import { readSnapshots, restore } from "./restore.ts";
 
-test("the last snapshot of a lost database or renewal stays, however many backups follow", async (t) => {
+test("the last snapshot that has a lost database or renewal is never pruned", async (t) => {
   const { data, close } = await startTestServer(t);
   await close();
   const home = temporaryFolder(t);
@@ -26,7 +26,7 @@ test("the last snapshot of a lost database or renewal stays, however many backup
   assert.equal(readFileSync(join(home, "new/renewals/2.db"), "utf8"), "sealed");
 });
 
-test("the last snapshot with the vault's keyring stays, though no new record needs to be decrypted", async (t) => {
+test("the last snapshot that has the lost vault keyring is retained, even if no new record needs it", async (t) => {
   const { data, url, store } = await startVaultServer(t);
   await store(randomContent(100));
   const options = { data, location: join(temporaryFolder(t), "backup"), keep: 1 };

@@ -31,7 +31,7 @@ export interface RecordRow {
 
 export const storageIdOf = ({ id, place }: RecordRow): string => place ?? id;
 
-/** Such an upload becomes a record when the notary starts. */
+/** Selects the uploads that already have a custody event. Each becomes a record when the notary starts. */
 const isCommitted = "id IN (SELECT object_id FROM vault_custody)";
 
 /** The records of a copy that have content. */

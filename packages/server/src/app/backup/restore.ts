@@ -50,7 +50,7 @@ export interface RestoreResult {
   readonly problems: readonly string[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;
-  /** Undefined after a run with `prepare`, like the following members. */
+  /** This member and the following ones are undefined after a run with `prepare`. */
   readonly missing?: Missing;
   readonly successor?: Successor | undefined;
   /** Whether a notary will register from this copy. */
@@ -201,7 +201,10 @@ async function compare(newest: Snapshot, options: RestoreOptions): Promise<Missi
   return missing;
 }
 
-/** Why the copy must not register. A source that gives no answer may know more. */
+/**
+ * Why the restored copy must not register; undefined if it may. A source that did not answer also counts as a reason,
+ * since it may have seen more entries.
+ */
 function doubtOf({ lacked, answers }: Missing, { treeSize }: Snapshot, hasUnread: boolean): string | undefined {
   const restored = `This copy was restored with ${treeSize} entries`;
   if (lacked !== undefined) return `${restored}, and lacks the log's checkpoint of size ${lacked.size}.`;

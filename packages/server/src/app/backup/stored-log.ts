@@ -54,7 +54,7 @@ function noLog(data: string): AttestryError {
 
 const pageSize = 2048;
 
-/** Whether the entries lead to the root hash that the log signed. */
+/** Whether the stored entries hash to the root that the log signed. */
 export async function hasOwnEntries({ store, head }: StoredLog): Promise<boolean> {
   const tree = createFrontier(0, []);
   try {

@@ -45,7 +45,7 @@ test("a log whose keys were replaced has a successor, and no other notary can po
   assert.equal(await laterAt(other), "unknown");
 });
 
-test("proofs by keys that the log got after the snapshot show what is lost", async (t) => {
+test("proofs signed by keys that are newer than the snapshot show which entries are lost", async (t) => {
   const first = await startTestServer(t);
   const { data, issuer } = first;
   const home = temporaryFolder(t);

@@ -112,7 +112,7 @@ async function signAgain(data: string, archive: string, old: StoredLog, origin: 
     const heads = readBelow.all(below).map((row) => toHead(Object.values(row)));
     await Promise.all(heads.map((head) => old.verifier.check(head)));
     const signed = heads.map(async ({ size, rootHash, time: own }) => {
-      time = Math.min(time, own); // the correction of a clock that was ahead names the old origin
+      time = Math.min(time, own); // times must not go back: a clock correction is valid only for the old origin
       const head = { size, rootHash, time };
       const note = await keys.ed25519.sign(encodeUtf8(signer.text(head)));
       const receipt = await keys.es256.sign(receiptToBeSigned(signer.receiptHeader(head), rootHash));

@@ -9,7 +9,7 @@ import { openDatabase } from "../../db/postgres/database.ts";
 
 const postgres = postgresForTests();
 
-test("a notary is not ready while its database is silent, its lock is held or its log is refused", {
+test("a notary is not ready while its database does not answer, its lock is held or its log is refused", {
   skip: postgres.skip ?? false,
 }, async (t) => {
   const server = await postgres.server();

@@ -107,7 +107,7 @@ export const folderChecks: Checks<DataFolder> = {
     const cure = "Run attestry backup regularly (docs/deploy.md has a timer).";
     if (time === undefined) return warn("No backup of this folder is known.", cure);
     const message = `The last backup is from ${isoTime(time)}.`;
-    // These cannot be recreated.
+    // These files cannot be recreated, so any change to them calls for a new backup.
     const newer = fs
       .globSync(["keys/log.changes", "keys/*.keyring", "renewals/*.db"], { cwd: folder })
       .filter((path) => Math.floor(fs.statSync(join(folder, path)).mtimeMs / 1000) > time);
@@ -146,7 +146,7 @@ export const folderChecks: Checks<DataFolder> = {
   async tokens({ access }) {
     const store = await openSqliteAccessStore(access, { readOnly: true });
     const all = await store.listCredentials().finally(store.close);
-    // An expired one may have been left to expire on purpose.
+    // Tokens that have already expired are not reported: they may have been left to expire on purpose.
     const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
       revokedAt === undefined && daysUntil(expiresAt) > 0
         ? [checkExpiry(`The token "${name}"`, expiresAt, "If it is still needed, replace it: attestry token add.")]

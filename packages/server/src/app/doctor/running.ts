@@ -19,7 +19,7 @@ export interface RunningNotary {
 
 const reload = "Renew it, then send SIGHUP to the notary, or reload its proxy.";
 
-/** By their label in the metrics. The one that clients see has its own check. */
+/** The certificates to check, by their label in the metrics. The server's TLS certificate has a separate check. */
 const certificates = [
   ["clients", "A CA certificate in --client-ca", "Replace it in that file, then send SIGHUP to the notary."],
   [

@@ -120,13 +120,13 @@ test("planned changes", async (t) => {
     for (const { size: index, bytes } of server.notary.keyChanges)
       assert.equal(await verdict(await fetched(server, { ...old, index, digest: sha256(bytes) }), trust), "verified");
   });
-  await t.test("a pin follows, and never goes back", async () => {
+  await t.test("a pin moves to the new keys, and never back to the old ones", async () => {
     const moved = await judged(old, server, pin);
     assert.deepEqual([moved.said, moved.pin.receiptKey], [["verified"], keys.receiptKey]);
     assert.deepEqual((await judged(beyond, thief, moved.pin)).said, ["untrusted", "keys_changed"]);
     assert.ok((await judged(inside, server, moved.pin)).said.includes("entry_lost"));
   });
-  await t.test("trust is not extended to keys before those that it names", async () => {
+  await t.test("trust in the new keys does not extend to the replaced ones", async () => {
     assert.equal(await verdict(inside, followKeys(trustIn(server.notary), keys)), "untrusted");
   });
   await t.test("checkpoints by replaced keys cannot stop the log", async () => {
@@ -155,7 +155,7 @@ test("planned changes", async (t) => {
       assert.equal(await verdict({ ...fresh, proof }, trust), "invalid", `byte ${at - start}`);
     }
   });
-  await t.test("a server cannot state earlier keys, or show another's changes", async () => {
+  await t.test("new keys are not trusted without their key changes, nor with another server's", async () => {
     const { keyChanges, ...bare } = await statusOf(server);
     const ask = (status: object) =>
       createNotaryClient({ url: server.url, fetch: async () => Response.json(status) }).status();
@@ -244,7 +244,7 @@ test("a witness follows a planned change, waits for its operator after a theft, 
   assert.deepEqual(await findings(data), []);
 });
 
-test("an interrupted change is finished or forgotten, and keys that are older or newer than the log are refused", async (t) => {
+test("an interrupted change is finished or discarded; keys older or newer than the log are refused", async (t) => {
   const { data, pin } = await begin(t);
   const before = copyOf(t, data);
   const keys = await replaceLogKeys({ data });

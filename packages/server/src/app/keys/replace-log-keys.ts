@@ -46,7 +46,8 @@ export interface ReplacedLogKeys extends KeyHistory {
 }
 
 /**
- * Either the log has the change and the folder its keys, at the latest when it is opened next, or nothing has changed.
+ * Atomic: either nothing changes, or the log has the key change and the folder has the new keys (after a crash, from
+ * the next time that it is opened).
  * @throws as `openLog`; NOT_FOUND, CONFLICT_SIZE (another notary wrote), UNAVAILABLE_LOG, POLICY_TOO_LARGE, FATAL_CLOCK
  */
 export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<ReplacedLogKeys> {
@@ -134,7 +135,10 @@ async function prepareKeys(folder: string, given: string | undefined): Promise<L
   };
 }
 
-/** A checkpoint that stopped the notary may be the thief's. It is kept as evidence, and stops it no longer. */
+/**
+ * Deletes the stolen key's file. A saved checkpoint that stopped registration may have been signed by the thief, so it
+ * is renamed: it remains as evidence, but no longer stops the notary.
+ */
 async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: string): Promise<string | undefined> {
   await rm(previousKey, { force: true });
   if (!existsSync(missingCheckpoint)) return undefined;

@@ -58,8 +58,8 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
 }
 
 /**
- * Also ends all sessions at the portal, since the old token could open them.
- * @returns its file
+ * Replaces the administrator's token. Also ends all portal sessions, since the old token may have opened them.
+ * @returns the path of the token's file
  * @throws as `lockKeys`
  */
 export async function replaceAdminToken(data: string): Promise<string> {

@@ -98,7 +98,7 @@ function needsPinEachTime(library: Pkcs11Library, session: Handle, key: Handle):
   }
 }
 
-/** From the public key with the same CKA_ID; an RSA key has it in itself too. */
+/** Reads the public key object with the same CKA_ID. For RSA, the private key object can supply the values instead. */
 function readPublicKey(library: Pkcs11Library, session: Handle, key: Handle): PublicKey {
   const ck = library.constants;
   const id = { type: ck.CKA_ID, value: read(library, session, key, ck.CKA_ID) };

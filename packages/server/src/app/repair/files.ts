@@ -41,7 +41,7 @@ export async function dropPlantedCode(
   return { mended, damaged };
 }
 
-/** Takes the renewals that are damaged or missing, and that pass their audit in the copy. */
+/** Restores damaged or missing renewal files from the backup's copy, if they pass their audit there. */
 export async function restoreRenewals(
   data: string,
   copy: string,
@@ -74,7 +74,10 @@ export interface ContentParts {
   readonly evidence: Evidence;
 }
 
-/** Replaces the content of these records where it does not decrypt to its hash, and the backup's does. */
+/**
+ * Restores the content of each of these records from the backup, if the stored content is damaged and the backup's is
+ * intact (it decrypts and has the right hash).
+ */
 export async function restoreContent(parts: ContentParts, ids: ReadonlySet<string>): Promise<string[]> {
   const { storage, older, keys, evidence } = parts;
   await using opened = new AsyncDisposableStack();

@@ -1,8 +1,9 @@
-// Whoever can write the notary's tables gets no false answer and no forbidden act; the audit names the edit, and the repair
-// mends it. Tables and columns are read from the databases, so a new one is covered unasked.
-// Each table gets one edit on both databases, and on one of them that edit is also examined by itself.
-// ATTESTRY_TEST_SEED chooses other edits and rows. ATTESTRY_TEST_EDITS, a pattern such as " anchor\\b", "records.state" or
-// ".", makes every edit that matches, each by itself and with all questions.
+// An insider who can write the notary's tables must not be able to cause a false answer or a forbidden action. The
+// audit must report each edit, and the repair must undo it. Tables and columns are read from the databases, so new ones
+// are covered automatically.
+// Each table gets one edit on both databases, and on one of them that edit is also tested in isolation.
+// ATTESTRY_TEST_SEED chooses other edits and rows. ATTESTRY_TEST_EDITS, a pattern such as " anchor\\b", "records.state"
+// or ".", makes every edit that matches, each in isolation and with all questions.
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
@@ -55,11 +56,11 @@ const groupSize = 24;
 
 const postgres = postgresForTests();
 
-test("on SQLite, no edit of any table changes an answer, and each is named and mended", async (t) => {
+test("on SQLite, no edit of any table changes an answer, and each is reported and repaired", async (t) => {
   await tryEdits(t, await makeScene(t, undefined), async () => undefined);
 });
 
-test("on PostgreSQL too", { skip: postgres.skip ?? false }, async (t) => {
+test("on PostgreSQL, no edit changes an answer either", { skip: postgres.skip ?? false }, async (t) => {
   const server = await postgres.server();
   const addresses = (owner: string) => ({ owner, superuser: owner.replace(/\/\/\w+:/, "//admin:") });
   const original = await server.createDatabase();
@@ -145,7 +146,10 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   assert.ok(trial.faults.length === 0, trial.faults.join("\n"));
 }
 
-/** Those that the table's constraints allow, as many as this run makes; one that can be checked comes first. */
+/**
+ * Chooses among the edits that the table's constraints allow: all that match ATTESTRY_TEST_EDITS, or else just one,
+ * preferably an edit that the audit can detect.
+ */
 async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
   const mixed = shuffled(all, `${seed} ${table.name} ${table.isShared}`).filter((edit) => wanted.test(labelOf(edit)));
   const chosen: Edit[] = [];
@@ -160,7 +164,7 @@ async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
   return chosen;
 }
 
-/** The tables that both databases have are divided between them. */
+/** Whether this database tests the edit in isolation. For a table that both databases have, the seed picks one. */
 function isExaminedOn({ database }: Scene, edit: Edit): boolean {
   const schema = schemas.find(({ tables }) => edit.table in tables);
   const isInBoth = schema?.file !== undefined && !schema.isLocal && edit.table !== "turn";
@@ -215,7 +219,10 @@ function difference(before: Answer, after: Answer): string {
   return `…${one.slice(at, at + 110)}… became …${other.slice(at, at + 110)}…`;
 }
 
-/** Makes each edit under a running notary, and takes it back. A notary that is not as before is replaced. */
+/**
+ * Makes each edit while a notary runs, and undoes it. A notary that is not back in its original state afterwards is
+ * replaced by a fresh copy.
+ */
 async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void> {
   const { scene, right, rows, faults } = trial;
   let copy: Copy | undefined;

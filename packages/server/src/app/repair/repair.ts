@@ -56,7 +56,7 @@ export interface RepairResult extends Repaired, WrittenOff {
   readonly ok: boolean;
   /** The first 1,000 findings of the audit after the repair. */
   readonly findings: readonly Finding[];
-  /** Alarms that no repair ends, as sentences. */
+  /** Alarms that a repair cannot clear, as sentences. */
   readonly alarms: readonly string[];
   /** The file with the replaced rows; undefined if none was replaced. */
   readonly evidence: string | undefined;
@@ -221,7 +221,10 @@ async function audit(job: Job): Promise<Finding[]> {
   return findings;
 }
 
-/** A ledger that is ahead of the registers is not repaired here: the running notary catches up with it. */
+/**
+ * Clears the alarms after a repair, and returns those that remain. Mismatches with a ledger remain: if a ledger is
+ * ahead of the registers, the running notary catches up with it.
+ */
 async function endAlarms(folder: DataFolder, evidence: Evidence): Promise<string[]> {
   const saved = readSavedAlarms(folder);
   const mismatches = saved.mismatches.filter(({ part }) => part === ledgerPart);

@@ -58,7 +58,7 @@ async function send(request: InjectOptions): Promise<void> {
   if (response.statusCode >= 400) assert.match(String(response.headers["content-type"]), /problem/);
 }
 
-/** Each run sends a handful at once, as clients do. */
+/** Each fast-check run sends several requests at once, as clients do. */
 async function sendAll<T>(
   arbitrary: fc.Arbitrary<T>,
   toRequest: (value: T) => InjectOptions,

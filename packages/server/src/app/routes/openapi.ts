@@ -92,7 +92,10 @@ function accessOf({ description = "", security }: FastifySchema, permission: Per
 
 type Paths = Record<string, Record<string, { responses: Record<string, object> }>>;
 
-/** By reference, so that a client has one type for all errors. */
+/**
+ * Adds the error response to every operation. Its schema is a `$ref`, so that a generated client has one type for all
+ * errors.
+ */
 function addErrors(paths: Paths): void {
   const json = { "application/problem+json": { schema: { $ref: "#/components/schemas/Problem" } } };
   const cbor = { "application/concise-problem-details+cbor": { schema: bodyOf([]) } };

@@ -110,7 +110,10 @@ export function addPortal(app: FastifyInstance, folder: string, agency: Agency |
   });
 }
 
-/** Browsers ask for both types when they open an address. Java's HTTP client names the first by default. */
+/**
+ * Whether a browser is opening the address as a page. Browsers accept both HTML and XHTML. API addresses require XHTML,
+ * because Java's HTTP client accepts HTML by default.
+ */
 function isNavigation({ method, url, headers: { accept = "" } }: FastifyRequest): boolean {
   const isApi = /^\/(v1|entries|log|\.well-known)\//.test(url);
   return method === "GET" && accept.includes(isApi ? "application/xhtml+xml" : "text/html");

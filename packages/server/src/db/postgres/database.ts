@@ -50,7 +50,8 @@ function poolConfig({ host, port, user, password, database, tls }: DatabaseSetti
     database,
     ...(user === undefined ? {} : { user }),
     ...(password === undefined ? {} : { password }),
-    // With a numeric address, the certificate is checked against this host name; otherwise the driver checks it itself.
+    // `host` is what the certificate is checked against. The driver passes it on by itself only for a host name, not
+    // for an IP address.
     ssl: tls === false ? false : { ...tls, host, rejectUnauthorized: true },
     application_name: "attestry",
     max: poolSize,
@@ -193,7 +194,7 @@ async function send(on: ClientBase, query: QueryArrayConfig & { query_timeout?: 
   throw new AttestryError("UNAVAILABLE_STORAGE", "The database's standby did not confirm what was written.");
 }
 
-/** The most dead connections that one read may meet: after a server's restart all idle ones are. */
+/** How often one read is retried on a dead connection. After a server's restart, all idle connections are dead. */
 const maxDead = 3;
 
 async function askAgain(query: () => Promise<Row[]>): Promise<Row[]> {

@@ -83,7 +83,8 @@ async function lock(schema: Schema, on: Sql<AnyTables>): Promise<void> {
       SELECT @result AS result`.execute(on.db);
     if ((rows[0]?.result ?? -1) < 0)
       throw new AttestryError("UNAVAILABLE_STORAGE", "Another process is changing the database's tables. Try again.");
-    // CREATE SCHEMA must be alone in its batch. An owner by an Entra group has no user of its own to own the schema.
+    // CREATE SCHEMA must be alone in its batch. dbo owns the schema, because somebody who has access through an Entra
+    // group has no database user that could own it.
     await migrator.run("IF SCHEMA_ID(N'attestry') IS NULL EXEC (N'CREATE SCHEMA attestry AUTHORIZATION dbo')");
   }
   if (!(await migrator.hasTable(versionsTable)))

@@ -49,8 +49,8 @@ export async function openDatabase(url: string, connect?: ConnectSqlServer): Pro
 }
 
 /**
- * A statement that fails rolls back its transaction. Lock time-outs are shorter than the client's. `run` keeps no
- * state: only these settings of a session are ever changed.
+ * The only session settings that are ever changed, since `run` resets any that a statement sets. A failed statement
+ * rolls back its transaction, and the lock time-out is shorter than the client's request time-out.
  */
 const sessionSettings: string = `SET XACT_ABORT ON; SET LOCK_TIMEOUT ${lockTimeout}; SET TRANSACTION ISOLATION LEVEL READ COMMITTED`;
 
@@ -102,7 +102,7 @@ export const rollback = "IF @@TRANCOUNT > 0 ROLLBACK TRANSACTION";
 
 /** How often a transaction is tried when the server rolls it back as a deadlock victim. */
 const maxRuns = 5;
-/** The most dead connections that one read may meet: after a server's restart all idle ones are. */
+/** How often one read is retried on a dead connection. After a server's restart, all idle connections are dead. */
 const maxDead = 8;
 
 function share(pool: Pool, count: { hands: number }): Database {

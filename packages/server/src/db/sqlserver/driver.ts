@@ -43,7 +43,7 @@ export type ConnectSqlServer = (options: ConnectOptions) => Promise<SqlServerCon
 /** @throws USAGE when the driver is not installed, with the command that installs it */
 export async function loadDriver(): Promise<ConnectSqlServer> {
   try {
-    // A variable, so that the type checker does not need the package.
+    // Resolved at run time, so that the type checker does not need the package.
     const azure = (await import(import.meta.resolve("@attestry/azure"))) as { connectSqlServer: ConnectSqlServer };
     return azure.connectSqlServer;
   } catch (cause) {

@@ -4,7 +4,7 @@ import { isFailingOver, numberOf, translateError } from "./errors.ts";
 
 export interface FailoverOptions {
   readonly host: string;
-  /** How long one connection is tried, in milliseconds. */
+  /** How long to keep trying to open a connection, in milliseconds. */
   readonly patience: number;
   /** Ends the waiting. */
   readonly signal: AbortSignal;

@@ -24,8 +24,8 @@ export interface FontsAddOn {
   /** Paths of font files, in the order of preference. */
   readonly fonts: readonly string[];
   /**
-   * From left to right. A word of that direction whose letters have several glyphs is one cluster, or readers put
-   * spaces into it. Otherwise each letter is one.
+   * Returns the clusters from left to right. Each letter is a cluster, except that a left-to-right word in which a
+   * letter has several glyphs is a single cluster: otherwise PDF readers would insert spaces into it.
    */
   shape(font: string, text: string, isRightToLeft: boolean): Cluster[];
   /** The embedding level of each UTF-16 code unit (UAX #9); odd ones run from right to left. */
@@ -50,7 +50,10 @@ interface HarfBuzz {
 
 type Bidi = () => { getEmbeddingLevels(text: string): { levels: Uint8Array } };
 
-/** They share the Han characters. The Chinese font has most of them, so that a name is set in one font. */
+/**
+ * These fonts all have Han characters. The Chinese font has the most and comes first, so that a name is set in one
+ * font.
+ */
 const eastAsian = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
 
 /** Undefined when it is not installed. The fonts in the folder `$ATTESTRY_FONTS` come before its own. */

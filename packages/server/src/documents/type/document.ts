@@ -24,7 +24,7 @@ interface Internals {
 
 type Document = PDFKit.PDFDocument;
 
-/** Its `text` and `heightOfString` throw UNAVAILABLE_FONT. */
+/** The returned document's `text` and `heightOfString` throw UNAVAILABLE_FONT for a letter that no font has. */
 export function createDocument(options: PDFKit.PDFDocumentOptions, addOn: FontsAddOn | undefined): Document {
   const doc = new PDFDocument(options);
   const inner = doc as unknown as Internals;

@@ -42,7 +42,7 @@ export function drawClusters(
   (doc.page.fonts as Record<string, unknown>)[font.id] ??= font.ref();
   let { x } = place;
 
-  // Readers take a gap after a glyph for a space, so its spacing extends it to the end of its cluster.
+  // PDF readers treat a gap after a glyph as a space, so character spacing extends each glyph to its cluster's end.
   const write = (glyph: Placed): void => {
     const spacing = x - glyph.x - font.font.getGlyph(glyph.id).advanceWidth * scale;
     const [across, down, spaced] = [glyph.x, glyph.y, spacing].map((length) => length.toFixed(3));
@@ -61,7 +61,8 @@ export function drawClusters(
       return at;
     });
     placed.sort((a, b) => Number(a.isMark) - Number(b.isMark));
-    // One glyph carries the text, and dots and marks are drawn as shapes. Chromium would copy an actual text backwards.
+    // The first glyph carries the text; dots and marks are drawn as shapes. /ActualText is not used here, because
+    // Chromium would copy right-to-left text backwards.
     if (place.isRightToLeft || placed.length === 1) {
       for (const [at, glyph] of placed.entries()) (at === 0 ? write : outline)(glyph);
       continue;
@@ -72,7 +73,7 @@ export function drawClusters(
   }
 }
 
-/** For readers that ignore an actual text. */
+/** The character that best represents a glyph, for PDF readers that ignore /ActualText. */
 function nearestCharacter(font: Font, { id, text }: Placed): string {
   const characters = [...text];
   return characters.find((one) => font.glyphForCodePoint(one.codePointAt(0) ?? 0).id === id) ?? characters[0] ?? " ";

@@ -32,7 +32,7 @@ export async function* checkTileRows(context: AuditContext, size: number, after?
   }
 }
 
-/** The smallest tree size that includes all of the tile's hashes. No size fits a truncated hash. */
+/** The smallest tree size that includes all of the tile's hashes; infinity for a malformed tile. */
 function sizeFor({ level, index, hashes }: Tile): number {
   const width = hashes.length / hashLength;
   if (level < 0 || index < 0 || !Number.isInteger(width) || width > fullWidth) return Number.POSITIVE_INFINITY;

@@ -28,7 +28,7 @@ async function rowsRead(t: TestContext, size: number, growth: number): Promise<n
   }
 }
 
-test("an audit ends although every table has new rows whenever it looks", async (t) => {
+test("an audit ends even if every table gets new rows before each page is read", async (t) => {
   await rowsRead(t, 500, 256);
 });
 

@@ -66,7 +66,7 @@ async function checkChain(
   }
 }
 
-/** The first entry of the batch is such a correction, signed by the log's key. */
+/** Whether the batch's first entry is a clock correction, signed by the log's key. */
 async function isCorrected({ store, isCorrection }: AuditContext, head: Head, before: Head): Promise<boolean> {
   try {
     const [entry] = await store.readEntries(before.size, before.size + 1);
@@ -100,7 +100,7 @@ export function createRootChecker(context: AuditContext): RootChecker {
   };
 }
 
-/** The log's signature is valid, so the entries below it were changed. */
+/** Reports a head whose signature is valid but whose root hash differs from the derived one: an entry was changed. */
 function reportEntries({ found }: AuditContext, { size, rootHash }: Head, from: number, derived: Uint8Array): void {
   const message = `The entries from ${from} to ${size - 1} do not lead to the root hash that the log signed; at least one was changed.`;
   const hashes = { expected: encodeHex(rootHash), found: encodeHex(derived) };

@@ -12,7 +12,7 @@ export interface PredecessorsOptions {
   readonly log: LogStore;
   /** Names of the notary's own keys. */
   readonly own: readonly string[];
-  /** Then only one of the notaries needs to have them. */
+  /** Whether several notaries share the log. If so, only one of them needs to have the predecessors' files. */
   readonly isShared: boolean;
 }
 

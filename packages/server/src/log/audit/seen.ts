@@ -20,7 +20,10 @@ export interface SeenChecker {
   checkRows(size: number): AsyncGenerator<void>;
 }
 
-/** Each needs a scan of the table. If more batches than that were changed, their entries are reported together. */
+/**
+ * The most calls of `recall` that are answered, since each scans the whole table. In further changed batches, the
+ * entries are reported as a range instead of one by one.
+ */
 const maxRecalls = 20;
 /** How many wrong entries are remembered. */
 const maxExpected = 100_000;

@@ -166,7 +166,7 @@ function grow(frontier: Frontier, leaves: readonly Leaf[], belief: Belief): Grow
   return { belief, grown, nodes };
 }
 
-/** Compares the rows of an entry with it, unless the entry itself is wrong. */
+/** Checks an entry's duplicate-detection and look-up rows, unless the entry itself is wrong. */
 function checkRowsOf(context: AuditContext, { seen, lookUps }: Parts, leaf: Leaf, believed: Uint8Array): void {
   const { index, byEntry, rows, seenAt } = leaf;
   const isRight = byEntry !== undefined && equalBytes(byEntry, believed);

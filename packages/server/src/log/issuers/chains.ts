@@ -6,7 +6,7 @@ import type { Issuers } from "./issuers.ts";
 
 export type Chain = readonly Uint8Array[];
 
-/** Whether it is the chain of that certificate, and led to an enrolled root at some time. */
+/** Whether the chain starts with the certificate `x5t`, and was valid under an enrolled root at some time. */
 export async function isValidChain(x5t: Uint8Array, chain: Chain, issuers: readonly Issuer[]): Promise<boolean> {
   const [leaf] = chain;
   if (leaf === undefined || !equalBytes(sha256(leaf), x5t)) return false;

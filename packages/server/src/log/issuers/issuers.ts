@@ -43,7 +43,10 @@ export interface Issuers {
   /** Reads and proves the rows again. */
   reload(): Promise<void>;
 
-  /** The key with that thumbprint, for proof files. It proves itself, so it need not be enrolled. */
+  /**
+   * The key with that thumbprint, for proof files. The thumbprint authenticates the key, so its enrollment need not be
+   * proved.
+   */
   publicKey(thumbprint: Uint8Array): PublicKey | undefined;
 
   /** All of them, including revoked ones, in the order they were enrolled. */
@@ -79,7 +82,7 @@ export interface Issuers {
   onChange(listener: (issuer: EnrolledIssuer) => Promise<void>): void;
 }
 
-/** The name of the machine's own user as an issuer. It identifies nobody, since it is permanently in the log. */
+/** The issuer name of this machine's user. It has no personal data, because it stays in the log forever. */
 export function localUserName(origin: string): string {
   return `local user of ${origin}`;
 }

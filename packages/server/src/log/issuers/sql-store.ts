@@ -69,7 +69,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
     async putChain(x5t, chain) {
       await addMissingRows(tables, "chains", ["x5t"], [{ x5t, certificates: encodeCbor([...chain]) }]).catch(
         (error) => {
-          // Otherwise another process wrote it first.
+          // CONFLICT_EXISTS is harmless: another process stored the chain first.
           if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
         },
       );

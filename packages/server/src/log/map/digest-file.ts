@@ -15,7 +15,7 @@ export interface Block {
 
 export interface DigestFile {
   /**
-   * @param covered a tree that has all its entries
+   * @param covered a tree that includes all of the block's entries
    * @throws the system's errors
    */
   write(number: number, records: Buffer, covered: Covered): Promise<Block>;

@@ -11,7 +11,7 @@ import { openLogStore } from "../store/open.ts";
 import { createDigestIndex, indexKey } from "./digest-index.ts";
 import { createMismatches } from "./mismatches.ts";
 
-test("every entry of a file is found, whatever becomes of the index's own file", async (t) => {
+test("every entry of a file is found, whatever happens to the index file", async (t) => {
   const folder = dataFolder(temporaryFolder(t));
   const notary = await createNotary({ data: folder.folder });
   t.after(() => notary.close());

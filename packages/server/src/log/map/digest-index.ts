@@ -161,7 +161,7 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
     appended(from, entries, covered) {
       if (from === size) for (const { keys } of entries) add(keys, covered);
       else if (from - Math.max(size, triedAt) > blockLength) {
-        triedAt = from; // so that no search has far to read
+        triedAt = from; // catch up now, so that the next search has few entries to read
         catchUp().catch(report);
       }
     },

@@ -74,7 +74,7 @@ export async function repairLog(parts: LogRepairParts): Promise<LogRepair> {
 
 async function checkOwner({ db }: Sql<AnyTables>): Promise<void> {
   try {
-    await db.deleteFrom("log").where("id", "=", 0).execute(); // there is no such row
+    await db.deleteFrom("log").where("id", "=", 0).execute(); // matches no row: this only tests the privilege
   } catch (cause) {
     const message =
       "A repair deletes and replaces rows, which this database user may not do. Give the address of the database's owner (docs/repair.md).";
@@ -114,7 +114,10 @@ async function write(on: Sql<AnyTables>, plan: Plan): Promise<string[]> {
   return mended;
 }
 
-/** It locks the row, so that no other notary of the database appends until the transaction ends. @returns whether it was wrong */
+/**
+ * Corrects the row of `log`, and locks it so that no other notary appends until the transaction ends.
+ * @returns whether the row was wrong
+ */
 async function writeLogRow(on: Sql<AnyTables>, plan: Plan): Promise<boolean> {
   const { storage, before, origin, newest, saveEvidence } = plan;
   const { db } = on;

@@ -119,8 +119,8 @@ export function createCheckPool(count: number = availableParallelism()): CheckPo
   function dispatch(): void {
     for (;;) {
       const [thread] = [...threads].sort((a, b) => a.chunks.length - b.chunks.length);
-      // A message costs as much as some checks, so an idle thread is not sent a small amount of work: the queue grows
-      // meanwhile.
+      // A message costs as much as several checks. So while the queue is short, a thread that already has work gets no
+      // more, and the queue grows into a larger message.
       const most = waiting < chunkLength ? 1 : chunksEach;
       if (waiting === 0 || thread === undefined || thread.chunks.length >= most) return;
       const chunk = take(Math.min(chunkLength, Math.ceil(waiting / threads.size)));

@@ -25,11 +25,11 @@ export interface RegisteredRoot {
 
 export interface Roots {
   /**
-   * Calls `use` with a root of at most that age that `fits`, and registers one if there is none. The map can be read
-   * only during that call.
+   * Calls `use` with a root that is at most `maxAge` old and that `fits` accepts. Registers a new root if there is
+   * none. The map can be read only during that call.
    * @param maxAge In seconds; raised to `leastAge` if it is lower.
    * @param fits May return false only because of an entry that is newer than the root and is not itself a root
-   * statement.
+   *   statement.
    * @throws as `Sequencer.submit`
    */
   use<T>(

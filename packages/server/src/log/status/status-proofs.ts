@@ -119,10 +119,13 @@ function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
   return a === undefined || b === undefined ? a === b : equalBytes(a, b);
 }
 
-/** The longest note that keeps all its lines: the log's own two signatures, and one with ML-DSA-44 by a witness. */
+/** Notes up to this many bytes are not shortened: enough for the log's two signatures and one ML-DSA-44 cosignature. */
 const longestNote = 7200;
 
-/** A long note keeps each witness's shortest line. A status proof is short-lived, so Ed25519 is enough for it. */
+/**
+ * Shortens a long note by keeping only each witness's shortest signature. A status proof is short-lived, so Ed25519 is
+ * enough for it.
+ */
 function shortened(note: Uint8Array, origin: string): Uint8Array {
   if (note.length <= longestNote) return note;
   const { text, signatures } = parseNote(note);

@@ -59,7 +59,7 @@ export function findRegression(
 
 export function openHighWaterMark(folder: string): HighWaterWriter {
   const descriptor = openSync(highWaterPath(folder), constants.O_RDWR | constants.O_CREAT);
-  // Otherwise the mark of an existing log would never be raised.
+  // An unreadable file is emptied. Writes only overwrite its start, so it could otherwise stay unreadable.
   if (readHighWaterMark(folder) === undefined) ftruncateSync(descriptor);
   fsyncSync(descriptor);
   syncFolderSync(folder);

@@ -5,8 +5,8 @@
  */
 
 /**
- * A tree head. `time` is when it was signed, in whole seconds of Unix time; it never decreases from one head to the
- * next.
+ * A tree head. `time` is when it was signed, in whole seconds of Unix time. It never decreases from one head to the
+ * next, except at a clock correction (`clock-correction.ts`).
  */
 export interface Head {
   readonly size: number;

@@ -133,14 +133,14 @@ test("statements of other tools", async (t) => {
       });
       assert.equal(report.verdict, "verified", report.summary);
     }
-    // The notary knows this certificate by now, but no proof of these statements would verify.
+    // These are refused although the notary now has the valid chain stored: no proof of them would verify.
     assert.equal(await refusalOf(form([33, leaf.der])), "VERIFY_CERTIFICATE");
     assert.equal(await refusalOf(form([34, x5t], [33, "none"])), "VERIFY_CERTIFICATE");
     assert.equal(await refusalOf(form([34, x5t], [33, office.der])), "VERIFY_KEY_MISMATCH");
     assert.equal(await refusalOf({ ...form(), by: { ...by, signer: server.issuer.signer } }), "VERIFY_SIGNATURE");
   });
 
-  await t.test("without a time none is shown, and a fraction is cut off", async () => {
+  await t.test("a statement without a time shows none, and fractions of a second are dropped", async () => {
     const { entry, report } = await prove({ claims: [[6, undefined]] });
     assert.deepEqual([entry["issuedAt"], report.statement?.issuedAt], [undefined, undefined]);
     // RFC 8949 Appendix A: 1363896240.5, 100000.0, 1.5; then NaN, Infinity, -4.0, 1.0e+300
@@ -185,7 +185,7 @@ test("statements of other tools", async (t) => {
     assert.match(await certificate.text(), /^%PDF/);
   });
 
-  await t.test("the audit derives the same from all of them", async () => {
+  await t.test("the audit passes with all of these statements in the log", async () => {
     assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
   });
 });

@@ -6,7 +6,7 @@ import { createIssuer } from "../../../test-kit/notary.ts";
 import { likeNumbers } from "../../log/like-numbers.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 
-test("a number is tried in the forms that offices use, but never as a different number", () => {
+test("a record number is tried in the spellings that offices use, but never as a different number", () => {
   for (const [typed, meant] of [
     ["2026-4711", "2026-004711"],
     ["2026-0004711", "2026-4711"],
@@ -21,7 +21,7 @@ test("a number is tried in the forms that offices use, but never as a different 
   assert.ok(likeNumbers("aB1-".repeat(128)).length <= 100);
 });
 
-test("the search forgives zeros and a part of a name, page by page, and lists custody events on request", async (t) => {
+test("the search ignores leading zeros, matches partial names, and can list custody events", async (t) => {
   const server = await startVaultServer(t);
   const names = ["https://deeds.kent.example.gov", "Kent County, Doña Ana annex", "https://court.example.gov"];
   const numbers = ["2026-004711", "2026-4711", "2026-47110", "2026-004711"];

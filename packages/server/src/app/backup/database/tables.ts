@@ -14,9 +14,9 @@ export const movedFiles: readonly string[] = moved.map(([file]) => file);
 
 export interface Table {
   readonly embedded: Shape;
-  /** The same columns, by their names there. */
+  /** The same columns, by their names in the shared database. */
   readonly shared: Shape;
-  /** For each column that is written there, its value as an expression of SQLite. */
+  /** For each column that is written to the shared database, the SQLite expression that gives its value. */
   readonly toShared: Readonly<Record<string, string>>;
   /** For each embedded column, its value as an expression over "?". */
   readonly toEmbedded: readonly string[];

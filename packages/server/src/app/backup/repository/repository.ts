@@ -46,7 +46,10 @@ export async function openRepository(where: BackupLocation, use: "read" | "write
   return encrypted(key, (name) => (name.startsWith("keys") ? keys : data));
 }
 
-/** Two backups with one location for their keys would remove each other's. Both locations have the same random name. */
+/**
+ * Checks that the keys' location belongs to this backup: both locations store the same random id. Two backups that
+ * shared a location for their keys would remove each other's keys.
+ */
 async function checkPair(data: BackupStore, keys: BackupStore, keysLocation: string): Promise<void> {
   const [own, paired] = [await data.get("backup.id"), await keys.get("keys/backup.id")];
   const id = own ?? encodeUtf8(`${randomUUID()}\n`);

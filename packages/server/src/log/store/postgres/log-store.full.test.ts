@@ -45,7 +45,7 @@ test(
     await assert.rejects(openStore(url, { readOnly: true }), { code: "NOT_FOUND" });
     await assert.rejects(openStore(url, {}), { code: "USAGE" });
     await assert.rejects(openStore(url, { readOnly: true }), { code: "NOT_FOUND" });
-    // Two processes begin it at the same time.
+    // Two processes create the log at the same time.
     const stores = await Promise.all([openStore(url), openStore(url)]);
     for (const store of stores) t.after(() => store.close());
     await assert.rejects(openStore(url, { origin: "log.example/other" }), { code: "CONFLICT_EXISTS" });
@@ -149,7 +149,7 @@ test("PostgreSQL: a late append is fenced off", skip, async (t) => {
   assert.equal((await checkWholeLog(store)).length, 65);
 });
 
-test("PostgreSQL: a fence that one process moves is no conflict for another", skip, async (t) => {
+test("PostgreSQL: an append succeeds after another process has incremented the fence", skip, async (t) => {
   const server = await postgres.server();
   const url = await server.createDatabase();
   const store = await openStore(url);

@@ -1,7 +1,7 @@
 /** Messages to and from the thread that writes the log. A batch is two buffers that are transferred, not copied. */
 import type { AdmittedEntry, Batch } from "../log-store.ts";
 
-/** One at a time and in order; each except `close` is answered. */
+/** A command for the writer thread. Commands run one at a time, in order; each except `close` is answered. */
 export type WriterOrder =
   | { readonly append: PackedBatch }
   | { readonly putCosigned: { readonly size: number; readonly note: Uint8Array } }

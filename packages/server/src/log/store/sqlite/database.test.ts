@@ -13,7 +13,7 @@ const next: Schema = {
   migrations: [...logSchema.migrations, { up: ({ addColumn }) => addColumn("log", "added", "integer", 7) }],
 };
 
-test("a later migration reaches an existing log and a new one, once, and this version then refuses the file", async (t) => {
+test("a future migration runs once on an existing or a new log, and this version then refuses the file", async (t) => {
   const [existing, empty] = [temporaryFolder(t), temporaryFolder(t)];
   openDatabase(existing, { origin, readOnly: false }).close();
   for (const folder of [existing, empty]) {

@@ -27,7 +27,8 @@ export function createSqliteWriter(folder: string, module: URL): SqliteWriter {
     const worker = new Worker(module, {
       workerData: folder,
       execArgv: [], // a thread does not accept the options of `node --eval`
-      // It prints nothing. Sharing the process's output would make that non-blocking, and writes to it could fail.
+      // The thread prints nothing, and gets its own streams. Sharing the process's stdout and stderr would make them
+      // non-blocking, and writes to them could then fail.
       stdout: true,
       stderr: true,
       resourceLimits: { maxYoungGenerationSizeMb: 8, maxOldGenerationSizeMb: 128 },

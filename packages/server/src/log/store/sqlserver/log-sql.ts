@@ -62,7 +62,7 @@ const findSeen = `
 /** A fixed width, so that the server sees one statement for all. */
 const steps = Array.from({ length: maxProbed }, (_, step) => `(${step})`).join(", ");
 
-/** The rows of the runs in order; a run with enough rows ends the query. */
+/** Queries the look-up rows run by run, in order, and stops once it has enough rows. */
 const probe = (direction: "ASC" | "DESC"): string => `
   SELECT TOP (@6) found.idx FROM (VALUES ${steps}) AS runs (step) CROSS APPLY (
     SELECT TOP (@6) idx FROM attestry.look_up WHERE run = @1 + runs.step AND "key" = @3 AND idx >= @4 AND idx < @5
@@ -79,7 +79,7 @@ const readHeadAfter = (write: string): string => `
   SELECT TOP (1) ${headColumns}, @note, @size FROM attestry.head ORDER BY size DESC;
   COMMIT TRANSACTION`;
 
-/** Changes the value and back, since SQL Server does not write an update that changes nothing. */
+/** Increments the fence and decrements it again, since SQL Server does not write an update that changes nothing. */
 const writeNothingNew = `
   UPDATE attestry.log SET fence = fence + 1;
   UPDATE attestry.log SET fence = fence - 1;`;
