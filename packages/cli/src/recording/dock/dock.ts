@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { endsEarly, isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
-import { canBeSigned } from "@attestry/core/file-subject";
+import { canBeSigned, encodeFileSubject } from "@attestry/core/file-subject";
 import { pause } from "@attestry/core/retry";
 import { fileError } from "../../errors.ts";
 import { plain } from "../../terminal/output.ts";
@@ -94,13 +94,17 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
   const { version } = found;
   if (found.kind === "edited" && !wasLive)
     return raise(seen, `${name} was changed after it was signed, and is not signed again. ${found.changes}`, recording);
-  if (!canBeSigned({ device: recording.name, file: name, version }))
+  const subject = { device: recording.name, file: name, version };
+  if (!canBeSigned(subject))
     return raise(
       seen,
       `${name} is not signed: its name is too long or has invisible characters. Rename it.`,
       recording,
     );
-  if (version > 1) recording.note(`${plain(name)} ${whyAgain[found.kind]} Its earlier proof stays.`);
+  if (version > 1)
+    recording.note(
+      plain(`${name} ${whyAgain[found.kind]} It is now ${encodeFileSubject(subject)}; the earlier proof stays.`),
+    );
   if (isComplete && (await isCut())) recording.note(`${plain(name)} is cut short or damaged. It is signed as it is.`);
   await signFile(path, { name, version, isFinished: isComplete ? undefined : isFinished }, recording);
   return true;

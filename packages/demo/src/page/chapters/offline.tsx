@@ -36,7 +36,7 @@ const en = {
   block: (block: unknown) => `The tree’s root is in block ${block} of the local Ethereum chain.`,
   unasked: "It fits the proof; the chain was not asked to confirm it.",
   noBlock: "The proof has no block yet. Follow it while the chain runs.",
-  status: { pass: "Passed", fail: "Failed", unknown: "Open" },
+  status: { pass: "Passed", fail: "Failed", unknown: "Not checked" },
   portal: "See this entry in the portal",
   caveat: "Here witness and chain run on your computer. In real use, others run them.",
 };
@@ -67,7 +67,7 @@ const es: typeof en = {
   block: (block) => `La raíz del árbol está en el bloque ${block} de la cadena Ethereum local.`,
   unasked: "Concuerda con la prueba; no se pidió a la cadena que lo confirmara.",
   noBlock: "La prueba aún no tiene bloque. Sígala con la cadena en marcha.",
-  status: { pass: "Superada", fail: "Fallida", unknown: "Abierta" },
+  status: { pass: "Superada", fail: "Fallida", unknown: "Sin comprobar" },
   portal: "Ver este asiento en el portal",
   caveat: "Aquí el testigo y la cadena funcionan en su equipo. En un uso real los operan otros.",
 };

@@ -11,6 +11,7 @@ import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
 
 const en = {
+  loading: "Waiting for the notary…",
   short: "Sell a house",
   title: "Sell a house",
   promise: "A title moves only when seller, buyer and registrar have each signed with their own key. Be all three.",
@@ -32,6 +33,7 @@ const en = {
   portal: "See its history in the portal",
 };
 const es: typeof en = {
+  loading: "Esperando al servicio notarial…",
   short: "Venda una casa",
   title: "Venda una casa",
   promise:
@@ -119,6 +121,7 @@ function Body(): VNode {
       </p>
     </>
   );
+  if (view === undefined && parties.current === undefined) return <p class="aside">{words.loading}</p>;
   return (
     <>
       <Scene picture={picture}>

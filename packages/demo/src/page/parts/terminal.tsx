@@ -10,7 +10,7 @@ const es: typeof en = {
   title: "Lo mismo en una terminal",
   copy: "Copiar",
   copied: "Copiado",
-  printed: "Lo que escribió",
+  printed: "Resultado",
 };
 
 export interface TerminalProps {
