@@ -106,7 +106,7 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   await attestry("network accept police founders/request.json");
   for (const folder of ["founders", "police"]) await attestry(`network remove ${folder} court`);
   await during(upBoth());
-  assert.deepEqual(await prove(), ["county-1", "police-1"]); // so the new key has signed
+  assert.deepEqual(await prove(), ["county-1", "police-1"]); // shows that the renewed key has signed
   await attestry("network status founders");
   const kept = readdirSync(join(home, "founders/nodes"), { recursive: true }).join();
   assert.doesNotMatch(kept, /replaced-/, "a node with the same key keeps its database");

@@ -1,4 +1,5 @@
-// Writes vectors/*.json, the test vectors for other implementations: `npm run vectors`. A test compares them with what this one makes.
+// Writes vectors/*.json, the test vectors for other implementations: `npm run vectors`. A test checks that the
+// committed files match the current implementation's output.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeVectorFiles } from "../packages/core/test-kit/vectors.ts";

@@ -1,6 +1,6 @@
 /**
- * `npm run enclave -- OUT`: builds the recorder for an SGX enclave, and prints the enclave's measurement (MRENCLAVE). Whoever builds the
- * same commit with the same release of Gramine and of the system gets the same one.
+ * `npm run enclave -- OUT`: builds the recorder for an SGX enclave, and prints the enclave's measurement (MRENCLAVE).
+ * Building the same commit with the same releases of Gramine and of the system gives the same measurement.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -48,7 +48,7 @@ const tool = (name: string, ...args: string[]): string => execFileSync(name, arg
 const libraries = `/lib/${tool("gcc", "-dumpmachine").trim()}`;
 const template = join(import.meta.dirname, "attestry.manifest.template");
 tool("gramine-manifest", `-Darch_libdir=${libraries}`, template, "attestry.manifest");
-// The date would be in the signature, not in the measurement; the same one makes the whole file comparable.
+// The date affects only the signature, not the measurement. A fixed date makes the whole file comparable.
 tool(
   "gramine-sgx-sign",
   "--date",

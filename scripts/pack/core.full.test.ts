@@ -35,7 +35,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
   const run = (program: string, ...args: string[]): string =>
     execFileSync(program, args, { cwd: project.folder, encoding: "utf8", env: outsideNpm() });
 
-  test("brings no other package of ours, and is as small as its page says", () => {
+  test("installs no other @attestry package, and has the size that its README states", () => {
     assert.deepEqual(readdirSync(join(project.folder, "node_modules/@attestry")), ["core"]);
     const [, stated] = /(\d+) kB/.exec(readFileSync(join(root, "packages/core/README.md"), "utf8")) ?? [];
     const packed = readFileSync(project.packed).length / 1000;

@@ -18,7 +18,7 @@ export function readManifest(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
 }
 
-/** The manifest's own paths, at any depth. */
+/** All paths in a manifest's export target, however deeply nested. */
 function pathsIn(target: Target): string[] {
   return typeof target === "string" ? [target] : Object.values(target).flatMap(pathsIn);
 }

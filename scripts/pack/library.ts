@@ -1,4 +1,7 @@
-/** The types of the package's entry for Node, which refer to those of `@attestry/core` in the folder above them. */
+/**
+ * Writes the type declarations of the package's Node entry point. They refer to the declarations of `@attestry/core` in
+ * the parent folder.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -71,7 +71,7 @@ async function build(folder: string): Promise<void> {
   const inPortal = Object.keys(portal.dependencies)
     .filter((name) => !name.startsWith("@attestry/"))
     .map((name) => join(root, "node_modules", name, "package.json"));
-  const font = join(root, "node_modules/@expo-google-fonts/noto-sans/package.json"); // a file of it is packed
+  const font = join(root, "node_modules/@expo-google-fonts/noto-sans/package.json"); // a font of it is included
   writeFileSync(join(folder, "LICENCES.txt"), licencesOf([...modules, ...inPortal, font]));
 }
 

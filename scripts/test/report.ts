@@ -1,7 +1,7 @@
 /** What the runner prints: a line for each file, and a summary whose last line has the counts. */
 import { type FileResult, skipLines } from "./run-file.ts";
 
-/** Below the line is the whole output of a file that failed, or the reasons of another file's skips. */
+/** A file's result line, followed by its whole output if it failed, or else by the reasons for skipped tests. */
 export function describeFile(result: FileResult, output: string): string {
   const mark = result.failed > 0 ? "FAILED" : "ok    ";
   const line = `${mark} ${cost(result)}  ${result.file}: ${counts([result])} in ${Math.ceil(result.seconds)} s`;

@@ -32,7 +32,7 @@ export function testNotaries(kind: string, createDatabase: () => Promise<string>
     const two = await startTestServer(t, { database, data: folderWithKeysOf(t, one.data) });
     assert.deepEqual(two.notary.verifierKeys, one.notary.verifierKeys);
 
-    // Enrolled at one, registered at the other, proved by the first.
+    // The issuer enrolls at the first notary, registers at the second, and gets the proof from the first.
     const digest = randomDigest();
     const statement = await two.issuer.statement({ digest });
     await until(() => one.notary.issuers.find(two.notary.issuers.list().at(-1)?.id ?? "") !== undefined);
@@ -44,7 +44,7 @@ export function testNotaries(kind: string, createDatabase: () => Promise<string>
 
     const enrolled = one.notary.issuers.list().length;
     await until(() => two.notary.issuers.list().length === enrolled);
-    // Both at once, again and again; then both serve the same checkpoint.
+    // After repeated concurrent registrations at both notaries, both serve the same checkpoint.
     const registrations = Array.from({ length: 10 }, async (_, round) => {
       const statements = await Promise.all(Array.from({ length: 8 }, () => one.issuer.statement()));
       return (round % 2 === 0 ? one : two).batch(statements);
@@ -59,7 +59,7 @@ export function testNotaries(kind: string, createDatabase: () => Promise<string>
   });
 
   test(
-    `${kind}: a notary without the log's keys, or with others, or on a folder in use, does not start`,
+    `${kind}: a notary does not start without the log's keys, with other keys, or on a folder in use`,
     skip,
     async (t) => {
       const database = await createDatabase();
@@ -76,7 +76,7 @@ export function testNotaries(kind: string, createDatabase: () => Promise<string>
     },
   );
 
-  test(`${kind}: an audit that is run from a notary reads the database beside it`, skip, async (t) => {
+  test(`${kind}: a running notary can audit its shared database`, skip, async (t) => {
     const database = await createDatabase();
     const server = await startTestServer(t, { database });
     await server.batch([await server.issuer.statement()]);

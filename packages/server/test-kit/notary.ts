@@ -132,7 +132,7 @@ export async function bytesOf(response: Response): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** Trust in one notary's log, as a verifier has it that pinned it. */
+/** The trust settings of a verifier that has pinned this notary's log. */
 export function trustIn(notary: Pick<Notary, "origin" | "verifierKeys" | "receiptKeyUri">): Trust {
   const thumbprint = parseThumbprintUri(notary.receiptKeyUri);
   const verifierKeys = notary.verifierKeys.map(parseVerifierKey);

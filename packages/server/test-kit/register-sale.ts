@@ -1,4 +1,4 @@
-/** A title out of an older register is sold, over HTTP: for tests of registers that are on a ledger. */
+/** Sells an imported title over HTTP, for tests of registers that are on a ledger. */
 import { createECDH, createPrivateKey } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";

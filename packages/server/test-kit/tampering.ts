@@ -1,4 +1,4 @@
-/** Changes the files of a data folder, one way at a time, and has the audit name each. */
+/** Tampers with the files of a data folder, one change at a time, and checks that the audit reports each. */
 import assert from "node:assert/strict";
 import { cpSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -42,7 +42,7 @@ async function audit(data: string): Promise<string> {
   return (await Array.fromAsync(auditData({ data }), ({ message }) => message)).join("\n");
 }
 
-/** Each database file needs ten kinds at least. @param data of a notary or witness that is stopped */
+/** Each database file needs at least ten tamperings. @param data of a notary or witness that is stopped */
 export async function testTamperings(
   t: TestContext,
   data: string,

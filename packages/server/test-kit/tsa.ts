@@ -1,4 +1,4 @@
-/** Authorities for the tests: one of ours, with keys made for it, and any at all over HTTP. */
+/** Time stamp authorities for tests: the built-in one with fresh keys, and HTTP servers that fake one. */
 import assert from "node:assert/strict";
 import { createPublicKey, generateKeyPairSync, sign } from "node:crypto";
 import { createServer, type RequestListener } from "node:http";

@@ -1,4 +1,4 @@
-/** A small JSON file that follows a value in memory. */
+/** Saves an in-memory value to a small JSON file, and reads it back. */
 
 import { readFileSync } from "node:fs";
 import { createLock } from "@attestry/core/lock";
@@ -18,8 +18,8 @@ export function readSaved<T>(path: string, schema: TSchema): T | undefined {
 }
 
 /**
- * Returns a function that resolves when the current value is on the disk. All calls made while one write runs share
- * the next. It never rejects: on a full disk the value still serves from memory.
+ * Returns a function that resolves when the current value is on the disk. All calls made during one write share the
+ * next write. The function never rejects: if the disk is full, the value is still available in memory.
  */
 export function createSaver(path: string, value: () => unknown, logger: Pick<Logger, "error">): () => Promise<void> {
   const lock = createLock();

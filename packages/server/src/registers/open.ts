@@ -144,7 +144,7 @@ export async function openRegisters({
   notary.nameRegisters(() => rules.refresh().then(named));
   notary.askLedgers({
     ofEntry: (statement) => doubtOfEntry(context, statement),
-    // A refusal would show that a record of a closed register exists.
+    // Only for registers whose records the log names. In the others, a refusal would reveal that the record exists.
     ofRecord: async (name) => (named().includes(name.register) ? doubtOfRecord(context, name) : undefined),
   });
   const opened = opening.move();

@@ -42,7 +42,7 @@ const functions: Functions = {
   ...{ ...pending, ...proposals, ...records, ...secrets, ...steps },
 };
 
-/** Each function without its first parameter. */
+/** The functions of `store/`, with their first parameter (the store's context) bound. */
 export type StoreMethods = BoundFunctions & {
   readonly rows: RawRows;
   readItems<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<Map<string, ItemValues[K]>>;

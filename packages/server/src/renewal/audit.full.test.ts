@@ -1,4 +1,4 @@
-// The database files that never change, each changed in at least ten ways: renewals, and a predecessor's heads.
+// Tampers in at least ten ways with each of the immutable database files: renewals, and a predecessor's heads.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { appendFileSync, copyFileSync } from "node:fs";

@@ -84,7 +84,7 @@ test("every leaf of a tree of any size leads to its root", () => {
   }
 });
 
-test("a renewal counts if it is in time, by a named key and with the named hash; the proof keeps its time", async () => {
+test("a renewal counts if it meets the required deadline, key and hash; the proof's time is unchanged", async () => {
   const good = await report(once, [rule(3, first)]);
   assert.deepEqual([good.verdict, good.notAfter?.time], ["verified", start]);
   assert.equal(await verdict(once), "verified");
@@ -129,7 +129,7 @@ test("each renewal must be covered by the next, in that order", async (t) => {
   assert.equal(await verdict(once, ...rules), "incomplete");
   assert.equal(await verdict(await renew(await renew(plain, second), first), ...rules), "incomplete");
   assert.equal(await verdict(once, rule(3, first), rule(6, first)), "verified");
-  // A stamp beside the second signature is not covered by it, so it may have been forged since.
+  // A renewal's signature does not cover its own time stamp, so the stamp may have been forged later.
   const authority = await authorityAt(t, 2);
   const both = sealerAt(5, { authorities: [authority] });
   const [stamped, byAuthority] = [await renew(plain, both), rule(3, {}, { timeStampRoots: authority.roots })];

@@ -23,7 +23,7 @@ import {
 } from "@attestry/core/renewal";
 import { nativeHash } from "./seal.ts";
 
-/** Neighbours share most of their proofs, and one request unpacks and hashes a whole block. */
+/** Proofs per block. Adjacent proofs compress well together, but each request unpacks and hashes a whole block. */
 export const blockLength = 32;
 
 export const schema = `

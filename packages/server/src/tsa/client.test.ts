@@ -125,7 +125,7 @@ test("POST /tsa answers time-stamp requests only", async (t) => {
   assert.equal((await post(new Uint8Array())).status, 200);
   assert.equal((await post(Uint8Array.of(1), "application/json")).status, 415);
   assert.equal(intake.bytes, 0);
-  const notary = await startTestServer(t); // this hook sets each route's limits
+  const notary = await startTestServer(t); // only a full notary applies the routes' size limits
   const tooLong = {
     method: "POST",
     body: new Uint8Array(17_000),

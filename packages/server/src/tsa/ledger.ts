@@ -59,7 +59,7 @@ export function createTimeStampLedger({ name, url, roots }: TimeStampLedgerOptio
   };
 }
 
-/** The journal is the token. */
+/** This ledger's journal is just the token, in base64. */
 function decodeToken(journal: string): Uint8Array {
   return decodeBase64(journal, "FATAL_CORRUPT");
 }

@@ -76,7 +76,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      // What may remain is ciphertext whose key is destroyed.
+      // If the storage retains the ciphertext, it is unreadable, since its key is destroyed.
       const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId);
       // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
       // removes it.

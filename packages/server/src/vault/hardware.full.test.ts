@@ -14,7 +14,7 @@ let labels = 0;
 
 if (missingHsm === undefined) makeToken({ after }, token, "1234");
 
-/** Keys of a label of their own, and a data folder whose vault.json names them. */
+/** Creates a data folder whose vault.json names a key label that no other test uses. */
 function createFixture(t: Parameters<typeof temporaryFolder>[0], binding = softHsm?.binding) {
   const data = temporaryFolder(t);
   writeFileSync(join(data, "pin"), "1234\n", { mode: 0o600 });

@@ -1,4 +1,7 @@
-/** Whether a keyring fits what is stored. The ids of its keys can be read without the passphrase. */
+/**
+ * Checks whether a keyring has the keys that the stored data needs. The ids of its keys can be read without the
+ * passphrase.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import type { DataFolder } from "../folder/data-folder.ts";
@@ -6,8 +9,8 @@ import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { parseKeyring } from "./keys/keyring-file.ts";
 
 /**
- * `unfinished`: it fits, and has a further key from an interrupted replacement. `other`: it does not fit, or is
- * damaged.
+ * `fits`: the keyring has the needed key. `unfinished`: it also has a further key, from an interrupted replacement.
+ * `other`: it lacks the needed key, or is damaged.
  */
 export type KeyringFit = "fits" | "unfinished" | "missing" | "other";
 

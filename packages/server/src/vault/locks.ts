@@ -94,7 +94,7 @@ export function createLocks(parts: LockParts): Locks {
         try {
           return await run({ row, session, holder, renewLock });
         } finally {
-          await session.settle().catch(() => {}); // wiping marks the session as failed
+          await session.settle().catch(() => {}); // an error shows in `hasFailed`
           held.isSettled = !session.hasFailed;
           sessions.giveBack(session);
         }
@@ -135,7 +135,7 @@ function createSessions(parts: SessionParts): Sessions {
   async function claim(session: Session, row: LockedUpload, { holder }: Opening): Promise<boolean> {
     if (session.isBusy || session.hasFailed || (row.leftBy ?? holder) !== holder) return false;
     if (session.storageId !== row.storageId || !isSameTail(session.savedTail, row.tail)) return false;
-    session.isBusy = true; // removed at once: while the store is queried, other requests may evict idle sessions
+    session.isBusy = true; // set before the await, since other requests may evict idle sessions meanwhile
     let isCurrent = false;
     try {
       isCurrent = ((await parts.objects.stat(row.storageId))?.written ?? 0) === session.segments;

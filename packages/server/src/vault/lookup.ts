@@ -13,19 +13,19 @@ const maxPage = 1000;
 
 export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
   /**
-   * The object with its key: if several have that hash, the latest that is whole.
+   * The object with its key: if several have that hash, the latest that is not erased.
    * @throws NOT_FOUND, MALFORMED_REQUEST
    */
   latest(ref: string): Promise<ProvedObject>;
   /**
    * The one object with that id or hash.
-   * @throws as `latest`; CONFLICT_EXISTS when several have that hash and are whole
+   * @throws as `latest`; CONFLICT_EXISTS when several have that hash and are not erased
    */
   only(ref: string): Promise<ProvedObject>;
 }
 
 export function createLookUp(reader: Reader): LookUp {
-  /** Whole ones first, newest first. */
+  /** The objects with that id or hash: those that are not erased first, and newest first within each group. */
   async function named(ref: string): Promise<ProvedObject[]> {
     if (isObjectId(ref)) {
       const object = await reader.object(ref);

@@ -102,7 +102,7 @@ async function startProcess(base: TestVault, { calls, done, survives }: Life): P
           if (bits & 1) await value.apply(part, args);
           throw toll();
         }
-        await new Promise((resolve) => setImmediate(resolve)); // others come meanwhile
+        await new Promise((resolve) => setImmediate(resolve)); // lets other calls start meanwhile
         bits >>>= dead ? 1 : 0;
         if (dead && (bits & 1) === 0) throw toll();
         const result = await value.apply(part, args);

@@ -32,13 +32,14 @@ export async function openSession(row: LockedUpload, parts: SessionParts, openin
   const begin = { row, objects, memory, dataKey, stream: createStream(dataKey, row.id, row.header) };
   if (row.leftBy === undefined) {
     const stored = await readStored(begin, opening, async () => {});
-    // A writer that released the lock as settled has saved the tail after its last segment: then all of them exist.
+    // A writer that released the lock as settled saved the tail after its last segment. If the stored segments reach
+    // the tail, none is missing.
     if (!stored.hasEnded && stored.index === (row.tail?.index ?? 0) && stored.isTailWhole) {
       return createSession({ ...begin, ...stored });
     }
     stored.hash.drop();
   }
-  // The remains of a copy after a crash.
+  // Removes the partial copy that a crashed writer may have left.
   if (row.leftBy !== undefined && row.leftBy !== row.storageId) await discard(objects, row.leftBy);
   return copySession(begin, opening);
 }
@@ -46,7 +47,7 @@ export async function openSession(row: LockedUpload, parts: SessionParts, openin
 type Begin = Pick<SessionState, "row" | "objects" | "memory" | "dataKey" | "stream">;
 
 interface Stored extends Pick<SessionState, "index" | "size" | "hash" | "tail"> {
-  /** The last segment is stored: the tail has its content. */
+  /** Whether the object's last segment is stored. If so, `tail` has that segment's plaintext. */
   readonly hasEnded: boolean;
   /** There is no tail, or it can be decrypted. */
   readonly isTailWhole: boolean;
@@ -112,7 +113,7 @@ function readTail({ id }: UploadRow, dataKey: Uint8Array, { index, ciphertext }:
 async function copySession(from: Begin, opening: Opening): Promise<Session> {
   const { row, objects, memory, dataKey } = from;
   const storageId = opening.holder;
-  // The previous copy is intact, and the next lock uses another storage id.
+  // Never overwrite the current copy. The next lock has another name, and so copies to another storage id.
   if (storageId === row.storageId) throw lockLost();
   const stream = createStream(dataKey, row.id);
   const window = createWindow(memory);

@@ -88,7 +88,7 @@ export async function openVault({
   };
 }
 
-/** A class that an action has set keeps that retention, whatever the file says. */
+/** A retention that an administrator's logged action has set overrides `vault.json`; a difference is reported. */
 function provedClasses(stored: RecordClasses, logged: RecordClasses, { state }: NotaryIssuer): RecordClasses {
   for (const [name, retention] of logged)
     if (stored.get(name) !== retention) state.log.mismatches.report("vault", `the record class "${name}"`);

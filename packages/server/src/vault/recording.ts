@@ -68,7 +68,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
     const { objectId, sequence } = row;
     if (!isNew && !isOwnEvent(row, issuer.state.isOwnKey)) throw reader.mismatch(objectId);
     const { index } = await issuer.submit(row.statement).catch(async (error: unknown) => {
-      // An earlier attempt may have been registered before the refusal: deleting the event would hide what happened.
+      // Only a new event is withdrawn: an older one may already be in the log from an earlier attempt.
       if (isNew && isRefusal(error)) await catalogue.withdrawEvent(objectId, sequence);
       throw error;
     });
@@ -121,7 +121,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
 
     recordFirst: (of, ciphertext, actor, actAt) =>
       lock.run([of.objectId], async () => {
-        await reader.histories.ofObject(of.subject, of.objectId); // an object that could not be served is not stored
+        await reader.histories.ofObject(of.subject, of.objectId); // throws now if the object would be unreadable
         const event = common(actor);
         return (await add({ ...of, sequence: 0, ...event, ...actAt(event.time) }, ciphertext)) ?? existing(of.objectId);
       }),
@@ -135,8 +135,8 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
         for (const row of pending) {
           try {
             const object = await lock.run([row.objectId], () => settle(row, false));
-            // A row that is still pending after later events must have been restored from an old copy. Otherwise it
-            // would be listed forever.
+            // A row that is still pending after later events must have been restored from an old copy. It is marked as
+            // stuck, or this loop would list it forever.
             if (object.events > row.sequence + 1) stuck.add(row.objectId);
             recovered.push(object);
           } catch (error) {

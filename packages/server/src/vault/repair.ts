@@ -122,7 +122,7 @@ async function repairObjects(
     const row = await rowOf(repair, history, byId.get(id) ?? []);
     if (row !== undefined) wanted.set(id, row);
   }
-  // A key that was moved to another row is found there: it unwraps only for its own object.
+  // Mismatched rows are searched too, in case a data key was moved there. A key unwraps only for its own object.
   const strays = [...rows.values()].filter((row) => !hasValues(row, wanted.get(row.id) ?? { id: undefined }));
   for (const [id, history] of objects) {
     const row = wanted.get(id) ?? (repair.keys && (await rowOf(repair, history, [...(byId.get(id) ?? []), ...strays])));

@@ -131,7 +131,7 @@ test("an upload continues only at its offset, up to its declared length", async 
   }
 });
 
-test("an upload has one writer, which loses its lock after a silent minute", async (t) => {
+test("an upload has one writer, which loses its lock after a minute of inactivity", async (t) => {
   const vault = await openTestVault(t);
   const content = sampleContent(2_400_000);
   const { id } = await vault.begin({ who: "clerk" });
@@ -279,7 +279,7 @@ test("abandoned uploads are removed after their time, complete ones too", async 
   await assert.rejects(vault.append(young, 0, [content]), refusal("NOT_FOUND"));
 });
 
-test("storage is read only to resume uploads of another process", async (t) => {
+test("stored segments are read back only to resume another process's upload", async (t) => {
   let vault = await openTestVault(t);
   const content = sampleContent(3_500_000);
   const ids = [await vault.begin({ who: "clerk" }), await vault.begin({ who: "clerk" })].map(({ id }) => id);

@@ -235,7 +235,7 @@ test("erasing destroys key and content; hash and custody remain", async (t) => {
   assert.deepEqual(await vault.check(), []);
 });
 
-test("of objects with the same content the latest is read, and changes need an object's name", async (t) => {
+test("of objects with the same content the latest is read, and changes need the object's id", async (t) => {
   const vault = await openTestVault(t);
   const content = sampleContent(10);
   const first = await vault.store(content, { subject: "record 1" });

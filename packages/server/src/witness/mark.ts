@@ -33,7 +33,8 @@ export interface WitnessMark {
   /** Call it after the head is durable. */
   cosigned(origin: string, size: number): void;
   /**
-   * Stores a log's keys. The mark lists the old and the new keys meanwhile, so that it fits whichever a crash leaves.
+   * Stores a log's keys. The mark lists the old and the new keys meanwhile, so that it matches the database after a
+   * crash at any point.
    * @param isAllowed Called once earlier calls have ended.
    * @returns The result of `isAllowed`.
    * @throws UNAVAILABLE_STORAGE

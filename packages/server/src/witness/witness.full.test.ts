@@ -275,7 +275,7 @@ test("with one of three witnesses down, answers and proofs have the quorum's cos
   };
   assert.deepEqual(status.witnesses.slice(0, 2).map(({ healthy, lastSize }) => [healthy, lastSize]), [[true, 1], [true, 1]]); // biome-ignore format: one line reads better
 
-  // The cosigned checkpoint outlives the process, and an early entry keeps the early one.
+  // Cosigned checkpoints survive a restart, and an early entry's proof still uses the early checkpoint.
   await server.close();
   const again = await startTestServer(t, { data, witnesses: options, witnessWait: 20_000 });
   await again.batch([await again.issuer.statement()]);
@@ -283,7 +283,7 @@ test("with one of three witnesses down, answers and proofs have the quorum's cos
   assert.equal(kept.receipts[0]?.size, 1);
 });
 
-test("a later witness does not change an entry's time for those who trust only the log's clock", async (t) => {
+test("adding a witness later does not change an entry's time for those who trust only the log's clock", async (t) => {
   const data = temporaryFolder(t);
   let time = Date.now() - 10_000_000;
   const clock = (): number => time;
@@ -331,7 +331,7 @@ test("without a quorum answers are sent without cosignatures after the wait, and
   assert.match(metrics, /attestry_witness_refuses\{witness="[^"]+"\} 0/); // it is only unreachable
 });
 
-test("a log that was put back to an older copy is detected by its witness, and registers nothing", async (t) => {
+test("a log that was restored from an older copy is detected by its witness, and registers nothing", async (t) => {
   const data = temporaryFolder(t);
   const first = await startTestServer(t, { data });
   const { verifierKeys } = first.notary;

@@ -4,7 +4,7 @@ import type { Edit } from "./edits.ts";
 import { type Scene, sale } from "./scene.ts";
 import type { Row } from "./tables.ts";
 
-/** What an insider would really try, which chance would seldom find. */
+/** Targeted edits that a real insider would try, and that random edits would seldom produce. */
 export function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyMap<string, readonly Row[]>): Edit[] {
   function change(
     table: string,

@@ -62,7 +62,7 @@ export function listEdits(table: Table, rows: readonly Row[], earlier: readonly 
   return edits;
 }
 
-/** As close to the value as can be, so that it is still well-formed. A text changes at its end: an address keeps its host. */
+/** A slightly different value that is still well-formed. Text is changed at its end, so that a URL keeps its host. */
 function otherValue(value: Value, type: string, random: number): Value {
   if (value === null) return /int/.test(type) ? 1 : /blob|bytea/.test(type) ? Buffer.of(1) : "1";
   if (typeof value === "number") return value + 1;

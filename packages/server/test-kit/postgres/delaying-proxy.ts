@@ -1,4 +1,4 @@
-/** A TCP proxy that drops its client and later delivers what the client last sent, as a network may. */
+/** A TCP proxy that disconnects its client and later delivers what the client last sent, as a real network can. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 

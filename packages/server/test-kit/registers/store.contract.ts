@@ -93,7 +93,7 @@ function sampleApplication(
   return { ...about, state: "waiting", ...changes };
 }
 
-/** As the registers store it: a new one under a seal, any other as an item. */
+/** Stores an application as the registers do: a `received` one with a seal, any other as an item. */
 async function putApplication(
   store: RegisterStore,
   value: Application,

@@ -88,7 +88,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.deepEqual(await (await openNew(t)).missingIndexes(), []);
   });
 
-  test(name("an upload is read back as it was added, once"), async (t) => {
+  test(name("an upload is read back as it was added, and cannot be added twice"), async (t) => {
     const catalogue = await openNew(t);
     const plain = sampleUpload();
     const full = sampleUpload({
@@ -117,7 +117,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.equal(await catalogue.readUpload(plain.id), undefined);
   });
 
-  test(name("an upload has one writer until it lets go or its time is over"), async (t) => {
+  test(name("an upload has one writer until the lock is released or expires"), async (t) => {
     const catalogue = await openNew(t);
     const { id } = sampleUpload();
     await assert.rejects(catalogue.lockUpload(id, { holder: "a", now: 1000, until: 2000 }), { code: "NOT_FOUND" });
@@ -147,7 +147,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.deepEqual([complete?.content, complete?.tail], [content, undefined]);
   });
 
-  test(name("whoever takes a lock that was not let go of as settled is told who left it"), async (t) => {
+  test(name("the next holder learns who had a lock that was not released as settled"), async (t) => {
     const catalogue = await openNew(t);
     const { id } = sampleUpload();
     await catalogue.addUpload(sampleUpload({ id }));
@@ -193,7 +193,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.equal((await catalogue.readObject(id))?.storageId, copy, "what is left there is still to be removed");
   });
 
-  test(name("an event that is settled makes the upload the object, under the upload's key"), async (t) => {
+  test(name("settling the first event turns the upload into an object with the same key"), async (t) => {
     const catalogue = await openNew(t);
     const upload = sampleUpload();
     await catalogue.addUpload(upload);
@@ -214,7 +214,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     }
   });
 
-  test(name("an event that is settled by two at once makes one object"), async (t) => {
+  test(name("settling an event twice concurrently creates one object"), async (t) => {
     const fixture = await createFixture(t);
     const one = await fixture.open();
     t.after(() => one.close());
@@ -230,7 +230,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     }
   });
 
-  test(name("events follow each other; a stale one changes nothing"), async (t) => {
+  test(name("events apply in order; settling an old one again changes nothing"), async (t) => {
     const catalogue = await openNew(t);
     const stored = await addObject(catalogue, { storedIndex: 10 });
     const held = { ...stored, holds: ["case 4", "case 9"], events: 2 };
@@ -253,7 +253,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     );
   });
 
-  test(name("an event that the log refused is taken back; one that is settled is not"), async (t) => {
+  test(name("an event that the log refused can be withdrawn; a settled one cannot"), async (t) => {
     const catalogue = await openNew(t);
     const { id } = await addObject(catalogue);
     await catalogue.addEvent({ objectId: id, sequence: 1, event: bytes(50), statement: bytes(50) });
@@ -378,7 +378,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.deepEqual([await catalogue.readLabel(id), await catalogue.readLabel(other)], [[], [file]]);
   });
 
-  test(name("everything is there after closing and opening, and nothing is wrong with it"), async (t) => {
+  test(name("all data survives reopening, and the check finds no problem"), async (t) => {
     const fixture = await createFixture(t);
     const first = await fixture.open();
     const facts = await addObject(first);

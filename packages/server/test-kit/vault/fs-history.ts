@@ -34,7 +34,7 @@ export const history: readonly Call[] = [
   write([a, 2, 6, 1000]),
   write([b, 1, 7, segmentLength], [b, 2, 8, segmentLength], [b, 3, 9, 50]),
   { act: "seal", id: a, segments: 3 },
-  // The last two of them wait for the others, and go in one write.
+  // The last two of these segments wait for the first two, and are then written together.
   write(...[0, 1, 2, 3].map((index): Segment => [b, index, 14 + 2 * index, segmentLength])),
   { act: "remove", id: b },
   write([c, 0, 10, 77]),

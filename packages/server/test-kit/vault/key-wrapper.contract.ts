@@ -38,7 +38,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
   });
 
   test(
-    name("a wrapped key names what wrapped it, does not show the data key, and is other bytes each time"),
+    name("a wrapped key names its key-encryption key, does not reveal the data key, and differs each time"),
     async (t) => {
       const wrapper = await openNew(t);
       assert.match(wrapper.id, /^[a-z0-9]+:\S+$/);
@@ -51,7 +51,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     },
   );
 
-  test(name("a wrapped key opens for its own context alone"), async (t) => {
+  test(name("a wrapped key unwraps only with its own context"), async (t) => {
     const wrapper = await openNew(t);
     const context = newObjectId();
     const wrapped = await wrapper.wrap(newDataKey(), context);
@@ -86,7 +86,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     }
   });
 
-  test(name("a key that is not here is named, and is not called damage"), async (t) => {
+  test(name("a missing key is named in the error, and not reported as damage"), async (t) => {
     const [wrapper, elsewhere] = [await openNew(t), await openNew(t)];
     assert.notEqual(elsewhere.id, wrapper.id);
     const wrapped = await elsewhere.wrap(newDataKey(), "x");
@@ -128,7 +128,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     }
   });
 
-  test(name("many at once do not disturb each other"), async (t) => {
+  test(name("concurrent calls do not interfere with each other"), async (t) => {
     const wrapper = await openNew(t);
     const contexts = Array.from({ length: 40 }, newObjectId);
     await Promise.all(
@@ -141,7 +141,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     );
   });
 
-  test(name("an unwrapped key is the caller's own: it can be wiped"), async (t) => {
+  test(name("an unwrapped key is a copy that the caller may wipe"), async (t) => {
     const wrapper = await openNew(t);
     const dataKey = newDataKey();
     const wrapped = await wrapper.wrap(dataKey, "x");
@@ -149,14 +149,14 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     assert.deepEqual(await wrapper.unwrap(wrapped, "x"), dataKey);
   });
 
-  test(name("nothing but 32 bytes is wrapped"), async (t) => {
+  test(name("only keys of 32 bytes are wrapped"), async (t) => {
     const wrapper = await openNew(t);
     for (const length of [0, 16, 31, 33, 64]) {
       await assert.rejects(wrapper.wrap(new Uint8Array(length), "x"), { code: "FATAL_INTERNAL" }, `${length} bytes`);
     }
   });
 
-  test(name("an error holds no key"), async (t) => {
+  test(name("errors contain no key"), async (t) => {
     const wrapper = await openNew(t);
     const dataKey = newDataKey();
     const wrapped = await wrapper.wrap(dataKey, "x");

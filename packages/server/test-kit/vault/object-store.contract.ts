@@ -345,7 +345,7 @@ export function testObjectStore(
   if (options.hasProxy === true) testLostConnection(promise, createFixture);
 }
 
-/** Expects the error of that code, or none. */
+/** Expects the call to fail with that code, or to succeed if the code is undefined. */
 async function agree(code: string | undefined, call: Promise<void>): Promise<void> {
   if (code === undefined) await call;
   else await assert.rejects(call, { code });

@@ -20,7 +20,9 @@ import { access, openTestVault, sampleContent, type TestVault, type VaultLocatio
 export interface TamperFixture extends VaultLocation {
   /** The catalogue's tables, as an administrator of the database has them. */
   openTables(): Promise<Kysely<CatalogueTables>>;
-  /** Removes one stored segment and leaves the others where they are; left out where a store cannot have such a hole. */
+  /**
+   * Removes one stored segment and leaves the others where they are; omitted for stores that cannot have such a gap.
+   */
   dropSegment?(id: string, index: number): Promise<void>;
 }
 
@@ -116,7 +118,7 @@ async function segmentsOf({ objects }: Pick<TestVault, "objects">, id: string): 
   return segments;
 }
 
-/** Whoever administers the store can put anything in the place of an object. */
+/** Replaces an object's segments, as an administrator of the store could. */
 async function replaceObject({ objects }: TestVault, id: string, segments: readonly Uint8Array[]): Promise<void> {
   await objects.remove(id);
   for (const [index, segment] of segments.entries()) await objects.writeSegment(id, index, segment);
@@ -183,7 +185,7 @@ function row(
 const eventsOf = (db: Kysely<CatalogueTables>, id: string): Promise<CustodyTable[]> =>
   db.selectFrom("vault_custody").selectAll().where("object_id", "=", id).orderBy("sequence").execute();
 
-/** Puts other events in the place of an object's. */
+/** Replaces an object's custody events. */
 function events(which: "deed" | "film", change: (events: CustodyTable[], scene: Scene) => CustodyTable[]): Tampering {
   return async (scene) => {
     const { db } = scene;
@@ -203,7 +205,7 @@ function events(which: "deed" | "film", change: (events: CustodyTable[], scene: 
   };
 }
 
-/** Several at once. */
+/** Combines several tamperings into one. */
 function all(...tamperings: readonly Tampering[]): Tampering {
   return async (scene) => {
     const undo: (() => Promise<unknown>)[] = [];

@@ -14,8 +14,9 @@ export interface Subscription {
 }
 
 /**
- * Keys and paths cost nothing, but domains do. So when the table or a record is full, each site can still follow each
- * record once, and a flood uses up only its own site's allowance.
+ * Limits subscriptions by site, because an attacker gets keys and URL paths for free but must pay for domains. When the
+ * overall limit or a record's limit is reached, each site can still follow each record once, so a flood from one site
+ * shuts out no other.
  * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
  */
 export async function checkRoom(

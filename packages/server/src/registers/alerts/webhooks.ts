@@ -85,7 +85,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     const { id, follow, news, attempts } = delivery;
     const [to, item] = await Promise.all([store.readFollow(follow), store.readNews(news)]);
     if (to === undefined || item === undefined) return store.delivered(id);
-    // A subscriber has shown no key, and may have subscribed while the register was still public.
+    // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
     const shown = await viewFor(context, item.register, anybody).news(item, base());
     if (shown === undefined) return store.delivered(id);
     let status = 0;
@@ -95,7 +95,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       if (stopping.signal.aborted) return;
       logger.info({ err: error, follow }, "a register webhook could not be delivered");
     }
-    // The subscriber is gone, and this message's id may have been reused.
+    // If the subscription was removed meanwhile, this delivery's id may now belong to another delivery.
     if ((await store.readFollow(follow)) === undefined) return;
     const pause = pauses[attempts];
     if (status >= 200 && status < 300) await store.delivered(id);

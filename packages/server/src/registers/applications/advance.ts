@@ -45,7 +45,7 @@ export async function reconsider(tx: Transaction, register: string, records?: re
   }
 }
 
-/** Others may have waited for a step that is decided now. */
+/** Re-evaluates the applications that may have been waiting for this step to be decided. */
 export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void> {
   await reconsider(tx, step.register, opensLand(step) ? undefined : recordsOf(step));
 }
@@ -54,8 +54,8 @@ export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void
 const opensLand = (step: Step): boolean => step.ledger !== undefined && lockKeysOf(step) === undefined;
 
 /**
- * As `reconsiderAfter`, after a transaction that locked only the step's records: those that waited may be about other
- * records too.
+ * As `reconsiderAfter`, for use after a transaction that locked only the step's records. It starts a new transaction,
+ * because the waiting applications may touch other records too.
  */
 export async function reconsiderWaiting(context: RegisterContext, step: Step): Promise<void> {
   const waiting = await context.reader.listWaiting(step.register, recordsOf(step)).catch(skipMismatch([]));
@@ -154,7 +154,7 @@ interface Decided {
   readonly entered: number;
 }
 
-/** The notary approves if the rules accept its approval and nothing else is missing. */
+/** Evaluates the application. The notary adds its own approval if that is the only one missing. */
 async function decide(context: ReadContext, rules: Rules, application: Application): Promise<Decided> {
   const { step, approvals } = application;
   const entered = context.now();
@@ -178,7 +178,7 @@ export async function approveAsNotary({ issuer }: ReadContext, application: Appl
   return writeApproval(await signApproval(hashOf(application), issuer.signer));
 }
 
-/** When a key replaces a name, the name is carried over to the key. */
+/** When a holder who was known only by name is identified by a key, stores that name for the key. */
 async function carryNames(context: ReadContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();

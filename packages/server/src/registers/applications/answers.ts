@@ -39,7 +39,7 @@ export interface SignedAnswer {
  * Objects to an application. It then waits until the objection is withdrawn, dismissed by a registrar, or overruled by
  * a court.
  * @throws VERIFY_SIGNATURE, MALFORMED_STEP, NOT_FOUND, CONFLICT_EXISTS when it is already decided, POLICY_FORBIDDEN
- * when the signer may not object, POLICY_TOO_LARGE when strangers' objections already hold it for a registrar
+ * when the signer may not object, POLICY_TOO_LARGE when strangers' objections have reached the limit
  */
 export function object(
   context: RegisterContext,
@@ -119,7 +119,7 @@ async function withdrawApplication(tx: Transaction, application: Application, re
   return end(tx, application, "WITHDRAWN", storesReason ? told : "The applicant has withdrawn it.");
 }
 
-/** Whether the party's own text is stored with the application. A stranger's is not, if only strangers have signed. */
+/** Whether to store the party's free text. A stranger's text is stored only if an official or a holder has signed. */
 async function isHeard(context: ReadContext, application: Application, party: Party): Promise<boolean> {
   return (await knownParties(context, application.step)).has(party) || isBacked(context, application);
 }
@@ -139,8 +139,8 @@ async function listStrangersObjections(
 }
 
 /**
- * Keys are free to create, so once the limit is reached each network may still file one objection. A registrar is
- * exempt.
+ * Whether a stranger's objection is within the limit. Anybody can use up the limit with new keys, so beyond it each IP
+ * network may still file one objection. Objections that a registrar files are exempt.
  */
 function hasRoom(
   context: ReadContext,

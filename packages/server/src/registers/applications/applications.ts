@@ -109,7 +109,7 @@ async function receive(
       const { reason: code, message } = decision;
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
-    // After the number was assigned, so that no number is given twice.
+    // Expired applications are deleted only after the number was assigned, so that their numbers are not reused.
     await tx.dropUnsigned(tx.now() - longestUnsigned);
     tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)), address);
     return { application: await tx.putApplication(application, application, secrets) };
@@ -177,7 +177,10 @@ export function refuse(
   });
 }
 
-/** Whatever is decided here, the ledger may already have the step, or may still accept it. @throws CONFLICT_EXISTS */
+/**
+ * An application cannot be ended while the ledger may have its step, or may still accept it.
+ * @throws CONFLICT_EXISTS
+ */
 function checkNotSubmitted({ ledgers, now }: ReadContext, { register, number, state }: Application): void {
   if (state !== "submitted") return;
   const end = ledgers.endsFrom(register, number);

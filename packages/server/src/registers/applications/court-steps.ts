@@ -37,7 +37,7 @@ export interface CourtStep {
   readonly after: RecordState;
 }
 
-/** Its effect on one record of another register. */
+/** The effect of a court's step on one record of another register. */
 export interface Followed {
   readonly register: string;
   readonly number: string;
@@ -62,7 +62,7 @@ export async function checkFreezable({ reader, rules: book }: ReadContext, step:
         "MALFORMED_STEP",
         `${register} ${number} cannot be frozen: its register has no freeze step.`,
       );
-    if (!isPublicRegister(rules)) continue; // anybody can apply, and must not learn of the record
+    if (!isPublicRegister(rules)) continue; // an error would tell any applicant whether the record exists
     const record = await reader.readRecord(register, number);
     if (record === undefined) throw noRecord(register, number);
     if (rules.steps["freeze"].from.includes(record.state)) continue;
@@ -153,7 +153,7 @@ async function follow(
   return { register, number, event, message: `${title} is ${done}.` };
 }
 
-/** Reuse the application if a crash kept it out of the log. */
+/** Finds the notary's pending application for this change, left by a crash, so that it can be reused. */
 async function findMade(
   { reader, notaryParty }: ReadContext,
   register: string,

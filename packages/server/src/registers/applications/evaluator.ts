@@ -39,8 +39,8 @@ export interface Evaluator {
    */
   question(step: Step, signed: readonly Party[] | Signed, wasAllowed?: boolean): Promise<Question>;
   /**
-   * Evaluates the step now, without affecting later decisions. It is compared with its records only if its signers
-   * `mayExamine` them.
+   * Evaluates the step now, without affecting later decisions. The step is checked against its records only if
+   * `mayExamine` allows that for its signers.
    */
   ask(step: Step, signed: readonly Party[] | Signed): Promise<Decision>;
   /** Always compares the step with its records; later decisions build on the result. */
@@ -205,7 +205,7 @@ function waitingForOthers(asked: Question): Decision | undefined {
   return { decision: "wait", reason: "APPROVALS", message, missing: outlook.missing, until };
 }
 
-/** Officials alone decide on an inheritance, but it is the heir who asks them. */
+/** Whether an heir has applied and signed. Only officials approve an inheritance, but the heir applies for it. */
 function isByHeir({ rules, step, approvals }: Question): boolean {
   const gains = step.change.some((one) => one.verb === "move" && one.to.party === step.applicant);
   return rules.steps[step.name]?.ground === "death" && gains && approvals.includes(step.applicant);

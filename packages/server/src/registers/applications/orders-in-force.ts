@@ -13,7 +13,7 @@ import type { RegisterReader } from "../state/reader.ts";
 import type { StoredOrder } from "../store.ts";
 import { signersOf } from "./approvals.ts";
 
-/** An order's status. A court that keeps its register of orders here also stays and ends them there. */
+/** An order's status. If the court's register of orders is on this notary, it can stay (suspend) or end the order. */
 export async function stateOfOrder(
   reader: RegisterReader,
   { number, ended }: StoredOrder,

@@ -73,7 +73,7 @@ test("fresh keys that object and withdraw cannot get a thief's application past 
   );
 });
 
-test("a holder with a key objects however many strangers have", async (t) => {
+test("a holder with a key can object, however many strangers have objected", async (t) => {
   const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, objections: 2 } });
   const [owner, thief] = [person(), person()];
   await stage.ownTitle("1", owner);
@@ -108,7 +108,7 @@ test("however many networks object, an owner who is known only by name still can
   assert.deepEqual([objections?.length, objections?.some(({ reason }) => reason === "At the counter")], [7, true]);
 });
 
-test("a stranger's own words are shown only to the parties and officers, until a holder signs", async (t) => {
+test("a stranger's free text is shown only to the parties and officers, until a holder signs", async (t) => {
   const { server, apply, approve, anybody, registrar, ownTitle, judge } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);
@@ -238,7 +238,7 @@ test("a stranger's application does not reserve a record's number", async (t) =>
   assert.equal((await apply({ ...birth, name: "notify" }, hospital)).state, "registered");
 });
 
-test("unsigned applications are bounded in bytes: the oldest go, and a signed one stays", async (t) => {
+test("unsigned applications have a total size limit: the oldest are deleted, but a signed one is not", async (t) => {
   const stage = await startRegister(t, { strangerLimits: { ...strangerLimits, unlistedBytes: 20_000 } });
   const { anybody, apply } = stage;
   const [owner, buyer] = [person(), person()];
@@ -255,7 +255,7 @@ test("unsigned applications are bounded in bytes: the oldest go, and a signed on
   assert.equal((await anybody.application("land", signed.application)).state, "waiting");
 });
 
-test("a record's number works in an address or is refused, and an outline has a limit of nesting", async (t) => {
+test("a record number that cannot be used in a URL is refused, and so is an outline nested too deeply", async (t) => {
   const { registrar, anybody, officer } = await startRegister(t);
   const odd = ["...", "a/../b", "%2e%2e", "a?b#c", "a\\b", "%", "/".repeat(128), "ñ".repeat(128)];
   const outline = `{"type":"Polygon","coordinates":${"[".repeat(20_000)}${"]".repeat(20_000)}}`;
@@ -275,7 +275,7 @@ test("a record's number works in an address or is refused, and an outline has a 
   await assert.rejects(anybody.apply("land", step, []), /cannot be part of an address/);
 });
 
-test("an address subscribes once, and a flood from one site leaves room for every other", async () => {
+test("a URL can subscribe only once, and a flood from one site does not shut out other sites", async () => {
   const flood = ["https://a.flood.example/1", "https://b.flood.example/2", "https://flood.co.uk/"];
   const check = (url: string, all: number, followsOfRecord = 1000, isEntitled = false) =>
     checkRoom(

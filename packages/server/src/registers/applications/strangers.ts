@@ -1,7 +1,8 @@
 /**
  * Applications that only strangers have signed. Some are in good faith, such as a buyer's or a parent's, so they are
- * listed, within the allowance. Beyond it, or if that would publish their own words, they stay unlisted until an
- * official or a holder signs. Officers have a list of those, so nobody is turned away.
+ * listed as long as the strangers' allowance lasts. If it is used up, or if listing would publish text that a stranger
+ * chose, they stay unlisted until an official or a holder signs. Officers can still see unlisted applications, so
+ * nobody is turned away.
  */
 import { AttestryError } from "@attestry/core";
 import {
@@ -20,7 +21,7 @@ import { type Application, type Status, transition } from "../state/application.
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import { signersOf } from "./approvals.ts";
 
-/** Signatures of one application, besides those of officials and holders. */
+/** Once an application has this many signatures, only officials and holders can add theirs. */
 const maxApprovals = 64;
 
 /** The officials, and those with a right in the step's records. Everybody else is a stranger to it. */
@@ -36,7 +37,8 @@ export async function isBacked(context: ReadContext, { step, approvals }: Applic
 }
 
 /**
- * The application with a checked signature; unchanged if the signature is of no use to it.
+ * Adds an already verified signature to the application. A stranger's signature is ignored if the step does not name
+ * that stranger, or if they have signed before.
  * @throws POLICY_TOO_LARGE
  */
 export async function withSignature(
@@ -60,8 +62,8 @@ export async function withSignature(
 const sizeOf = (approval: WrittenApproval): number => JSON.stringify(approval).length;
 
 /**
- * Keeps a received application out of the lists and the log, if only strangers have signed it, and it is refused or
- * exceeds their allowance. Undefined if the application may move to that status.
+ * Keeps a received application out of the lists and the log if only strangers have signed it, and it is refused or
+ * exceeds their allowance. Returns undefined if the application may move to the given status instead.
  */
 export async function holdBack(
   tx: Transaction,

@@ -5,7 +5,7 @@ import type { ReadContext } from "../state/context.ts";
 /** What is hidden from the public: nothing more than usual, what the record says, or that it exists. */
 export type Confidentiality = "no" | "content" | "existence";
 
-/** A value that is misspelt or erased hides the most. */
+/** A value that is misspelt or erased counts as "existence", the strictest level. */
 export async function confidentialityOf(context: ReadContext, record: RecordState): Promise<Confidentiality> {
   const { confidentialBy } = context.rules.current(record.register).rules.visibility;
   const field = record.fields.find(({ name }) => name === confidentialBy);

@@ -1,5 +1,6 @@
 /**
- * An error about damaged data would reveal that the data exists, so a reader who may not know that is told it does not.
+ * An error about damaged data would reveal that the data exists, so a reader who may not see the data is told that it
+ * does not exist.
  */
 import { isPublicRegister, type RecordState, type Rules, recordsOf, type Step } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";

@@ -1,4 +1,7 @@
-/** Values are hashed, but the names of new fields, new numbers and links are plain text in a step. */
+/**
+ * Detects text that an applicant chose. A step's values are hashed, but new field names, new record numbers and links
+ * are plain text.
+ */
 
 import type { Party } from "@attestry/core/register";
 import { isNameField, partiesOf, type RecordState, type Rules, type Step } from "@attestry/core/register";

@@ -49,7 +49,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     const mayHaveChanged = problem !== undefined && parseStored(state) !== undefined;
     const now = mayHaveChanged ? JSON.stringify(await store.readRecord(register, record)) : undefined;
     if (now !== undefined && now !== state) {
-      known.delete(register); // it has changed while its steps were read, perhaps by newer rules
+      known.delete(register); // the record changed while its steps were read, perhaps under newer rules
       problem = await checkRecord(store, of, now, await rulesOf(register));
     }
     return problem === undefined ? [] : [{ record: "record", at: { register, record }, ...problem }];
@@ -60,11 +60,12 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
     let records = 0;
     for (let last = after; ; ) {
       const scanned = await store.scanRecords(register, last, rangeLength);
-      // Found by equality, since a database may sort differently.
+      // The end of the range is found with ===, not <, since the database may sort differently from JavaScript.
       const at = scanned.findIndex(({ record }) => record === to);
       const page = at < 0 ? scanned : scanned.slice(0, at + 1);
       const ahead = await lookAhead(store, register, page.map(({ record }) => record)); // biome-ignore format: one line
-      // In lockstep, all records parse, then check signatures, then decide: each kind of work stays in the processor's caches.
+      // Checking the records concurrently makes them pass through each phase (parsing, signatures, rules) together,
+      // which uses the processor's caches better.
       const found = await Promise.all(page.map(({ record, state }) => check(ahead, register, record, state)));
       findings.push(...found.flat());
       records += page.length;

@@ -66,7 +66,7 @@ async function findPresent(store: RegisterStore, register: string, records: read
     return new Set((await store.readRecords(register, records)).map(({ number }) => number));
   } catch (error) {
     if (isAttestryError(error) && error.code === "UNAVAILABLE_STORAGE") throw error;
-    return new Set(records); // the replay names the one that cannot be read
+    return new Set(records); // the replay reports the unreadable record
   }
 }
 

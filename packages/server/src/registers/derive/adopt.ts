@@ -1,7 +1,7 @@
 /**
  * A one-time upgrade: writes facts to the log for registers that an earlier version stored. Records, parcels, erasures
  * and extracts are derived from the log and not read from their rows, so an edit made before the upgrade is refused
- * like any other. A run that is interrupted starts again, and leaves out what is stated already.
+ * like any other. A run that is interrupted starts again, and skips the facts that the log already has.
  */
 import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";

@@ -45,7 +45,10 @@ export interface CaseworkParts {
 
 const pageLength = 200;
 
-/** Yields the items to state, some at a time. What fails its check is reported; an open application is then refused. */
+/**
+ * Yields, in batches, the items to record as facts. What fails its check is reported; an open application is then
+ * refused.
+ */
 export async function* checkCasework(parts: CaseworkParts): AsyncGenerator<ItemChange[]> {
   const { store, issuer, register } = parts;
   const lists = { line: new Map<string, number[]>(), claims: new Map<string, number[]>() };

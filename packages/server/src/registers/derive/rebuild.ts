@@ -48,7 +48,7 @@ export async function deriveRecords(store: RegisterStore, logger: Logger): Promi
   logger.warn("all register records are rebuilt");
 }
 
-/** Steps are derived in the order of the log. */
+/** Whether the step's record exists and has the step in its history. Steps are derived in log order. */
 async function isDerived(store: RegisterStore, { register, number, step }: LoggedStep): Promise<boolean> {
   const { record } = parseStep(parseRegisteredStep(step).step);
   if ((await store.readRecord(register, record)) === undefined) return false;

@@ -1,4 +1,7 @@
-/** Finds what the log has and the tables lack: items whose rows do not fit, missing values, and missing rows of indexes. */
+/**
+ * Finds what the log has and the tables lack: items whose rows do not match, missing values, and missing rows of
+ * indexes.
+ */
 import { decodeHex } from "@attestry/core";
 import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
 import type { Fact } from "../../log/map/own-state.ts";
@@ -47,7 +50,7 @@ export async function* findLacking(
   yield* misfits(on, "proposals", register, [""]);
 }
 
-/** Yields the items that do not fit, and returns the others. */
+/** Yields the items that do not match the log, and returns the others. */
 async function* misfits<K extends ItemKind>(on: Examiner, kind: K, register: string, ids: readonly string[]) {
   const items = await on.items(kind, register, ids);
   for (const [id, value] of items) {

@@ -109,7 +109,8 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
     const { key, digest, relation } = parseStatement(statement);
     return state.isOwnKey(key.thumbprint) && equalBytes(digest, sha256(relation?.target ?? body));
   }),
-  // The log says which secret counts, and a crash can leave another. The keyring vouches for the key.
+  // Any blinding secret is accepted: a crash can leave an unused one, and the log says which is in use. The key's
+  // content is checked when the keyring unwraps it.
   blinding: each(async () => true),
   secrets_key: each(async (_, { id }) => id === 1),
   // Subscriptions are not in the log, so their rows can only be checked against each other.

@@ -140,12 +140,15 @@ async function print(
 /** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended, and for a birth that is not registered yet */
 export function checkInForce(rules: Rules, { number, state }: Pick<RegisterRecord, "number" | "state">): void {
   const force = forceOf(rules, state);
-  // An order takes effect when it is made, and its credential has its state.
+  // A court order takes effect as soon as it is made, and its credential shows its state.
   if (force === "full" || (force === "provisional" && rules.register === courtRegister)) return;
   throw new AttestryError("POLICY_FORBIDDEN", `${number} is ${state}: no credentials are issued for it.`);
 }
 
-/** A record has its full force in the states with holders, or else in the one that imported records have. */
+/**
+ * A record is in full force in the states that have holders. If the rules have no such states, it is in full force in
+ * the state that imported records get.
+ */
 function forceOf({ held, revoked, states, steps }: Rules, state: string): Force {
   if (held.length > 0) return held.includes(state) ? "full" : "none";
   if (revoked.includes(state) || state === states.at(-1)) return "none";
@@ -153,8 +156,8 @@ function forceOf({ held, revoked, states, steps }: Rules, state: string): Force 
 }
 
 /**
- * An extract has two entries: one of its pages, whose proof it carries, and one of the sealed file, for programs that
- * hash the whole file and read the proof beside it. A later step supersedes both.
+ * An extract has two log entries. One is for its pages, and that proof is embedded in the PDF. The other is for the
+ * sealed file, for programs that hash the whole file and read a separate proof file. A later step supersedes both.
  */
 async function registerPages(
   tx: Transaction,
@@ -181,7 +184,7 @@ async function registerPages(
       later,
     });
   };
-  // Whoever hands the PDF on cannot see what is inside, so it opens no value beyond the names on its pages.
+  // Whoever passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
   const names = new Set([...shown.holders, ...shown.entries].map(({ name }) => name));
   const sealed = sealPdf(
     pdf,

@@ -1,6 +1,7 @@
 /**
- * Where outlines lie, for the index map. The land is cut into squares of several sizes. An outline is filed under one:
- * the smallest that it would fit in, at its center. That square is the search key of its stored value.
+ * A spatial index of outlines, for the index map. The land is divided into grids of squares of several sizes. An
+ * outline is indexed under the square that contains its center, in the finest grid whose squares are large enough for
+ * it. That square is the search key of the outline's stored value.
  */
 import { measureJson } from "../../system/json-shape.ts";
 import { maxOutlineDepth } from "./places.ts";
@@ -17,7 +18,7 @@ export interface Box {
 /** Sides in meters, from 32 m to 262 km. Stored keys depend on them, so they never change. */
 const sides = Array.from({ length: 14 }, (_, level) => 32 * 2 ** level);
 const metersPerDegree = 111_320;
-/** Of one size. Beside a large estate, house lots are too small to be drawn. */
+/** If a box needs more squares of one size than this, that size is skipped: such lots are too small to draw. */
 const mostCells = 200;
 
 /** A GeoJSON geometry (RFC 7946); undefined for other text. */

@@ -43,7 +43,10 @@ export function outlinesOf({ fields }: RecordState): RecordState["fields"] {
   return field === undefined ? [] : [field];
 }
 
-/** The fields that the table `places` has. The audit misses no outline there, since earlier versions filed none. */
+/**
+ * The fields that are indexed in the table `places`. The audit does not report an outline that is missing there, since
+ * earlier versions indexed none.
+ */
 export function filedFieldsOf(record: RecordState): RecordState["fields"] {
   return [...soughtFieldsOf(record), ...outlinesOf(record)];
 }

@@ -158,7 +158,9 @@ function createOpener(
       return digest;
     };
     const named = new Set<Party>();
-    /** A party with a key keeps it, and their name is stored with it. */
+    /**
+     * A holder with a key is identified by the key, and their name is stored for it. Others get a hash of their name.
+     */
     const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): Party | undefined => {
       if (key === undefined) return name === undefined ? undefined : keep(partyField, name);
       if (name !== undefined && !named.has(key)) {

@@ -46,7 +46,10 @@ export function oldRecordOf(record: RecordState, names: Names): OldRecord {
   };
 }
 
-/** Whether the register matches the table. It may have further entries and fields that the table does not mention. */
+/**
+ * Whether the register matches the table. The register may have further entries and fields that the table does not
+ * mention.
+ */
 export function isSameRecord(given: OldRecord, known: OldRecord): boolean {
   const isAlike = (a: readonly string[], b: readonly string[]): boolean =>
     a.toSorted().join("\n") === b.toSorted().join("\n");

@@ -98,7 +98,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   interface Looked extends Taken {
     readonly asked: Question;
     readonly after: LedgerRecord;
-    /** The step that the ledger has at this position. */
+    /** What the ledger has for the record version that this step would create. */
     readonly found: LedgerVersion | undefined;
   }
 

@@ -36,8 +36,9 @@ export async function eraseValues(
 }
 
 /**
- * Hashes of the record's whole history that still have a value: those of fields and people that are named, or all.
- * Values that are gone although the log has no erasure count too: a restore leaves out what was erased later.
+ * The hashes to erase, from the record's whole history: those of the requested fields and people, or all if the request
+ * names none. This includes values that are missing although the log has no erasure for them, since a restore omits
+ * values that were erased after the backup.
  */
 async function findDigests(
   { reader }: ReadContext,

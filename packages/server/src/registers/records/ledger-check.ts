@@ -52,7 +52,10 @@ async function readState({ ledgers, rules: book }: ReadContext, record: RecordSt
   return next === undefined ? "in force" : "ahead";
 }
 
-/** The applications are read first: one that is registered meanwhile has changed the record. */
+/**
+ * Whether a step on the record is being submitted, or was just registered. The applications are read before the record,
+ * so that one which is registered between the two reads shows as a new version.
+ */
 async function isChanging(
   { reader, ledgers }: ReadContext,
   { register, number, version }: RecordState,

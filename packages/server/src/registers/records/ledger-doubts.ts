@@ -32,7 +32,7 @@ export async function doubtOfEntry(context: ReadContext, { extract, key }: State
   return extract && context.issuer.state.isOwnKey(key.thumbprint) ? doubtOfRecord(context, extract) : undefined;
 }
 
-/** About a register's searches and lists. Based on what the start and later requests have found on the ledger. */
+/** About a register's searches and lists. Based on the mismatches found at start-up or by later requests. */
 export function doubtOfRegister(context: ReadContext, register: string): string | undefined {
   return hasLedgerMismatch(context, register) ? differs : undefined;
 }

@@ -80,7 +80,7 @@ export function createMender(
           throw error;
         });
       const own = await tryOpen(store);
-      // If only its row's id was changed, that row is removed as stray, and must not be the only copy.
+      // Store the key under id 1: a row whose id was changed is later removed as stray, and may be the only copy.
       const opening = own && (await store.readKey());
       if (opening !== undefined) await put("secrets_key", { id: 1, wrapped: opening });
       const hasValues = (await store.rows.scan("secrets", undefined, 1)).length > 0;

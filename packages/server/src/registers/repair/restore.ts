@@ -63,7 +63,7 @@ async function saveWrongIndexRows({ store, saveRows }: Mender, state: RecordStat
       await saveRows("likenesses", row);
 }
 
-/** The value that fits the item's fact, if any source has it. */
+/** The value that matches the item's fact, if any source has it. */
 async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>): Promise<ItemValues[K] | undefined> {
   const { mender, on, derived, issuer, blinding, logWriter } = parts;
   const { kind, register, id } = item;

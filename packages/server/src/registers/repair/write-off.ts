@@ -1,6 +1,7 @@
 /**
- * Gives up casework that no backup has, so that its records take steps again. Only what has no effect on a record yet
- * can be written off: an application, with its objections, and proposed rules. What a court ordered never can.
+ * Writes off lost casework that no backup has, so that the affected records accept steps again. Only what has no effect
+ * on a record yet can be written off: an application, with its objections, and proposed rules. What a court ordered
+ * never can.
  */
 import { recordsOf } from "@attestry/core/register";
 import type { Fact } from "../../log/map/own-state.ts";
@@ -15,11 +16,11 @@ import type { Restoring } from "./restore.ts";
 export interface WriteOff {
   /** As `land/48` for an application, and `land/proposals` for proposed rules. */
   readonly names: readonly string[];
-  /** Called for each first; it is written off only after this resolves. */
+  /** Called for each item, which is written off only after this resolves. */
   announce(register: string, what: string): Promise<void>;
 }
 
-/** For each item that can be written off, by its name: the facts that end with it. */
+/** Maps the name of each loss that can be written off to the items that are written off with it. */
 type Losses = Map<string, ItemId[]>;
 
 /** The names of what can be written off in one register. @param lacks all of that register */
@@ -71,7 +72,7 @@ export async function writeOff(
   return [...losses.keys()];
 }
 
-/** The lists of applications on records and parcels, without those that end. */
+/** Rebuilds the lists of pending applications on records and parcels, omitting those being written off. */
 async function deriveLists(on: Examiner, register: string, lacks: readonly Lack[], ended: readonly ItemId[]) {
   const numbers = (await on.store.listWaiting(register)).map(({ number }) => String(number));
   const pending = [...(await on.items("application", register, numbers)).values()]

@@ -20,7 +20,7 @@ interface Params {
 /** Adds `behind` to the JSON answers whose schema has it. */
 export function markWhenBehind(app: FastifyInstance, { notary, registers }: BehindParts): void {
   app.addHook("preSerialization", async ({ method, params }, { statusCode }, answer: object) => {
-    if (method !== "GET" || statusCode !== 200) return answer; // a change succeeds only where the log is whole
+    if (method !== "GET" || statusCode !== 200) return answer; // writes fail anyway if the log lacks entries
     const { register, number } = params as Params;
     // The answer about one record has that record's own state on the ledger.
     const isList = register !== undefined && number === undefined;
@@ -31,7 +31,7 @@ export function markWhenBehind(app: FastifyInstance, { notary, registers }: Behi
   });
 }
 
-/** The error that takes the place of "not found", if the notary cannot tell. */
+/** The error to send instead of "not found" when the notary may be behind, and so cannot be sure. */
 export async function doubtAbsence(
   { notary, registers }: BehindParts,
   { method, params }: FastifyRequest,

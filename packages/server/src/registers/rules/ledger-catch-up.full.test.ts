@@ -1,4 +1,4 @@
-// A successor log restored from an older backup, with a real chain that has continued since.
+// A successor log is restored from an older backup, while its ledger (a real chain) has later steps.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
@@ -59,7 +59,7 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
   await server.close();
 
   await t.test(
-    "it reads back a sale that was pending, with a passkey's approval, and one that it never saw",
+    "the successor recovers a pending sale with a passkey's approval, and a sale that it never saw",
     async (own) => {
       const { server, client } = await start(own, await succeed(own, 2));
       await awaitVersion(client, 4);
@@ -72,7 +72,7 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     },
   );
 
-  await t.test("without its ledger, or with steps that it cannot read back, it vouches for nothing", async (own) => {
+  await t.test("the successor confirms nothing without its ledger, or if it cannot recover steps", async (own) => {
     const copy = await succeed(own, 1);
     const alone = await start(own, copy, { publicUrl });
     assert.equal((await alone.client.extractStatus(extract)).standing, "unknown");
@@ -95,7 +95,8 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     await assert.rejects(moveTitle(client, "transfer", seller.party, person(), seller, officer), refused);
     const unnamed = { code: "UNAVAILABLE_MISMATCH", message: /^\D+$/ }; // only staff are told which record
     await assert.rejects(moveTitle(anybody, "transfer", seller.party, person(), seller, officer), unnamed);
-    // Other records go on. The extract that is in doubt is from after the succession, so the log alone would vouch for it.
+    // Other records are unaffected. The doubtful extract is registered in the successor log, so only the ledger shows
+    // that it may be outdated.
     const [whole, doubted] = [await client.extract("land", "1"), await registerExtract(server, "4711")];
     const indexOf = (proof: Uint8Array): number => parseProofFile(proof).receipts[0]?.index ?? -1;
     const { notary } = server;

@@ -148,8 +148,8 @@ const away = (): never => {
 };
 
 /**
- * How far the change had come when the notary lost its ledger or its log. In each case the ledger had already accepted
- * the sale.
+ * How far the rule change had come when the notary lost contact with its ledger or its log. In each case the ledger had
+ * already accepted the sale.
  */
 const moments = ["nothing", "the new rules on the ledger", "the sale in the log"] as const;
 

@@ -1,4 +1,4 @@
-// No start ends pending applications by accident.
+// Starting the notary with other settings never ends pending applications by accident.
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -57,7 +57,7 @@ test("a start on another port, with a new key of the notary, keeps pending appli
   assert.equal(await pageOf(again), later.url.replace("127.0.0.1", "localhost"), "nothing is pending any more");
 });
 
-test("another public address or a first ledger stops the start, unless the operator ends what is pending", async (t) => {
+test("a start with a new public address or a first ledger fails, unless pending work may be ended", async (t) => {
   const { first, restart } = await stopWithSales(t);
   const publicUrl = "https://land.example.gov";
   const stops = [

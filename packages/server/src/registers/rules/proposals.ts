@@ -60,7 +60,7 @@ export function proposeRules(
 
 /**
  * A ledger identifies steps and offices by position. A signature made for some rules is valid whenever they are in
- * force, so the same rules must always have the same order.
+ * force, so rule files with the same terms must list their steps and offices in the same order.
  * @throws MALFORMED_RULES
  */
 function checkOrder(files: readonly RuleFile[], next: Rules): void {
@@ -217,7 +217,8 @@ export async function findAgreed(context: ReadContext, register: string): Promis
 }
 
 /**
- * Other proposals were made for the previous version: appointments are proposed again, other rule changes are not.
+ * Puts the proposal in force. The other proposals were made for the previous version: appointments are proposed again,
+ * other rule changes are not.
  */
 export async function enforce(tx: Transaction, { register, id, text, approvals }: Proposal): Promise<RulesChange> {
   const others = (await listOpen(tx, register)).filter((one) => one.id !== id);

@@ -18,7 +18,7 @@ test("a flood of unlisted applications displaces its own oldest, and nobody else
   );
 });
 
-test("a network's own room outlasts a flood from any number of others, for a day", () => {
+test("applications within a network's reserved quota survive a flood from other networks, for a day", () => {
   let now = 0;
   const allowance = createAllowance(() => now, { ...strangerLimits, unlistedBytes: 100_000 });
   const own = { register: "births", number: 1 };

@@ -19,11 +19,14 @@ export interface StrangerLimits {
   readonly listedBytes: number;
   /** One network's share of those. */
   readonly listedBytesOfNetwork: number;
-  /** What each of their changes counts as, besides its own size. */
+  /** Bytes charged for each change of such an application, in addition to its size. */
   readonly changeBytes: number;
   /** The most listed applications by strangers that may wait on one public record. */
   readonly waitingOnRecord: number;
-  /** Their objections to one application, withdrawn ones included. Beyond those, each network can still send its first. */
+  /**
+   * The most objections by strangers to one application, withdrawn ones included. Beyond that, each network can still
+   * send one.
+   */
   readonly objections: number;
   /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;
@@ -105,7 +108,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     kept = Math.min(kept, total);
   }
 
-  // Behind a proxy that is not trusted, everybody has the machine's own address.
+  // Loopback is exempt: behind a proxy that is not configured as trusted, all requests come from that address.
   const charge = (network: string, bytes: number): boolean => isLoopback(network) || tryTake(ofNetwork, network, bytes);
   const sizeOf = (application: Unlisted): number => unlisted.get(keyOf(application))?.bytes ?? 0;
   return {
@@ -124,8 +127,8 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       const eighth = limits.unlistedBytes / 8;
       if (total <= Math.max(limits.unlistedBytes, kept + eighth)) return [];
       const excess: Unlisted[] = [];
-      // Drops an eighth at a time, since deleting locks all registers. The newest stays, because its number is the
-      // highest.
+      // Drops an eighth at a time, since deleting locks all registers. The newest application is kept, so that its
+      // number, the highest, is not given out again.
       for (const { one, stored } of inOrderOfDeletion([...unlisted.values()].slice(0, -1))) {
         if (total <= 7 * eighth || stored <= limits.unlistedBytesOfNetwork) break;
         excess.push(one);

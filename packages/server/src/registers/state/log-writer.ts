@@ -216,7 +216,7 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
   };
 }
 
-/** Whether all that is pending now is settled within some seconds. */
+/** Waits a few seconds for the currently pending items to be settled, and returns whether they were. */
 export async function othersSettle(store: RegisterStore): Promise<boolean> {
   let awaited = await store.listPendingIds();
   for (const end = performance.now() + longestWait; awaited.size > 0; ) {

@@ -36,12 +36,13 @@ export interface RuleBook {
   /** Whether `RuleWriter.begin` has nothing to do. @throws as `current` */
   isBegun(register: string): boolean;
   /**
-   * The rules that decide a step which names that rule file; the rules in force if the step must be redone.
+   * The rules for deciding a step that names the rule file `named`. If that file is unknown or no longer applies,
+   * returns the rules in force, under which the step must be redone.
    * @throws as `current`
    */
   rulesOf(register: string, named: Hash): Rules;
   /**
-   * The next version of a rule file whose details of the notary are out of date; undefined if they are current.
+   * The next version of the rule file, with the notary's details updated; undefined if they are current.
    * @throws as `current`
    */
   renewal(register: string): string | undefined;

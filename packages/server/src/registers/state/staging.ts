@@ -86,7 +86,7 @@ export function createStaging({ store, issuer, blinding }: StagingParts): Stagin
       writes[at]?.done.resolve(own.map(({ facts }) => ({ pending: added[position++] as Pending, facts })));
   }
 
-  /** A write that cannot be signed fails alone. The others start again, since their tallies built on its own. */
+  /** A write that cannot be signed fails alone. The others are queued again, since their tallies depended on it. */
   function requeueSigned(writes: readonly Write[], results: readonly PromiseSettledResult<unknown>[]): void {
     for (const [at, result] of results.entries())
       if (result.status === "rejected") writes[at]?.done.reject(result.reason);

@@ -4,8 +4,8 @@ import { isPublicRegister, parseRules } from "@attestry/core/register";
 export const statesVisibility = (text: string): boolean => "visibility" in JSON.parse(text);
 
 /**
- * A public register's rule file without a `visibility` that it would get anyway. Verifiers from before that member
- * existed refuse every extract whose rules have it.
+ * Removes `visibility` from a public register's rule file if it equals the default. Older verifiers do not know that
+ * member, and refuse every extract whose rules have it.
  * @throws MALFORMED_RULES
  */
 export function withoutUsualVisibility(text: string): string {

@@ -46,7 +46,7 @@ export function checkSecrets(
     return owners;
   }
 
-  /** Rows first: a value is deleted only after the log has the reason. */
+  /** Reads the rows before the log: a value is deleted only after its erasure is logged, so no erasure is missed. */
   async function attempt(hashes: readonly Hash[], query: Open): Promise<Openings | string> {
     const opened = await secrets.open(hashes, query[1]);
     const [marks, owners] = await Promise.all([prover.facts(hashes.map(valueName)), findOwners(query)]);
@@ -79,7 +79,7 @@ export function checkSecrets(
   };
 }
 
-/** The record that has this party with a key. */
+/** Names the record in which this party appears, for messages. */
 function describeHolder(party: Hash, records: readonly RecordState[] = []): string {
   const record = records.find((one) => partiesWithKeys(one).includes(party));
   return record ? describeItem({ kind: "record", register: record.register, id: record.number }) : "a register";

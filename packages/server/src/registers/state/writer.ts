@@ -144,11 +144,14 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     return { ...application, signedAt, decidedAt };
   }
 
-  /** Numbers above the log's belong to unsigned applications. A forged row must not use up all numbers. */
+  /**
+   * Numbers above the log's highest belong to unsigned applications. The highest stored number counts only if its row
+   * is authentic, so that a forged row cannot use up all numbers.
+   */
   async function nextNumber(register: string): Promise<number> {
     const stored = await store.lastReceived(register);
     for (let number = (await reader.isReceived(register, stored)) ? stored + 1 : 1; ; ) {
-      // Read first, since that application may be entering the log.
+      // Read before `lastNumber`, so that an application which enters the log meanwhile is not missed.
       const isReceived = await reader.isReceived(register, number);
       const logged = await reader.lastNumber(register);
       if (!isReceived && number > logged) return number;

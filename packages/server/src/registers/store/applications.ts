@@ -78,7 +78,10 @@ export interface ApplicationFilter {
   readonly before?: number | undefined;
 }
 
-/** Newest first, without unlisted ones; `received` gives those of them that have a signature. `waiting` includes `submitted`. */
+/**
+ * Newest first. Unlisted applications are omitted, except that the filter `received` returns those that have a
+ * signature. The filter `waiting` includes `submitted`.
+ */
 export async function listApplications(
   { db, dialect }: RegisterSql,
   register: string,

@@ -3,7 +3,10 @@ import { insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
 import type { Application, NewsItem } from "./values.ts";
 
-/** Stores each state of an application once, and queues it for the subscribers. A refusal counts only if it was lodged. */
+/**
+ * Stores each state of an application once, and queues it for the subscribers. A refusal is stored only if the
+ * application has an earlier event.
+ */
 export async function addNews(
   on: RegisterSql,
   state: NewsItem["state"],

@@ -31,7 +31,7 @@ export async function listPending({ db }: RegisterSql): Promise<Pending[]> {
   return rows.map(({ after, ...row }) => ({ ...row, ...parseEffects(after) }) as Pending);
 }
 
-/** An id for each pending item that differs from all others, past and future. */
+/** The ids of the pending items. No id is ever reused. */
 export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> {
   const rows = await db.selectFrom("pending").select("statement").execute();
   return new Set(rows.map(({ statement }) => encodeBase64(Uint8Array.from(statement).subarray(-32))));

@@ -56,7 +56,7 @@ export function createWriteLock(database: Database, db: RegisterSql["db"]): Writ
   async function moveFence(): Promise<boolean> {
     const found = await db.selectFrom("turn").select(["holder", "fence"]).executeTakeFirstOrThrow();
     if (found.holder === own && isCertain) return false;
-    isCertain = false; // stays set until this notary has caught up
+    isCertain = false; // stays false until this notary has caught up
     const next = found.fence + 1;
     const moving = db.updateTable("turn").set({ holder: own, fence: next }).where("fence", "=", found.fence);
     const { numUpdatedRows } = await moving.executeTakeFirst(); // waits for the previous holder's running writes

@@ -70,7 +70,7 @@ async function startFollower(t: TestContext) {
   };
 }
 
-/** Both worlds get the same amount of casework, because the log's size reveals that much anyway. */
+/** Both notaries ("worlds") get the same amount of casework, because the log's size reveals that much anyway. */
 async function diverge(t: TestContext, base: string, secret: (typeof secrets)[number]): Promise<World> {
   const { isAdopted, name, reason, field, order } = secret;
   const data = temporaryFolder(t);
@@ -249,7 +249,7 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       ...(hasPass && { "x-attestry-pass": await passOf(server, who) }),
       ...(bearer && { authorization: `Bearer ${bearer}` }),
     };
-    /** The answer, and those to signing an application that it has created. */
+    /** Returns the response. If the request lodged an application, signs it and appends that response too. */
     const send = async (
       { server: to }: Pick<World, "server">,
       method: string,
@@ -278,7 +278,7 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
     for (const probe of probes) {
       const { route, method, path, params } = probe;
       const { register = "", application, number } = params;
-      // With a role, the other features' routes would administer the notary.
+      // With a role's token, writes outside the registers would change the notary's configuration.
       if (bearer !== undefined && method !== "GET" && register === "") continue;
       // A custodian must be told that an erasure is still owed.
       if (bearer !== undefined && /(B5|17a)\/erasures/.test(path)) continue;

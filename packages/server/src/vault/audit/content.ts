@@ -24,7 +24,7 @@ export function createDamageList(): DamageList {
 /** The most damaged segments that are remembered, to find out whether they were swapped. */
 const maxDamage = 1000;
 
-/** Decrypts and hashes an object's content. Of an erased one nothing may be left. */
+/** Decrypts and hashes an object's content. For an erased object, checks that no content is left. */
 export async function checkContent(audit: VaultAudit, object: DerivedObject, damage: DamageList): Promise<void> {
   const { facts, row } = object;
   const state = await audit.objects.stat(storageIdOf(object));
@@ -83,7 +83,8 @@ async function wasErased({ catalogue }: VaultAudit, id: string): Promise<boolean
 }
 
 /**
- * Undefined, with a finding, when the key cannot be unwrapped; undefined without one when there are no keys or no key.
+ * Returns undefined and reports a finding if the data key cannot be unwrapped. Returns undefined without a finding if
+ * the audit has no key-encryption keys.
  */
 async function openStream(
   audit: VaultAudit,
@@ -165,8 +166,8 @@ async function openSegment(
 }
 
 /**
- * The most positions of the same object, and other objects, that are tried for a damaged segment; and positions of each
- * of those.
+ * Limits of the search for a damaged segment's origin. `maxTries`: positions in the same object, and the number of
+ * other objects. `maxTriesElsewhere`: positions in each other object.
  */
 const maxTries = 256;
 const maxTriesElsewhere = 8;
@@ -198,7 +199,7 @@ export async function* nameDamage(audit: VaultAudit, damage: DamageList): AsyncG
 
 type Opened = Damage["object"];
 
-/** Objects with damage of their own, and some without. */
+/** The objects that a damaged segment may have come from: the damaged ones first, then some others. */
 async function otherObjects(audit: VaultAudit, { items }: DamageList): Promise<Opened[]> {
   if (items.length === 0) return [];
   const rows = (await audit.catalogue.listObjects(undefined, maxTries).catch(() => [])).map((row) => ({

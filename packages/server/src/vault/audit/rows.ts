@@ -28,7 +28,7 @@ export async function checkRow(audit: VaultAudit, id: string): Promise<DerivedOb
   const { states, isComplete } = await replay(audit, id, events, row);
   const facts = states.at(-1) ?? row;
   if (facts === undefined) return undefined;
-  // If an event is missing, only the first one's facts about the content are certain.
+  // If an event is missing, the row cannot be compared: only the first event's facts about the content are certain.
   if (!isComplete) return row?.state === "erased" ? undefined : { facts, row };
   if (row !== undefined) compare(audit, row, facts, states);
   else if (problem === undefined) {
@@ -100,7 +100,10 @@ async function replay(
   return { states, isComplete };
 }
 
-/** Events that the row counts beyond the last existing one, if the log misses as many; otherwise the row was edited. */
+/**
+ * The number of events lost after the last stored one. The row's count may have been edited, so the result is capped at
+ * the number of the subject's logged events that the catalogue lacks.
+ */
 function missingAtEnd({ missing }: VaultAudit, events: RowAndEvents["events"], row: StoredObject | undefined): number {
   const beyond = (row?.events ?? 0) - 1 - (events.at(-1)?.sequence ?? -1);
   return Math.max(0, Math.min(beyond, missing.get(row?.subject ?? "") ?? 0));

@@ -26,7 +26,7 @@ export interface ObjectFacts {
   readonly retainUntil: number;
   /** The orders of its legal holds, sorted. */
   readonly holds: readonly string[];
-  /** Whole seconds of Unix time; undefined while it is whole. */
+  /** Whole seconds of Unix time; undefined unless the object is erased. */
   readonly erasedAt: number | undefined;
   /** Number of its custody events. */
   readonly events: number;
@@ -48,7 +48,7 @@ export interface StoredObject extends ObjectFacts, WrappedKey {
   readonly storageId: string;
 }
 
-/** Complete, hashed content without a statement. */
+/** An upload's content once it is complete and hashed, before its statement is registered. */
 export interface Content {
   readonly hash: Uint8Array;
   readonly size: number;
@@ -149,7 +149,7 @@ export interface Catalogue {
   /** Ordered by id, after the given one. */
   listUploads(after: string | undefined, limit: number): Promise<UploadRow[]>;
 
-  /** Whether an object or upload is stored under that id, or a writer of that name may be copying to it. */
+  /** Whether an object or upload is stored under that id, or a lock holder with that name may be copying to it. */
   usesStorageId(storageId: string): Promise<boolean>;
   readObject(id: string): Promise<StoredObject | undefined>;
   /** Ordered by id, after the given one. */

@@ -295,7 +295,7 @@ test("a generated passphrase is created once, and is private", async (t) => {
   await assert.rejects(openOrCreatePassphrase(path), { code: "USAGE_PASSPHRASE" });
 });
 
-test("only a passphrase that the notary has just generated is stretched less", async (t) => {
+test("only a passphrase that the notary has just generated gets a lower scrypt cost", async (t) => {
   const costWith = async (given: string | undefined, inFile?: string): Promise<unknown> => {
     const folder = dataFolder(await temporaryFolder(t));
     if (inFile !== undefined) await writePrivateFile(folder.vaultPassphrase, inFile);

@@ -28,7 +28,7 @@ function testSoftHsm(found: SoftHsm): void {
   let labels = 0;
   makeToken({ after }, options.token, options.pin);
 
-  /** Keys of a label of its own, closed after the test. */
+  /** Options with a key label that no other test uses. */
   function newLabel(): Pkcs11Options {
     labels += 1;
     return { ...options, label: `vault ${labels}` };

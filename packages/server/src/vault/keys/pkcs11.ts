@@ -62,9 +62,9 @@ export async function openPkcs11(options: Pkcs11Options): Promise<Pkcs11Keys> {
   }
 
   /**
-   * Modules return different values for a wrong tag, some the general one (SoftHSM: CKR_GENERAL_ERROR). So the wrapped
-   * key counts as damaged if the same error occurs before and after a test that the key works; any other error means
-   * that the module is unavailable.
+   * Modules report a wrong GCM tag with different error codes, some with a generic one (SoftHSM: CKR_GENERAL_ERROR). So
+   * the wrapped key counts as damaged if the same error occurs before and after a test that the key works; any other
+   * error means that the module is unavailable.
    */
   async function unwrapBody(id: string, body: Uint8Array, context: string): Promise<Uint8Array> {
     const attempt = () => token.use((session) => open(session, find(session, id), body, context));
@@ -109,7 +109,7 @@ export async function openPkcs11(options: Pkcs11Options): Promise<Pkcs11Keys> {
   };
 }
 
-/** The module's error. */
+/** The module's error code, if the error came from the module. */
 function refusal(error: unknown): unknown {
   return isAttestryError(error) ? error.data["reason"] : undefined;
 }

@@ -66,7 +66,7 @@ const sqlServer: RowLocks = {
   putSegment: async (db, { id, idx, bytes }) =>
     (await db.executeQuery(CompiledQuery.raw(putSegment, [id, idx, bytes]))).rows.length > 0,
   addObject: (db, id) => db.executeQuery(CompiledQuery.raw(addObject, [id])),
-  // A write that changes nothing: its lock excludes readers that lock the row.
+  // An update that changes nothing, made for its exclusive lock, which blocks the shared locks of segment writers.
   lockObject: (db, id) =>
     db
       .updateTable("object")

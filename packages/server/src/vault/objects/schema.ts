@@ -18,7 +18,7 @@ async function createTables({ db, dialect, createTable, run }: Migrator): Promis
   if (dialect.name === "postgres") await run("ALTER TABLE segment ALTER bytes SET STORAGE EXTERNAL");
 }
 
-/** Backups and moves copy stored records one by one, wherever they are. */
+/** Backups and moves skip these tables: they copy the objects one by one, whichever store has them. */
 const facts = { may: ["UPDATE", "DELETE"], isNotCopied: true } as const;
 
 export const objectsSchema: Schema<ObjectTables> = {

@@ -7,7 +7,7 @@ import { createVaultClient } from "@attestry/core/client";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
 import type { Role } from "../../access/roles.ts";
 
-test("a label is its uploader's, private, set once, and gone with its object", async (t) => {
+test("only the uploader labels an upload; a label is private, set once, and erased with its object", async (t) => {
   const server = await startVaultServer(t);
   const as = async (role: Role) => createVaultClient({ url: server.url, token: await server.tokenFor(role, role) });
   const [creator, reader, custodian] = [await as("creator"), await as("reader"), await as("custodian")];

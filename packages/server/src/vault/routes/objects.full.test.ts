@@ -287,7 +287,7 @@ test("administrators' changes of record classes are recorded, saved in vault.jso
   );
 });
 
-test("records with the same content are changed by their ids alone", async (t) => {
+test("records with the same content can be changed only by id, not by hash", async (t) => {
   const server = await startVaultServer(t);
   const content = randomContent(50);
   const [first, second] = [
@@ -312,7 +312,7 @@ test("records with the same content are changed by their ids alone", async (t) =
   assert.equal(((await next.json()) as { objects: ObjectJson[] }).objects[0]?.id, first.id);
 });
 
-test("every route accepts its roles, and shows others nothing of what exists", async (t) => {
+test("every route accepts its roles, and does not reveal to other callers what exists", async (t) => {
   const log: string[] = [];
   const logger = pino({ level: "info" }, { write: (line: string) => void log.push(line) });
   const server = await startVaultServer(t, { logger });

@@ -114,7 +114,7 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
         return await vault.rotate({ forget, onBegin: () => record("keys-rotated") });
       } catch (error) {
         const problem = isAttestryError(error) ? error.code : "FATAL_INTERNAL";
-        // An action that cannot be recorded is not carried out.
+        // Ignore a failure to record this: the caller needs the original error.
         await record("keys-not-rotated", { problem }).catch(() => {});
         throw error;
       }

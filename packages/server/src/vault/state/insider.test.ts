@@ -70,7 +70,7 @@ test("no edit of a held record's rows is trusted, while the notary runs or after
   assert.deepEqual(await collect((await vault.export(held.id, access)).content), sampleContent(100, 1));
 });
 
-test("a lost event refuses its own object, and no other of the same record number", async (t) => {
+test("a lost event makes its object unavailable, but no other with the same record number", async (t) => {
   const scene = await setScene(t);
   const { held, db } = scene;
   const sibling = await scene.vault.store(sampleContent(100, 3), { subject: "record A" });
@@ -82,7 +82,7 @@ test("a lost event refuses its own object, and no other of the same record numbe
   assert.notDeepEqual(vault.notary.state.mismatches.list(), []);
 });
 
-test("a planted event releases no hold, whether it waits for its entry or claims one", async (t) => {
+test("a forged event releases no hold, whether it is pending or claims a log entry", async (t) => {
   const { vault, held, undo } = await setScene(t);
   const { id: objectId, contentHash, subject } = held;
   const common = { objectId, contentHash, subject, sequence: 2, ...access, time: 1, salt: new Uint8Array(16) };

@@ -12,7 +12,7 @@ import { findStated, stateEvent } from "./stated.ts";
 
 export type ProvedObject = Proved<StoredObject>;
 
-/** The catalogue as the rest of the vault has it: without the methods that return unchecked objects. */
+/** The catalogue as the rest of the vault sees it: without the methods that return unchecked objects. */
 export type CatalogueWriter = Omit<
   Catalogue,
   "readObject" | "findObjects" | "listObjects" | "scanEvents" | "readUpload"

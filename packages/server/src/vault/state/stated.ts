@@ -1,6 +1,7 @@
 /**
- * The facts that custody statements add to the map of current state (docs/format/custody.md). They lead from an id to
- * its record number without a row, and let only one event count at each position. Events of the first releases have none.
+ * The facts that custody statements add to the map of current state (docs/format/custody.md). They give an object's
+ * record number from its id without trusting a row, and ensure that only one event counts for each sequence number.
+ * Events of the first releases have none.
  */
 import { sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";

@@ -38,7 +38,10 @@ export function createUploadReader(
   };
 }
 
-/** The ciphertext may move until the content is complete; until then the data key alone protects it. */
+/**
+ * What an upload's seal covers. The storage id and header are included only once the content is complete: they can
+ * change before that, when only the data key protects the ciphertext.
+ */
 export function uploadContent(row: UploadRow): SealedContent {
   const { id, who, recordClass, contentType, declaredSize, metadata, createdAt, content } = row;
   const complete = content && [content.hash, content.size, content.segments, row.storageId, row.header];

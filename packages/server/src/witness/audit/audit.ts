@@ -109,7 +109,7 @@ async function problemOf(origin: string, head: WitnessedHead, own: OwnKeys): Pro
   if (signed.origin !== origin) return `It is of ${signed.origin}.`;
   if (signed.size !== head.size) return `It has size ${signed.size}, and is stored with ${head.size}.`;
   if (!equalBytes(signed.rootHash, head.rootHash)) return "It is stored with another root hash.";
-  // The witness's name is an option of its start, and its own signatures come last.
+  // The witness's name is a start-up option, so it is read from the witness's own signature, which comes last.
   const name = note.signatures.at(-1)?.name ?? "";
   await checkNote(note, [createVerifierKey(name, own[0], signatureType.ed25519Cosignature)]);
   await checkNote(note, [createVerifierKey(name, own[1], signatureType.mlDsaCosignature)]);

@@ -3,12 +3,15 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { systemReason } from "../../system/system-reason.ts";
 
-/** SQLite rewrites it whenever it resets the write-ahead file (https://sqlite.org/fileformat.html#walformat). */
+/**
+ * Bytes of the write-ahead file's header, which SQLite rewrites whenever it resets that file
+ * (https://sqlite.org/fileformat.html#walformat).
+ */
 const headerLength = 32;
 
 /**
  * Makes a crash-consistent copy. Closing the file releases this process's locks on it, so a witness must not run in the
- * same one.
+ * same process.
  * @throws UNAVAILABLE_STORAGE
  */
 export function copyDatabase(path: string, target: string): void {
