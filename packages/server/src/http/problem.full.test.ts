@@ -70,7 +70,7 @@ test("schema errors name the part of the request and the accepted values", async
     [`/v1/issuers/${id}/revoke`, {}, /^The body lacks "reason"\.$/],
     [`/v1/issuers/${id}/revoke`, [], /^The body takes an object\.$/],
     ["/v1/issuers", {}, /^The body takes this: Either `key` or `certificateRoot`/],
-    ["/v1/issuers", { key: "x".repeat(2000) }, /^"key" in the body takes at most 1000 characters\.$/],
+    ["/v1/issuers", { key: "x".repeat(3000) }, /^"key" in the body takes at most 2000 characters\.$/],
   ];
   for (const [path, body, expected] of wrong) {
     const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/json" };
