@@ -108,7 +108,10 @@ test("an invalid value is refused before any request, with its option, the accep
       /of --reason must have 1 to 512 characters, .* given text: ""/,
     ],
     [["issuer", "add", "--root", "deed.txt"], /--root deed\.txt: There is no certificate in the file\./],
-    [["issuer", "add", "--key", "deed.txt"], /--key: deed\.txt has no public key of P-256, P-384 or Ed25519, or of RSA from 2,048 bits\./],
+    [
+      ["issuer", "add", "--key", "deed.txt"],
+      /--key: deed\.txt has no public key of P-256, P-384 or Ed25519, or of RSA from 2,048 bits\./,
+    ],
     [["issuer", "add", "--key", "y"], /y is neither an existing file nor a public key/],
     [["key", "import", "deed.txt", "--no-passphrase"], /deed\.txt: The text has no PKCS#8 private key/],
     [["revoke", "deed.txt", "--reason", ""], /of --reason must have 1 to 512 characters, .* given text: ""/],

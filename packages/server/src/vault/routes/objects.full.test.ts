@@ -420,6 +420,7 @@ interface KeysJson {
 test("a body of 300 MB is uploaded and downloaded with constant memory", async (t) => {
   const data = temporaryFolder(t);
   const child = fork(join(import.meta.dirname, "../../../test-kit/http/memory-child.ts"), [data], {
+    execArgv: [], // the tests' options change how garbage is collected, and a real notary runs without them
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   t.after(() => child.kill("SIGKILL"));
