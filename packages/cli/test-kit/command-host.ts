@@ -31,6 +31,7 @@ process.on("message", async ({ args, cwd, env }: CommandRequest) => {
 
 /** Undoes what commands do to their process. Returns whether nothing else is left. */
 async function cleanUp(): Promise<boolean> {
+  await setImmediate(); // the request that ended the command counts as active until its callback returns
   // A command that failed may still have work running, which only ending the process stops.
   if (process.getActiveResourcesInfo().some((resource) => /^FSReq|^Timeout/.test(resource))) return false;
   process.exitCode = undefined;
