@@ -150,7 +150,7 @@ async function benchSteps(registers: Registers, path: string, rounds: number, ch
       const change: Change[] = [{ verb: "move", from, to: { party: party(owner) }, share: [1, 2] }];
       return { number, version: at + 1, name: "identify", change, applicant: party(owner) };
     });
-    await takeSteps(registers, asked, [owner, officer, senior]);
+    await takeSteps(registers, asked, [officer, senior, owner]);
   }
   let [wall, processor] = [0, 0];
   for (let round = 0; round < rounds; round++) {
@@ -158,7 +158,7 @@ async function benchSteps(registers: Registers, path: string, rounds: number, ch
     const asked = numbers.map((number): Asked => {
       return { number, version: 3 + round, name: "transfer", change, applicant: party(buyer) };
     });
-    const taken = await takeSteps(registers, asked, [buyer, ana, ben, officer]);
+    const taken = await takeSteps(registers, asked, [ana, ben, buyer, officer]);
     wall += taken.wall;
     processor += taken.processor;
   }
@@ -227,7 +227,10 @@ async function benchEngine(
   };
 }
 
-/** Submits all steps at once. Returns the notary's time only, without the parties' signing. */
+/**
+ * Submits all steps at once. Returns the notary's time only, without the parties' signing.
+ * @param signers an official or a holder first: so many applications by strangers alone would not be listed
+ */
 async function takeSteps(
   registers: Registers,
   asked: readonly Asked[],

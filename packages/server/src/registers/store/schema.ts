@@ -98,7 +98,7 @@ export const registersSchema: Schema<RegisterTables> = {
     name: "registers.db",
     // Rows are inserted at random positions in large indexes, so a cache of 2 MiB would read most pages again for each
     // batch. Erased data must not remain in free pages.
-    settings: "PRAGMA secure_delete = ON; PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 4000",
+    settings: "PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 4000",
     hasGroupCommit: true,
     formerTriggers: [
       "5f8799efc8b5235ade3dd880b664c0c210e3dcb2effb1dafa84c607ad46eb6d7", // news_of_kept
