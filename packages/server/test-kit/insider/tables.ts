@@ -1,7 +1,8 @@
 /** Direct SQL access to all of a notary's tables, as a database administrator has it. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { DatabaseSync, type SQLInputValue } from "node:sqlite";
+import { DatabaseSync } from "node:sqlite";
+import { setTimeout } from "node:timers/promises";
 import pg from "pg";
 import { schemas } from "../../src/app/schemas.ts";
 import { versionsTable } from "../../src/db/sql/kysely.ts";
@@ -28,7 +29,13 @@ export interface Tables extends AsyncDisposable {
   read(): Promise<Map<string, Row[]>>;
 }
 
-type Query = (text: string, values?: readonly Value[]) => Promise<Row[]>;
+type Statement = readonly [text: string, values: readonly Value[]];
+
+interface Connection {
+  query(text: string): Promise<Row[]>;
+  /** Runs all of the statements, or none. */
+  transact(statements: readonly Statement[]): Promise<void>;
+}
 
 const sqliteColumns = `SELECT t.name AS "table", c.name, lower(c.type) AS type, c.pk FROM sqlite_schema t, pragma_table_info(t.name) c
   WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*' ORDER BY t.name, c.cid`;
@@ -44,24 +51,16 @@ export async function openAllTables(data: string, database: string | undefined):
   const tables: Table[] = [];
   for (const { file, isLocal } of schemas) {
     if (file === undefined || (database !== undefined && !isLocal)) continue;
-    const connection = opened.use(new DatabaseSync(join(data, file.name), { timeout: 10_000 }));
-    const query: Query = async (text, values = []) => {
-      const rows = connection.prepare(text.replace(/\$\d+/g, "?")).all(...(values as SQLInputValue[]));
-      const plain = ([name, value]: [string, unknown]) => [
-        name,
-        value instanceof Uint8Array ? Buffer.from(value) : value,
-      ];
-      return rows.map((row) => Object.fromEntries(Object.entries(row).map(plain)));
-    };
-    tables.push(...describe(query, await query(sqliteColumns), false));
+    const sqlite = sqliteConnection(opened.use(new DatabaseSync(join(data, file.name))));
+    tables.push(...describe(sqlite, await sqlite.query(sqliteColumns), false));
   }
   if (database !== undefined) {
     const client = opened.adopt(new pg.Client(database), (one) => one.end());
     client.setTypeParser(pg.types.builtins.INT8, Number);
     await client.connect();
     await client.query("SET search_path = attestry; SET session_replication_role = replica");
-    const query: Query = async (text, values = []) => (await client.query(text, [...values])).rows;
-    tables.push(...describe(query, await query(postgresColumns), true));
+    const postgres = postgresConnection(client);
+    tables.push(...describe(postgres, await postgres.query(postgresColumns), true));
   }
   return {
     all: new Map(tables.map((table) => [table.name, table])),
@@ -74,7 +73,53 @@ export async function openAllTables(data: string, database: string | undefined):
   };
 }
 
-function describe(query: Query, listed: readonly Row[], isShared: boolean): Table[] {
+/**
+ * The notary runs on this thread, and keeps a transaction open until the event loop's next turn. So SQLite must not
+ * block while it waits for that lock, and this side must not yield while it has the lock itself.
+ */
+function sqliteConnection(database: DatabaseSync): Connection {
+  async function whenFree<T>(use: () => T): Promise<T> {
+    for (; ; await setTimeout(1)) {
+      try {
+        return use();
+      } catch (error) {
+        if (!/database is locked/.test(String(error))) throw error;
+      }
+    }
+  }
+  function transact(statements: readonly Statement[]): void {
+    database.exec("BEGIN IMMEDIATE");
+    try {
+      for (const [text, values] of statements) database.prepare(text.replace(/\$\d+/g, "?")).run(...values);
+      database.exec("COMMIT");
+    } finally {
+      if (database.isTransaction) database.exec("ROLLBACK");
+    }
+  }
+  const plain = ([name, value]: [string, unknown]) => [name, value instanceof Uint8Array ? Buffer.from(value) : value];
+  const query = (text: string): Row[] =>
+    database
+      .prepare(text)
+      .all()
+      .map((row) => Object.fromEntries(Object.entries(row).map(plain)));
+  return { query: (text) => whenFree(() => query(text)), transact: (all) => whenFree(() => transact(all)) };
+}
+
+function postgresConnection(client: pg.Client): Connection {
+  return {
+    query: async (text) => (await client.query(text)).rows,
+    async transact(statements) {
+      await client.query("BEGIN");
+      try {
+        for (const [text, values] of statements) await client.query(text, [...values]);
+      } finally {
+        await client.query("COMMIT"); // after an error this rolls back
+      }
+    },
+  };
+}
+
+function describe({ query, transact }: Connection, listed: readonly Row[], isShared: boolean): Table[] {
   const declared = schemas.flatMap(({ name: schema, tables }) =>
     Object.entries(tables).map(([name, { sharedName = name }]) => ({ name, schema, as: isShared ? sharedName : name })),
   );
@@ -97,17 +142,16 @@ function describe(query: Query, listed: readonly Row[], isShared: boolean): Tabl
       columns: Object.fromEntries(columns.map((column) => [column["name"], column["type"]])),
       read: () => query(`SELECT * FROM "${stored}" ORDER BY ${quoted(key)}`),
       async replace(removed, added) {
-        await query(isShared ? "BEGIN" : "BEGIN IMMEDIATE");
         try {
-          for (const row of removed) await query(remove, valuesOf(row, key));
-          for (const row of added) await query(insert, valuesOf(row, names));
+          await transact([
+            ...removed.map((row): Statement => [remove, valuesOf(row, key)]),
+            ...added.map((row): Statement => [insert, valuesOf(row, names)]),
+          ]);
+          return true;
         } catch (error) {
-          await query("ROLLBACK");
           if (/constraint/.test(String(error))) return false;
           throw error;
         }
-        await query("COMMIT");
-        return true;
       },
     };
   });
