@@ -27,7 +27,7 @@ ${types(read("cli/src/library/types.ts")).join("\n")}
 
 \`verify(options: VerifyOptions): Promise<Report>\` checks a proof without any I/O.
 
-${[...types(read("core/src/verify/verify.ts"), /^VerifyOptions$/), ...types(read("core/src/verify/report.ts"), /^(Report|Check|TimeBound|VouchedBy)$/)].join("\n")}
+${[...types(read("core/src/verify/options.ts"), /^VerifyOptions$/), ...types(read("core/src/verify/report.ts"), /^(Report|Check|TimeBound|VouchedBy)$/)].join("\n")}
 ## Lower levels
 
 The formats, checks and HTTP clients that the calls are made of. Your editor shows each name's type and comment.

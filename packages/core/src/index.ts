@@ -232,6 +232,7 @@ export {
   type TrustedLog,
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
+export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,
   CheckName,
@@ -242,7 +243,7 @@ export type {
   Verdict,
   VouchedBy,
 } from "./verify/report.ts";
-export { type RecordStatusOptions, type VerifyOptions, verify, verifyRecordStatus } from "./verify/verify.ts";
+export { verify, verifyRecordStatus } from "./verify/verify.ts";
 export { encodePemCertificates, parseCertificateFile } from "./x509/certificate-file.ts";
 // Only types: chain.ts is loaded when a proof has certificates.
 export type { Certificate, ChainFault, CheckChainOptions, CheckedChain } from "./x509/chain.ts";

@@ -3,7 +3,7 @@ import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { revisionLengths } from "../document/revisions.ts";
 import { type FoundSeal, findSeal } from "../document/seal.ts";
-import type { VerifyOptions } from "../verify/verify.ts";
+import type { VerifyOptions } from "../verify/options.ts";
 import { type Answer, type JudgeContext, judge as judgeContent, type Question } from "./judge.ts";
 
 /**

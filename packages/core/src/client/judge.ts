@@ -11,8 +11,9 @@ import { isWhole } from "../recording/recording.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
 import { withNothingLater } from "../verify/later.ts";
+import type { VerifyOptions } from "../verify/options.ts";
 import type { Check, Report, Verdict } from "../verify/report.ts";
-import { isOpen, type VerifyOptions, verify } from "../verify/verify.ts";
+import { isOpen, verify } from "../verify/verify.ts";
 import { isInLog } from "./ask-later.ts";
 import {
   type CheckedNotary,
@@ -60,8 +61,8 @@ export interface JudgeContext {
  * The verdicts of `verify()`, and the outcomes that need a notary:
  * - `registered`: all but the content is proven, and there is no file to compare yet
  * - `other_file`: the proof does not fit the file, and the file has an entry of its own
- * - `issuer_revoked`: proven, but only as of a time when its issuer's enrollment had been withdrawn. What was registered before that stays
- *   `verified`, with `ended`
+ * - `issuer_revoked`: proven, but registered after its issuer's enrollment was revoked. An entry from before that
+ *   stays `verified`, and `ended` is set
  * - `unreachable`: there is no proof, and the notary that might have one cannot be reached
  */
 export type Outcome = Verdict | "registered" | "other_file" | "issuer_revoked" | "unreachable";
@@ -145,7 +146,7 @@ function unreachable(why: string): Answer {
   return { outcome: "unreachable", contact: "unreachable", why, ...nothingBeside };
 }
 
-const standings: { readonly [outcome in Outcome]?: Judgement<Answer>["standing"] } = {
+const statusOfOutcome: { readonly [outcome in Outcome]?: Judgement<Answer>["standing"] } = {
   verified: "stands",
   registered: "stands",
   issuer_revoked: "withdrawn",
@@ -154,7 +155,7 @@ const standings: { readonly [outcome in Outcome]?: Judgement<Answer>["standing"]
 };
 
 function judgementOf(answer: Answer): Judgement<Answer> {
-  return { answer, standing: standings[answer.outcome] ?? "open", report: answer.report };
+  return { answer, standing: statusOfOutcome[answer.outcome] ?? "open", report: answer.report };
 }
 
 async function judgeProof(

@@ -6,7 +6,7 @@ import { encodeBase64Url } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import type { Since, VerifyOptions } from "../verify/verify.ts";
+import type { Since, VerifyOptions } from "../verify/options.ts";
 import type { EnrolledIssuer } from "./api-types.ts";
 import { askLater, showNewer, showsTrustedKeys, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";

@@ -1,6 +1,6 @@
 /** Builds the notary over one data folder: admission, sequencer, store, proofs and witnesses. */
 
-import { emptyTrust, parseVerifierKey, type Trust, thumbprintUri, type VerifierKey } from "@attestry/core";
+import { emptyTrust, type Trust, thumbprintUri } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { createAnchoring } from "../anchoring/anchoring.ts";
 import { writeAheadFiles } from "../db/sqlite/write-ahead.ts";
@@ -12,7 +12,7 @@ import { readOwnKeys } from "../keys/own-keys.ts";
 import { createAdmission } from "../log/admission.ts";
 import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
-import { type Continuity, createContinuity } from "../log/continuity.ts";
+import { createContinuity } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
 import { createEntries } from "../log/entries.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
@@ -36,10 +36,9 @@ import { createHistory } from "../metrics/history.ts";
 import { openLatency } from "../metrics/latency.ts";
 import { createMetrics, type Gauges } from "../metrics/metrics.ts";
 import { createRenewer } from "../renewal/folder.ts";
-import { createWitnessClient, type WitnessClient } from "../witness/client.ts";
-import { createWitnessesSeen } from "../witness/seen.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import { createRegistration, type Registered } from "./registration.ts";
+import { createWitnesses, quorumOf, witnessKeysOf } from "./witnesses.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
@@ -272,14 +271,6 @@ function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, op
   };
 }
 
-function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
-  return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
-}
-
-function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
-  return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
-}
-
 function gaugesOf({ head, queued, witnesses, anchoring }: NotaryStatus): Omit<Gauges, "writeAhead"> {
   return {
     treeSize: head.size,
@@ -297,51 +288,5 @@ function gaugesOf({ head, queued, witnesses, anchoring }: NotaryStatus): Omit<Ga
       healthy,
       refuses: code === "VERIFY_CONSISTENCY",
     })),
-  };
-}
-
-interface WitnessParts {
-  readonly signer: HeadSigner;
-  readonly store: LogStore;
-  readonly logger: Logger;
-  readonly continuity: Continuity;
-  readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
-}
-
-interface Witnesses {
-  readonly client: WitnessClient;
-  /** Asks witnesses whether they have seen more of the log than there is. Takes some seconds at most. */
-  greet(head: CurrentHead): Promise<void>;
-}
-
-/** The longest that a start waits for the witnesses, in milliseconds. */
-const longestGreeting = 2000;
-
-function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses | undefined {
-  const targets = (options.witnesses ?? []).map(({ url, verifierKeys }) => ({
-    url,
-    keys: verifierKeys.map(parseVerifierKey),
-  }));
-  if (targets.length === 0) return undefined;
-  const { store, logger, continuity, consistencyPath } = parts;
-  const quorum = quorumOf(options);
-  const seen = createWitnessesSeen({ targets, quorum, store, continuity, logger, timeout: longestGreeting });
-  const client = createWitnessClient({
-    targets,
-    quorum,
-    group: options.witnessGroup,
-    logger,
-    consistencyPath,
-    keyChanges: parts.signer.keyChanges.map(({ bytes }) => bytes),
-    save: store.putCosigned.bind(store),
-    onRefusal: seen.onRefusal,
-  });
-  return {
-    client,
-    async greet(head: CurrentHead): Promise<void> {
-      if (head.size === 0) return seen.askAll(); // an empty log has nothing to compare
-      client.publish(head);
-      await client.awaitAnswers(longestGreeting);
-    },
   };
 }

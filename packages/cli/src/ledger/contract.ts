@@ -1,0 +1,176 @@
+/** What the subcommands of `attestry ledger` do with the contract on an Ethereum-compatible ledger. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { ConsortiumAction, ContractAt, Decision, EvmAccount, Hex } from "@attestry/ledger/evm";
+import type { Context, ExitCode } from "../command.ts";
+import { accountFile, openAccount } from "../serve/anchoring.ts";
+import { openWithPassphrase } from "../settings/passphrase.ts";
+import { dataFolder, nodeUrl, serverUrl } from "../settings/settings.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import {
+  describeApprovals,
+  describeChange,
+  describeKey,
+  findLog,
+  type LogOptions,
+  parseChange,
+  readLog,
+} from "./changes.ts";
+
+export interface Options extends LogOptions {
+  readonly ledger: string;
+  readonly contract: string;
+  readonly key?: string;
+  readonly data?: string;
+  readonly replaces?: string;
+  readonly notary?: string;
+  readonly member?: readonly string[];
+  readonly writer?: readonly string[];
+  readonly present?: string;
+  readonly passphraseFile?: string;
+}
+
+type Evm = typeof import("@attestry/ledger/evm");
+
+/** The driver loads slowly, which must not delay the help. */
+const loadEvm = (): Promise<Evm> => import("@attestry/ledger/evm");
+
+async function open(options: Options): Promise<{ evm: Evm; at: ContractAt; account: EvmAccount }> {
+  const [evm, account] = [await loadEvm(), await senderOf(options)];
+  const url = nodeUrl(options.ledger);
+  const at = await evm.connect({ url, chainId: await evm.readChainId(url), contract: options.contract });
+  return { evm, at, account };
+}
+
+function senderOf({ key, data }: Options): Promise<EvmAccount> {
+  return openAccount(accountFile(key, dataFolder(data)), false);
+}
+
+export async function showAccount({ output }: Context, { key, data }: Options): Promise<ExitCode> {
+  const path = accountFile(key, dataFolder(data));
+  const { address } = await openAccount(path, true);
+  output.value({ account: address, key: path });
+  output.line(address);
+  return 0;
+}
+
+export async function deployContract({ output }: Context, options: Options): Promise<ExitCode> {
+  const [evm, account] = [await loadEvm(), await senderOf(options)];
+  const url = nodeUrl(options.ledger);
+  const chainId = await evm.readChainId(url);
+  const deployed = await evm.deployContract({
+    url,
+    chainId,
+    account,
+    ...(options.notary === undefined ? {} : { logs: [await readLog(serverUrl(options.notary))] }),
+    ...(options.member === undefined ? {} : { members: options.member }),
+    ...(options.writer === undefined ? {} : { writers: options.writer.map(parseWriter) }),
+    ...(options.replaces === undefined ? {} : { replaces: options.replaces }),
+  });
+  output.value({ chainId, ...deployed });
+  output.line(
+    `The contract is at ${deployed.contract} on chain ${chainId} (block ${deployed.block}, ${deployed.gasUsed} gas).`,
+  );
+  output.note(`Anchor there: attestry up --ledger ${url} --contract ${deployed.contract}`);
+  return 0;
+}
+
+function parseWriter(text: string): { member: string; account: string } {
+  const [member, account, ...more] = text.split("=");
+  if (member && account && more.length === 0) return { member, account };
+  throw new AttestryError("USAGE", `--writer takes MEMBER=ACCOUNT, not "${text}".`);
+}
+
+export async function showStatus({ output }: Context, options: Options): Promise<ExitCode> {
+  const evm = await loadEvm();
+  const url = nodeUrl(options.ledger);
+  const at = await evm.connect({ url, chainId: await evm.readChainId(url), contract: options.contract });
+  const consortium = await evm.readConsortium(at);
+  output.value(consortium);
+  for (const member of consortium.members) output.line(`member    ${member}`);
+  for (const { member, account } of consortium.writers) output.line(`writer    ${account} of ${member}`);
+  for (const { origin, size, key } of consortium.logs) {
+    output.line(plain(`log       ${origin}, anchored up to ${size} entries, key ${describeKey(key)}`));
+  }
+  for (const proposal of consortium.proposals) {
+    output.line(`proposal  ${proposal.id}: ${describeChange(proposal.action)}`);
+    output.line(`          ${describeApprovals(proposal, consortium.members.length)}`);
+  }
+  return 0;
+}
+
+export async function proposeChange(
+  { output }: Context,
+  options: Options,
+  change: string,
+  addresses: readonly string[],
+): Promise<ExitCode> {
+  const wanted = await parseChange(await loadEvm(), change, addresses, options);
+  const { evm, at, account } = await open(options);
+  return showDecision(wanted, await evm.proposeAction(at, account, wanted), output);
+}
+
+export async function approveChange({ output }: Context, options: Options, id: Hex): Promise<ExitCode> {
+  const { evm, at, account } = await open(options);
+  const proposal = await evm.readProposal(at, id);
+  return showDecision(proposal?.action, await evm.approveProposal(at, account, id), output);
+}
+
+export async function rotateLogKey({ output }: Context, options: Options): Promise<ExitCode> {
+  const { origin, publicKey: next } = await findLog(options);
+  const { createFileSigner } = await import("@attestry/server");
+  const present = await openWithPassphrase(options.passphraseFile, (passphrase) =>
+    createFileSigner(options.present ?? "", { passphrase }),
+  );
+  const { evm, at, account } = await open(options);
+  await evm.rotateLogKey(at, account, { origin, present, next });
+  const key = evm.keyCoordinates({ publicKey: next });
+  output.value({ origin, key });
+  output.line(plain(`${origin} now signs its anchors with ${describeKey(key)}.`));
+  return 0;
+}
+
+export async function approveRules({ output }: Context, options: Options, register: string): Promise<ExitCode> {
+  const notary = serverUrl(options.notary);
+  const { createRegisterClient } = await import("@attestry/core/client");
+  const { parseRules, partyOf } = await import("@attestry/core/register");
+  const client = createRegisterClient({ url: notary });
+  const agreed = (await client.proposals(register)).find(({ missing }) => missing.some(({ as }) => as === "ledger"));
+  const rules = parseRules(agreed?.text ?? (await client.rules(register)).text);
+  if (rules.ledger === undefined)
+    throw new AttestryError("USAGE", `The register "${plain(register)}" is not on a ledger.`);
+  const [evm, account, { publicKey }] = [await loadEvm(), await senderOf(options), await readLog(notary)];
+  const at = { url: nodeUrl(options.ledger), chainId: rules.ledger.chainId, account, finality: 0 };
+  const ledger = await evm.openRegisterLedger(at, `0x${rules.ledger.contract}`, partyOf(publicKey));
+  const isInForce = await ledger.follow(rules).then(
+    () => true,
+    (error: unknown) => {
+      if (isAttestryError(error) && error.data["reason"] === "rules-unapproved") return false;
+      throw error;
+    },
+  );
+  output.value({ register, version: rules.version, isInForce });
+  const others = isInForce ? "They are in force on the ledger." : "Other members have to approve them, too.";
+  output.line(`Version ${rules.version} of the rules of ${plain(register)} is approved. ${others}`);
+  return 0;
+}
+
+export async function resignRole({ output }: Context, options: Options, role: string): Promise<ExitCode> {
+  if (role !== "member" && role !== "writer")
+    throw new AttestryError("USAGE", `"${plain(role)}" is not a role. The roles are member and writer.`);
+  const { evm, at, account } = await open(options);
+  await evm.resignRole(at, account, role);
+  output.value({ account: account.address, role });
+  output.line(`${account.address} is no longer a ${role}.`);
+  return 0;
+}
+
+function showDecision(change: ConsortiumAction | undefined, decision: Decision, output: Output): ExitCode {
+  output.value({ ...decision, ...(change && { action: change }) });
+  const { executed, approvals, members, id } = decision;
+  output.line(
+    executed
+      ? `Approved and carried out: ${describeChange(change)}.`
+      : `Proposal ${id}, ${describeChange(change)}: ${approvals} of ${members} members have approved so far.`,
+  );
+  return 0;
+}

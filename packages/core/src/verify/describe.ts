@@ -1,0 +1,41 @@
+/** The parts of a report that only repeat what was found. Nothing here affects the verdict. */
+import { leafHash } from "../merkle/hash.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+import type { Check, Report, TimeBound } from "./report.ts";
+import type { TreeFinding } from "./tree.ts";
+
+/** The results of the checks that need only the proof file. */
+export interface Examined {
+  readonly checks: readonly Check[];
+  readonly tree: TreeFinding | undefined;
+  /** By the log's own clock. */
+  readonly registered: TimeBound | undefined;
+  readonly notAfter: TimeBound | undefined;
+  readonly notBefore: TimeBound | undefined;
+}
+
+export function describe(
+  proof: ProofFile,
+  { tree, registered, notAfter, notBefore }: Examined,
+): Pick<Report, "statement" | "entry" | "registeredAt" | "notAfter" | "notBefore"> {
+  const { issuer, subject, issuedAt, digest, contentType, relation, after, key, algorithm, entry } = proof.statement;
+  return {
+    statement: {
+      issuer,
+      subject,
+      issuedAt,
+      digest,
+      keyThumbprint: key.thumbprint,
+      algorithm,
+      ...(contentType === undefined ? {} : { contentType }),
+      ...(relation === undefined ? {} : { relation }),
+      ...(after === undefined ? {} : { after }),
+    },
+    ...(tree && {
+      entry: { origin: tree.origin, index: tree.receipt.index, treeSize: tree.receipt.size, leafHash: leafHash(entry) },
+    }),
+    ...(registered && { registeredAt: registered.time }),
+    ...(notAfter && { notAfter }),
+    ...(notBefore && { notBefore }),
+  };
+}

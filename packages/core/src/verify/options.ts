@@ -1,0 +1,43 @@
+/** What a verifier is given. */
+import type { SegmentsReport } from "../recording/differences.ts";
+import type { Trust } from "../trust.ts";
+import type { RenewalContext } from "./renewal.ts";
+import type { RecordQuestion } from "./status.ts";
+
+export interface VerifyOptions {
+  /** The proof file's bytes. */
+  readonly proof: Uint8Array;
+  /** SHA-256 of the file: 32 bytes. Left out when there is no file to compare; the verdict is then at best `incomplete`. */
+  readonly digest?: Uint8Array | undefined;
+  /**
+   * For a part of a recording, whose own hash was never signed: the result of `compareRecording`. For a redacted file:
+   * the result of `compareRedacted`.
+   */
+  readonly segments?: SegmentsReport | undefined;
+  /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
+  readonly rehash?: RenewalContext["rehash"];
+  readonly trust: Trust;
+  /** Proof files of later statements about the entry, in addition to those in the proof. */
+  readonly later?: readonly Uint8Array[] | undefined;
+  /**
+   * Later statements from another log that also has the entry. One that cannot be proven makes the verdict
+   * `incomplete`.
+   */
+  readonly laterElsewhere?: readonly Uint8Array[] | undefined;
+  /** Who was asked for later statements: "the notary at https://… , at tree size 12". Left out when nobody was. */
+  readonly askedForLater?: string | undefined;
+  /** A status proof of the entry, in addition to one in the proof. */
+  readonly status?: Uint8Array | undefined;
+  /** Whole seconds since 1970, for the age of status proofs. Default: this machine's clock. */
+  readonly now?: number | undefined;
+  /** For a redacted file: later statements and the status proof of the recording that it was made from. */
+  readonly source?: Pick<VerifyOptions, Since> | undefined;
+}
+
+/** The options that describe what happened after the registration. */
+export type Since = "later" | "laterElsewhere" | "askedForLater" | "status";
+
+export interface RecordStatusOptions extends RecordQuestion, Pick<VerifyOptions, "trust" | "now"> {
+  /** The status proof's bytes. */
+  readonly proof: Uint8Array;
+}

@@ -1,0 +1,65 @@
+/** Connects a notary to the witnesses that its options name. */
+import { parseVerifierKey, type VerifierKey } from "@attestry/core";
+import type { Logger } from "pino";
+import type { Continuity } from "../log/continuity.ts";
+import type { HeadSigner } from "../log/heads.ts";
+import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
+import { createWitnessClient, type WitnessClient } from "../witness/client.ts";
+import { createWitnessesSeen } from "../witness/seen.ts";
+import type { NotaryOptions } from "./notary.ts";
+
+interface WitnessParts {
+  readonly signer: HeadSigner;
+  readonly store: LogStore;
+  readonly logger: Logger;
+  readonly continuity: Continuity;
+  readonly consistencyPath: (size1: number, size2: number) => Promise<Uint8Array[]>;
+}
+
+interface Witnesses {
+  readonly client: WitnessClient;
+  /** Asks witnesses whether they have seen more of the log than there is. Takes some seconds at most. */
+  greet(head: CurrentHead): Promise<void>;
+}
+
+/** The longest that a start waits for the witnesses, in milliseconds. */
+const longestGreeting = 2000;
+
+/** Undefined if the notary has no witnesses. */
+export function createWitnesses(options: NotaryOptions, parts: WitnessParts): Witnesses | undefined {
+  const targets = (options.witnesses ?? []).map(({ url, verifierKeys }) => ({
+    url,
+    keys: verifierKeys.map(parseVerifierKey),
+  }));
+  if (targets.length === 0) return undefined;
+  const { store, logger, continuity, consistencyPath } = parts;
+  const quorum = quorumOf(options);
+  const seen = createWitnessesSeen({ targets, quorum, store, continuity, logger, timeout: longestGreeting });
+  const client = createWitnessClient({
+    targets,
+    quorum,
+    group: options.witnessGroup,
+    logger,
+    consistencyPath,
+    keyChanges: parts.signer.keyChanges.map(({ bytes }) => bytes),
+    save: store.putCosigned.bind(store),
+    onRefusal: seen.onRefusal,
+  });
+  return {
+    client,
+    async greet(head: CurrentHead): Promise<void> {
+      if (head.size === 0) return seen.askAll(); // an empty log has nothing to compare
+      client.publish(head);
+      await client.awaitAnswers(longestGreeting);
+    },
+  };
+}
+
+export function witnessKeysOf({ witnesses = [] }: NotaryOptions): VerifierKey[] {
+  return witnesses.flatMap(({ verifierKeys }) => verifierKeys.map(parseVerifierKey));
+}
+
+/** By default, a majority of the witnesses. */
+export function quorumOf({ witnesses = [], witnessQuorum }: NotaryOptions): number {
+  return witnessQuorum ?? (witnesses.length === 0 ? 0 : Math.floor(witnesses.length / 2) + 1);
+}
