@@ -1,6 +1,7 @@
 /** Recordings that one device signed under one file name, as after a card was formatted. The verdict on each names the other. */
 import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
+import type { Reached } from "@attestry/core/client/judge";
 import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
 import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
@@ -14,26 +15,43 @@ export function proofOfVersion(first: string, digest: Uint8Array): string {
 export async function withSameName(
   report: FileReport,
   first: string | undefined,
-  { reach }: VerifyContext,
+  { reach }: Pick<VerifyContext, "reach">,
 ): Promise<FileReport> {
   const { statement, segments } = report;
   const own = segments && statement && parseFileSubject(statement.subject);
   if (statement === undefined || own === undefined) return report;
   const subjectOf = (version: number): string => encodeFileSubject({ ...own, version });
   const next = { subject: subjectOf(own.version + 1), issuer: statement.issuer };
-  const isRegistered = async (): Promise<boolean> => {
-    const reached = await reach?.();
-    if (reached === undefined || "error" in reached) return false;
-    return (await reached.notary.find({ ...next, limit: 1 }).catch(() => ({ entries: [] }))).entries.length > 0;
-  };
   const isBeside = first !== undefined && laterVersions(first).some((one) => one.statement.subject === next.subject);
+  const later = isBeside ? { isFound: true } : await search(await reach?.(), next);
   const others = [
     ...(own.version > 1 ? [`earlier, as ${subjectOf(own.version - 1)}`] : []),
-    ...(isBeside || (await isRegistered()) ? [`later, as ${next.subject}`] : []),
+    ...(later.isFound ? [`later, as ${next.subject}`] : []),
   ];
-  if (others.length === 0) return report;
-  const note = `The device also signed other content under this file name: ${others.join("; ")}.`;
-  return { ...report, summary: `${report.summary} ${note}` };
+  const notes = [
+    ...(others.length > 0 ? [`The device also signed other content under this file name: ${others.join("; ")}.`] : []),
+    ...(later.doubt === undefined
+      ? []
+      : [`It is not known whether the device used this file name again: ${later.doubt}`]),
+  ];
+  return { ...report, summary: [report.summary, ...notes].join(" ") };
+}
+
+/** `doubt` says why nothing may have been found although an entry exists. There is none if no notary was to be asked. */
+async function search(
+  reached: Reached | undefined,
+  query: { readonly subject: string; readonly issuer: string },
+): Promise<{ readonly isFound: boolean; readonly doubt?: string | undefined }> {
+  if (reached === undefined) return { isFound: false };
+  if ("error" in reached) return { isFound: false, doubt: "the notary could not be reached." };
+  try {
+    if ((await reached.notary.find({ ...query, limit: 1 })).entries.length > 0) return { isFound: true };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return { isFound: false, doubt: `the search at the notary failed. ${error.message}` };
+  }
+  const isBehind = reached.status.behind !== undefined;
+  return { isFound: false, doubt: isBehind ? "the notary's copy of the log may be old." : undefined };
 }
 
 function laterVersions(first: string): { readonly path: string; readonly statement: Statement }[] {
