@@ -4,6 +4,7 @@
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, concatBytes, type Signer } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
 import type { Logger } from "pino";
 import { digestKey, issuerKey } from "../look-up-keys.ts";
@@ -58,7 +59,7 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
   let blocks: Block[] = [];
   let newest = Buffer.alloc(0);
   let size = 0;
-  let writing: Promise<void> = Promise.resolve();
+  const writing = createLock();
   let catchingUp: Promise<void> | undefined;
   let triedAt = 0;
   let isFileDamaged = false;
@@ -86,7 +87,7 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
     const save = async (): Promise<void> => {
       all[number] = await file.write(number, records, covered);
     };
-    writing = writing.then(save).catch(report); // on a full disk, the block stays in memory
+    writing.run(save).catch(report); // on a full disk, the block stays in memory
   }
 
   async function loadSaved(): Promise<void> {
@@ -168,7 +169,7 @@ export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex 
     async close() {
       isClosed = true;
       await catchingUp?.catch(() => {});
-      await writing;
+      await writing.idle();
     },
   };
 }

@@ -6,6 +6,7 @@
  */
 
 import { isAttestryError } from "@attestry/core";
+import { createKeyedLock } from "@attestry/core/lock";
 import { isSameAddress, newVersion, parseRules, type Rules } from "@attestry/core/register";
 import { backOff, pause, retry } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -25,7 +26,7 @@ const longestWait = 3000;
 const longestPause = 60_000;
 
 export function createRuleRenewals(context: RegisterContext, logger: Logger): RuleRenewals {
-  const running = new Map<string, Promise<void>>();
+  const lock = createKeyedLock();
   const stopping = new AbortController();
   const { signal } = stopping;
 
@@ -44,14 +45,12 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
   return {
     async renew(register) {
       const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
-      const before = running.get(register) ?? Promise.resolve();
-      const run = before.then(() => renewWithRetries(register, answer));
-      running.set(register, run);
+      const run = lock.run([register], () => renewWithRetries(register, answer));
       await Promise.race([run, answered, pause(longestWait, { ref: false })]);
     },
     async close() {
       stopping.abort();
-      await Promise.all(running.values());
+      await lock.runAlone(() => {}); // waits for the changes that are running
     },
   };
 }
