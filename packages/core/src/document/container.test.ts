@@ -36,6 +36,8 @@ test("documents are paired with their proofs, also in an archive in a mail", asy
 test("an archive that programs could read differently, or that exceeds a limit, is refused", async () => {
   const one = [["deed.pdf", "Price: 250,000; or 1"]] as const;
   const zip = testZip(one);
+  const directory = zip.lastIndexOf("PK\x01\x02");
+  const zip64Locator = Buffer.from("PK\x06\x07".padEnd(20, "\0"));
   const nested = (depth: number): Uint8Array => (depth === 1 ? zip : testZip([["in.zip", nested(depth - 1)]]));
   assert.equal((await listContents("a.zip", nested(3))).length, 1);
   for (const [reason, bytes] of [
@@ -43,9 +45,16 @@ test("an archive that programs could read differently, or that exceeds a limit, 
     ["damaged", testZip(one, (length) => length + 1)],
     ["damaged", testZip([...one, ...one])],
     ["damaged", zip.with(30, 0x78)], // another name in the local header
+    ["damaged", zip.with(0, 0)], // no local header
+    ["damaged", zip.with(8, 0)], // another compression method in the local header
+    ["damaged", zip.with(18, 1)], // another length in the local header
+    ["damaged", zip.with(8, 0).with(directory + 10, 0)], // not compressed, but with two different lengths
+    ["damaged", zip.with(directory, 0)], // no directory
     ["damaged", zip.with(-12, 0)], // a file beyond the count
     ["damaged", zip.subarray(0, -1)],
-    ["unsupported", zip.with(zip.lastIndexOf("PK\x01\x02") + 8, 1)],
+    ["unsupported", zip.with(directory + 8, 1)], // encrypted
+    ["unsupported", zip.with(directory + 10, 12)], // bzip2
+    ["unsupported", Buffer.concat([zip.subarray(0, -22), zip64Locator, zip.subarray(-22)])],
     ["limit", nested(4)],
     ["limit", testZip(one, () => 2 ** 28 + 1)],
     ["limit", testZip(Array.from({ length: 1001 }, (_, at) => [`${at}`, ""] as const))],

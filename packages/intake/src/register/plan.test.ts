@@ -154,6 +154,11 @@ test("a file that cannot be imported gets an error that names its type and what 
     archive.writeUint32LE(size, archive.lastIndexOf("PK\x01\x02") + 24);
     return archive;
   };
+  const withDirectoryByte = (at: number, value: number): Uint8Array => {
+    const archive = Buffer.from(zip("a.csv"));
+    return archive.with(archive.lastIndexOf("PK\x01\x02") + at, value);
+  };
+  const emptyFiles = Array.from({ length: 10_001 }, (_, at) => [`${at}`, new Uint8Array()] as const);
   const farCell = (xml: Uint8Array): Uint8Array =>
     strToU8(strFromU8(xml).replace("</sheetData>", '<row r="1000000"><c r="XFD1000000"><v>1</v></c></row>$&'));
   const formula = (xml: Uint8Array): Uint8Array => strToU8(strFromU8(xml).replace("<v>4712</v>", "<f>A5+1</f><v />"));
@@ -179,6 +184,9 @@ test("a file that cannot be imported gets an error that names its type and what 
     [sample("owners.xlsx").subarray(0, 3000), /truncated or damaged/],
     [edited("shapefile.zip", { "parcels.shp": (shp) => shp.subarray(0, -9) }), /4 shapes, and its \.dbf file 5 rows/],
     [edited("owners.xlsx", { "xl/worksheets/sheet2.xml": formula }), /formula in A6 has no result/],
+    [withDirectoryByte(8, 1), /has a password/],
+    [withDirectoryByte(10, 12), /unusual compression/],
+    [zipSync(Object.fromEntries(emptyFiles), { level: 0 }), /more than 10,000 files/],
     [claiming(6e8, 0), /unpacks to more than 500 MB/],
     [claiming(70, 9), /truncated or damaged/],
     [edited("owners.xlsx", { "xl/worksheets/sheet2.xml": farCell }), /more than 50 million cells/],
