@@ -150,8 +150,8 @@ export function openDevice(options: DeviceOptions): Device {
     const time = Math.max(0, Math.round(clock.now()));
     // After a power cut, a path may be in the spool although its file was never created.
     const taken = new Set(spool.list().map((one) => one.path));
-    const kept = path === undefined ? freePath(folder, `${name}-${compactTime(time)}`, extension, taken) : undefined;
-    const content = path ?? (kept as string);
+    const ownPath = path === undefined ? freePath(folder, `${name}-${compactTime(time)}`, extension, taken) : undefined;
+    const content = path ?? (ownPath as string);
     const file = source.name ?? fileNameOf(content);
     const subject = path === undefined ? file : encodeFileSubject({ device: name, file, version });
     makeFolder(dirname(proofPathOf(folder, file, version)));
@@ -159,11 +159,11 @@ export function openDevice(options: DeviceOptions): Device {
     latest = { subject, before };
     const described = { path: content, subject, contentType };
     const recording = { ...described, id: spool.begin(described) };
-    if (kept !== undefined) await (await open(kept, "wx")).close(); // after the spool entry, or a power cut would orphan it
+    if (ownPath !== undefined) await (await open(ownPath, "wx")).close(); // after the spool entry, or a power cut would orphan it
     const { makeRoom } = options;
     const settings: RecorderOptions = {
       ...{ spool, recording, segment, identity, after, clock, makeRoom, onHead, onMark },
-      keeps: kept !== undefined,
+      writesContent: ownPath !== undefined,
     };
     const { unit } = segment;
     return openRecorder(settings, {

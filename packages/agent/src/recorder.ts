@@ -35,7 +35,7 @@ export interface RecorderOptions {
   readonly spool: Spool;
   readonly recording: Omit<Spooled, "statement" | "hasEnded">;
   /** Whether the content is written to the recording's path; otherwise the file exists already. */
-  readonly keeps: boolean;
+  readonly writesContent: boolean;
   readonly segment: SegmentSize;
   identity(): Identity;
   /** The checkpoint that the start quotes. */
@@ -81,7 +81,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   const isNew = "kind" in resumeFrom;
   const { marks, running } = isNew ? { marks: [], running: createHash("sha256") } : resumeFrom;
   const { spool, recording, clock, segment, identity } = options;
-  const content = options.keeps ? await open(recording.path, "r+") : undefined;
+  const content = options.writesContent ? await open(recording.path, "r+") : undefined;
   const frontier = createFrontier();
   for (const mark of marks) frontier.append(leafHash(encodeMark(mark)));
   const last = marks.at(-1);
@@ -104,7 +104,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   };
   /** A file of any length fits one recording: its segments get longer towards the end. */
   const scale = (): number => {
-    if (options.keeps) return 1;
+    if (options.writesContent) return 1;
     return maxMarks - frontier.size < fullAt ? Number.POSITIVE_INFINITY : 2 ** Math.floor(frontier.size / 10_000);
   };
   const cutter = createCutter(segment, running, { offset, from }, add, scale);
@@ -118,7 +118,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   /** Whether the content has its own timestamps. If so, the clock is ignored, however slowly the content is read. */
   let isSelfTimed = false;
   /** Only a live source has gaps: a pause while a file is read or copied is not a gap in the recording. */
-  const isLive = options.keeps || segment.unit === "seconds";
+  const isLive = options.writesContent || segment.unit === "seconds";
 
   let signing: Promise<void> | undefined;
   let failure: unknown;
@@ -190,7 +190,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
     async write(piece) {
       if (failure !== undefined) throw failure;
       const now = elapsed();
-      isSelfTimed ||= piece.at !== undefined && !options.keeps;
+      isSelfTimed ||= piece.at !== undefined && !options.writesContent;
       const at = piece.at ?? Math.max(now, piece.notBefore ?? 0);
       if (!(await writePiece(piece.bytes))) {
         if (fullSince === undefined) cutter.end(at);

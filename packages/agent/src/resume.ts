@@ -40,7 +40,7 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   const recording = { id, path, subject, contentType };
   const makeRoom = async (): Promise<boolean> => false;
   const parts = { spool, recording, segment, identity, after, clock };
-  const settings = { ...parts, makeRoom, onHead, onMark: () => {}, keeps: false };
+  const settings = { ...parts, makeRoom, onHead, onMark: () => {}, writesContent: false };
   const recorder = await openRecorder(settings, resumeFrom);
   recorder.gap("interrupted", Math.max(from, clock.now() - start.time));
   for await (const bytes of createReadStream(path, { start: offset, highWaterMark: 1024 * 1024 }))

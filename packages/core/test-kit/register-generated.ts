@@ -14,7 +14,7 @@ export interface Move {
   readonly who: readonly [number, number, number];
   readonly share: readonly [number, number];
   readonly record: number;
-  /** 0: only the applicant signs; otherwise also an officer, and everybody who is asked, except one in some cases. */
+  /** 0: only the applicant signs. Otherwise the officials and all who are asked sign too; with 1 and 5, one refuses. */
   readonly signing: number;
   readonly days: number;
 }

@@ -20,7 +20,7 @@ export function nameOf(id: Party): string {
   return nameById.get(id) ?? id;
 }
 
-/** "A, B" */
+/** Splits a list such as "A, B". */
 export function names(text = ""): string[] {
   return text.split(", ").filter((name) => name !== "");
 }

@@ -12,7 +12,7 @@ const plan = (kind: string, nodes: number, regions: number) =>
 
 test("QBFT: whether the network survives the loss of a node and of a region", () => {
   // Validators, regions, and whether the network survives the loss of its largest region.
-  for (const [nodes, regions, goesOn] of [
+  for (const [nodes, regions, survives] of [
     [4, 3, false],
     [4, 4, true],
     [6, 3, true],
@@ -20,7 +20,7 @@ test("QBFT: whether the network survives the loss of a node and of a region", ()
     [9, 3, true],
     [8, 2, false],
   ] as const) {
-    assert.equal(assessPlan(plan("quorum", nodes, regions)).survivesRegion, goesOn, `${nodes} in ${regions}`);
+    assert.equal(assessPlan(plan("quorum", nodes, regions)).survivesRegion, survives, `${nodes} in ${regions}`);
   }
   assert.match(assessPlan(plan("quorum", 4, 3)).warning ?? "", /6 nodes in 3 regions/);
   assert.match(assessPlan(plan("quorum", 4, 2)).warning ?? "", /6 nodes in 3 regions/);

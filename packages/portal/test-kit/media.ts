@@ -143,8 +143,8 @@ function uint(value: number): Uint8Array {
 }
 
 /**
- * Fragmented MP4 as `attestry record` writes it of a camera's stream, by ffmpeg: what a player needs first, and then
- * each second. Undefined if there is no ffmpeg.
+ * Uses ffmpeg to make fragmented MP4, like a recording of a camera's stream: the initialization segment, then one
+ * fragment for each second. Undefined if there is no ffmpeg.
  */
 export function encodeFragments(
   seconds: number,

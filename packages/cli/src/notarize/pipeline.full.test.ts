@@ -157,10 +157,10 @@ test("statements are the same whether signed in threads or not", async (t) => {
       const byExtension = files.slice(0, count).map((_, at) => (at % 2 === 0 ? "application/pdf" : undefined));
       assert.deepEqual(types, "contentType" in options ? byExtension.map(() => "text/plain") : byExtension);
       for (const [at, bytes] of stated.entries()) {
-        const { issuer, subject, digest, after: quoted, relation: stands, ...one } = parseStatement(bytes);
+        const { issuer, subject, digest, after: quoted, relation: signedRelation, ...one } = parseStatement(bytes);
         assert.equal(encodeHex(digest), createHash("sha256").update(`content of ${files[at]}`).digest("hex"));
         assert.deepEqual([issuer, quoted], [identity.issuer, after]);
-        assert.deepEqual(stands, "relation" in options ? relation : undefined);
+        assert.deepEqual(signedRelation, "relation" in options ? relation : undefined);
         assert.equal(subject.startsWith("subject" in options ? "case 7" : "ni:///sha-256;"), true);
         assert.equal(await verifySignature(signer.publicKey, one.toBeSigned, one.signature), true);
       }

@@ -21,11 +21,11 @@ export async function listClasses(options: VaultOptions, output: Output): Promis
 
 function showClasses(classes: readonly RecordClass[], output: Output): ExitCode {
   output.value({ recordClasses: classes });
-  for (const { name, retention } of classes) output.line(`${plain(name).padEnd(20)} ${keeping(retention)}`);
+  for (const { name, retention } of classes) output.line(`${plain(name).padEnd(20)} ${describeRetention(retention)}`);
   return 0;
 }
 
-function keeping(retention: number | "forever"): string {
+function describeRetention(retention: number | "forever"): string {
   if (retention === "forever") return "keeps forever";
   if (retention === 0) return "no minimum retention";
   const days = retention / 86_400;

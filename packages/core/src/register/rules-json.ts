@@ -34,7 +34,7 @@ export function asObject(value: unknown, jsonPath: string, members: readonly str
   return object;
 }
 
-/** An object whose members have names that the file gives. */
+/** An object whose member names are chosen by the rule file's author, such as the names of steps. */
 export function asTable<T>(
   value: unknown,
   jsonPath: string,

@@ -9,7 +9,7 @@ export interface Successor {
   readonly holders?: readonly Holder[] | undefined;
   readonly parcels?: readonly Parcel[] | undefined;
   readonly fields?: readonly Field[] | undefined;
-  /** Ids of entries that their holders release there. */
+  /** Ids of entries, such as mortgages, that do not carry over to this successor because their holders release it. */
   readonly released?: readonly string[] | undefined;
 }
 

@@ -89,13 +89,13 @@ function opensslAccepts(token: Uint8Array, roots: readonly Uint8Array[]): boolea
   }
 }
 
-type Options = Partial<CheckTimeStampOptions> & { readonly opensslToo?: false };
+type Options = Partial<CheckTimeStampOptions> & { readonly askOpenssl?: false };
 
-async function accepts(parts: Partial<Parts> = {}, { opensslToo, ...options }: Options = {}): Promise<TimeStamp> {
+async function accepts(parts: Partial<Parts> = {}, { askOpenssl, ...options }: Options = {}): Promise<TimeStamp> {
   const token = await makeToken({ authority, ...parts });
   const roots = options.roots ?? [root.der];
   const stamp = await checkTimeStamp({ token, imprint, roots, ...options });
-  if (opensslToo !== false) assert.notEqual(opensslAccepts(token, roots), false, "openssl refuses it");
+  if (askOpenssl !== false) assert.notEqual(opensslAccepts(token, roots), false, "openssl refuses it");
   return stamp;
 }
 
@@ -106,16 +106,16 @@ function isFault(error: unknown, reason: TimeStampFault | "malformed"): true {
   return true;
 }
 
-/** `opensslToo: false` where openssl is less strict. */
+/** `askOpenssl: false` where openssl is less strict. */
 async function refuses(
   reason: TimeStampFault | "malformed",
   parts: Partial<Parts> = {},
-  { opensslToo, ...options }: Options = {},
+  { askOpenssl, ...options }: Options = {},
 ): Promise<void> {
   const token = await makeToken({ authority, ...parts });
   const roots = options.roots ?? [root.der];
   await assert.rejects(checkTimeStamp({ token, imprint, roots, ...options }), (error) => isFault(error, reason));
-  if (opensslToo !== false) assert.notEqual(opensslAccepts(token, roots), true, "openssl accepts it");
+  if (askOpenssl !== false) assert.notEqual(opensslAccepts(token, roots), true, "openssl accepts it");
 }
 
 test("a valid token gives its time, the authority's name, its policy and serial number", async () => {
@@ -147,12 +147,12 @@ test("times and accuracies are refused unless they are in canonical form", async
     "20260601120000.Z",
     "202606011200Z",
   ])
-    await refuses("malformed", { time }, { opensslToo: false });
+    await refuses("malformed", { time }, { askOpenssl: false });
   for (const time of ["20260631120000Z", "20260601240000Z", "20260601120060Z", "20260601120000,5Z"])
-    await refuses("malformed", { time }, { opensslToo: false });
+    await refuses("malformed", { time }, { askOpenssl: false });
   for (const micros of [[0], [3, 0xe8], [0, 5], [0x80], [], [0, 0, 1]]) {
     const accuracy = derSequence(derElement(0x81, Uint8Array.from(micros)));
-    await refuses("malformed", { infoRest: [accuracy] }, { opensslToo: false });
+    await refuses("malformed", { infoRest: [accuracy] }, { askOpenssl: false });
   }
 });
 
@@ -168,31 +168,31 @@ test("the nonce that was sent must come back", async () => {
   const infoRest = [derInteger(0xcafe)];
   await accepts({ infoRest }, { nonce: Uint8Array.of(0, 0xca, 0xfe) });
   await accepts({ infoRest });
-  await refuses("nonce", { infoRest }, { nonce: Uint8Array.of(0xca, 0xff), opensslToo: false });
-  await refuses("nonce", {}, { nonce: Uint8Array.of(0), opensslToo: false });
+  await refuses("nonce", { infoRest }, { nonce: Uint8Array.of(0xca, 0xff), askOpenssl: false });
+  await refuses("nonce", {}, { nonce: Uint8Array.of(0), askOpenssl: false });
 });
 
 test("a stamp later than the given upper bound is refused", async () => {
   await accepts({}, { at: stampedAt });
-  await refuses("time", {}, { at: stampedAt - 1, opensslToo: false });
-  await refuses("time", {}, { at: Number.NaN, opensslToo: false });
+  await refuses("time", {}, { at: stampedAt - 1, askOpenssl: false });
+  await refuses("time", {}, { at: Number.NaN, askOpenssl: false });
 });
 
 test("the chain must have been valid at the stamp's time, whatever came after", async () => {
   const [start, end] = [noon("2026-05-01"), noon("2026-06-01")];
   const short = await issueAuthority({ by: root, notBefore: start, notAfter: end });
-  await accepts({ authority: short, time: "20260520120000Z" }, { opensslToo: false });
-  await accepts({ authority: short }, { opensslToo: false }); // openssl leaves the last second out
-  await accepts({ authority: short, time: "20260501120000Z" }, { opensslToo: false });
-  await refuses("expired", { authority: short, time: "20260601120001Z" }, { opensslToo: false });
-  await refuses("not_yet_valid", { authority: short, time: "20260501115959Z" }, { opensslToo: false });
+  await accepts({ authority: short, time: "20260520120000Z" }, { askOpenssl: false });
+  await accepts({ authority: short }, { askOpenssl: false }); // openssl leaves the last second out
+  await accepts({ authority: short, time: "20260501120000Z" }, { askOpenssl: false });
+  await refuses("expired", { authority: short, time: "20260601120001Z" }, { askOpenssl: false });
+  await refuses("not_yet_valid", { authority: short, time: "20260501115959Z" }, { askOpenssl: false });
   const shortRoot = await issue({ subject: "CN=Short", ca: {}, notBefore: start, notAfter: end });
   const under = await issueAuthority({ by: shortRoot });
-  await accepts({ authority: under }, { roots: [shortRoot.der], opensslToo: false });
+  await accepts({ authority: under }, { roots: [shortRoot.der], askOpenssl: false });
   await refuses(
     "expired",
     { authority: under, time: "20260602120000Z" },
-    { roots: [shortRoot.der], opensslToo: false },
+    { roots: [shortRoot.der], askOpenssl: false },
   );
 });
 
@@ -208,7 +208,7 @@ test("the certificate's extended key usage must be critical and allow only time 
     await refuses("purpose", { authority: await issueAuthority({ by: root, extensions }) });
   for (const second of [purpose.documentSigning, purpose.timeStamping]) {
     const extensions = [purposes(true, purpose.timeStamping, second)];
-    await refuses("purpose", { authority: await issueAuthority({ by: root, extensions }) }, { opensslToo: false });
+    await refuses("purpose", { authority: await issueAuthority({ by: root, extensions }) }, { askOpenssl: false });
   }
 });
 
@@ -256,7 +256,7 @@ test("the chain must lead to a trusted root, through CAs that may issue it", asy
   await refuses("untrusted_root", {}, { roots: [stranger.der] });
   await refuses("bad_signature", {}, { roots: [namesake.der] });
   await accepts({}, { roots: [stranger.der, namesake.der, root.der] });
-  await accepts({}, { roots: [authority.der], opensslToo: false }); // openssl wants -partial_chain
+  await accepts({}, { roots: [authority.der], askOpenssl: false }); // openssl wants -partial_chain
   const notCa = await issue({ subject: "CN=Clerk", by: root, usage: KeyUsageFlags.keyCertSign });
   await refuses("not_a_ca", await below(notCa));
   const noSigning = await issue({ subject: "CN=Clerk", by: root, ca: {}, usage: KeyUsageFlags.digitalSignature });
@@ -314,14 +314,14 @@ test("certificates come in any order, with or without the root, and with other p
   const cross = await issue({ subject: "CN=Between", keys: between.keys, by: newRoot, ca: {} });
   const certificates = [leaf.der, between.der, cross.der, root.der, newRoot.der];
   for (const trusted of [root, newRoot])
-    await accepts({ authority: leaf, certificates }, { roots: [trusted.der], opensslToo: false }); // openssl tries one way
+    await accepts({ authority: leaf, certificates }, { roots: [trusted.der], askOpenssl: false }); // openssl tries one way
 });
 
 test("a certificate with no chain to a root is refused, even if it is not needed", async () => {
   const stranger = await issue({ subject: "CN=Stranger", ca: {} });
   const adrift = await issue({ subject: "CN=Adrift", by: stranger });
   const certificates = [authority.der, adrift.der];
-  await refuses("stray_certificate", { certificates }, { opensslToo: false });
+  await refuses("stray_certificate", { certificates }, { askOpenssl: false });
   await accepts({ certificates }, { roots: [root.der, stranger.der] });
   await accepts({ certificates: [...certificates, stranger.der] });
 });
@@ -340,10 +340,10 @@ test("the signer's certificate must be included, and may be named by its key", a
   await refuses("signer", { certificates: [other.der] });
   await refuses("signer", { certificates: [] });
   const keyId = new Uint8Array(parseSubjectKeyId(authority.der));
-  await accepts({ signerVersion: 3, signerId: derElement(0x80, keyId) }, { opensslToo: false }); // openssl's PKCS #7 lacks it
+  await accepts({ signerVersion: 3, signerId: derElement(0x80, keyId) }, { askOpenssl: false }); // openssl's PKCS #7 lacks it
   await refuses("signer", { signerVersion: 3, signerId: derElement(0x80, keyId.toReversed()) });
   await refuses("malformed", { signerVersion: 1, signerId: derElement(0x80, keyId) });
-  await refuses("malformed", { signerVersion: 3 }, { opensslToo: false });
+  await refuses("malformed", { signerVersion: 3 }, { askOpenssl: false });
 });
 
 /** The subject key identifier is there in the certificates of these tests: 04 14 after its object identifier. */
@@ -365,28 +365,28 @@ test("SHA-1 is refused wherever security depends on it", async () => {
   await refuses(
     "weak_algorithm",
     { signatureAlgorithm: derSequence(derOid("1.2.840.10045.4.1")) },
-    { opensslToo: false },
+    { askOpenssl: false },
   );
   const v2 = derSequence(sha1, derOctets(digestOf("SHA-1", authority.der)));
   const attributes = { [attributeType.signingCertificateV2]: signingCertificate(v2) };
-  await refuses("weak_algorithm", { attributes }, { opensslToo: false });
+  await refuses("weak_algorithm", { attributes }, { askOpenssl: false });
   const old = await issue({ subject: "CN=Old", kind: "P-256 with SHA-1", ca: {} });
   await refuses(
     "weak_algorithm",
     { authority: await issueAuthority({ by: old }) },
-    { roots: [old.der], opensslToo: false },
+    { roots: [old.der], askOpenssl: false },
   );
 });
 
 test("unknown digests and signature algorithms are refused, and so are mismatched ones", async () => {
   await refuses("unsupported_algorithm", { digestAlgorithm: derSequence(derOid("1.2.3")) });
   const unknownImprint = derSequence(derSequence(derOid("1.2.3")), derOctets(imprint.digest));
-  await refuses("unsupported_algorithm", { imprint: unknownImprint }, { opensslToo: false });
-  await refuses("unsupported_algorithm", { signatureAlgorithm: derSequence(derOid("1.2.3")) }, { opensslToo: false });
+  await refuses("unsupported_algorithm", { imprint: unknownImprint }, { askOpenssl: false });
+  await refuses("unsupported_algorithm", { signatureAlgorithm: derSequence(derOid("1.2.3")) }, { askOpenssl: false });
   const ecdsaWithSha384 = derSequence(derOid("1.2.840.10045.4.3.3"));
-  await refuses("unsupported_algorithm", { signatureAlgorithm: ecdsaWithSha384 }, { opensslToo: false });
+  await refuses("unsupported_algorithm", { signatureAlgorithm: ecdsaWithSha384 }, { askOpenssl: false });
   const edwards = await issueAuthority({ by: root, kind: "Ed25519" });
-  await refuses("unsupported_algorithm", { authority: edwards }, { opensslToo: false });
+  await refuses("unsupported_algorithm", { authority: edwards }, { askOpenssl: false });
 });
 
 test("authorities sign with ECDSA and RSA of every usual kind", async () => {
@@ -400,14 +400,14 @@ test("authorities sign with ECDSA and RSA of every usual kind", async () => {
   await refuses(
     "unsupported_algorithm",
     { authority: certified, signatureAlgorithm: rsaPkcs1["SHA-512"] },
-    { opensslToo: false },
+    { askOpenssl: false },
   );
   const pss = await issueAuthority({ by: root, kind: "RSA-PSS with SHA-256" });
   const issuedWithPss = await issue({ subject: "CN=A", kind: "RSA-PSS with SHA-256", ca: {} });
   const { signatureAlgorithm } = parseCertificate(issuedWithPss.der).raw;
-  await accepts({ authority: pss, signatureAlgorithm }, { opensslToo: false });
+  await accepts({ authority: pss, signatureAlgorithm }, { askOpenssl: false });
   const small = await issueAuthority({ by: root, kind: "RSA 1024" });
-  await refuses("weak_algorithm", { authority: small }, { opensslToo: false });
+  await refuses("weak_algorithm", { authority: small }, { askOpenssl: false });
 });
 
 test("the signature must be the authority's own, over attributes that name this content", async () => {
@@ -416,23 +416,23 @@ test("the signature must be the authority's own, over attributes that name this 
   for (const value of [null, derOctets(new Uint8Array(32)), derOctets(new Uint8Array()), derOid("1.2.3")])
     await refuses("message_digest", { attributes: { [messageDigest]: value } });
   for (const value of [null, derOid("1.2.840.113549.1.7.1")])
-    await refuses("message_digest", { attributes: { [contentType]: value } }, { opensslToo: false });
-  await refuses("malformed", { attributes: { [contentType]: derInteger(1) } }, { opensslToo: false });
+    await refuses("message_digest", { attributes: { [contentType]: value } }, { askOpenssl: false });
+  await refuses("malformed", { attributes: { [contentType]: derInteger(1) } }, { askOpenssl: false });
   await refuses("malformed", { infoType: "1.2.840.113549.1.7.1" });
 });
 
 test("signed attributes are a sorted set without repetitions, each with one value; others may be there", async () => {
   const signingTime = { "1.2.840.113549.1.9.5": derElement(0x17, encodeUtf8("260601120000Z")) };
   await accepts({ attributes: signingTime });
-  await refuses("malformed", { arrange: (attributes) => derSorted(attributes).toReversed() }, { opensslToo: false });
-  await refuses("malformed", { arrange: (attributes) => twice(derSorted(attributes)) }, { opensslToo: false });
+  await refuses("malformed", { arrange: (attributes) => derSorted(attributes).toReversed() }, { askOpenssl: false });
+  await refuses("malformed", { arrange: (attributes) => twice(derSorted(attributes)) }, { askOpenssl: false });
   const again = derSequence(derOid(attributeType.messageDigest), derSet(derOctets(new Uint8Array(32))));
-  await refuses("malformed", { arrange: (made) => derSorted([again, ...made]) }, { opensslToo: false });
+  await refuses("malformed", { arrange: (made) => derSorted([again, ...made]) }, { askOpenssl: false });
   const values = [derOctets(new Uint8Array(32)), derOctets(new Uint8Array(32).fill(1))];
   const two = derSequence(derOid(attributeType.messageDigest), derSet(...values));
   const arrange = (attributes: readonly Uint8Array[]) =>
     derSorted([two, ...attributes.filter((one) => one[4] !== 9 || one[12] !== 4)]);
-  await refuses("malformed", { attributes: { [attributeType.messageDigest]: null }, arrange }, { opensslToo: false });
+  await refuses("malformed", { attributes: { [attributeType.messageDigest]: null }, arrange }, { askOpenssl: false });
 });
 
 const derSorted = (elements: readonly Uint8Array[]): Uint8Array[] => elements.toSorted(Buffer.compare);
@@ -443,17 +443,17 @@ test("unsigned parts that no check needs are ignored", async () => {
   await accepts({ unsigned: derContext(1, derSequence(derOid("1.2.3"), derSet(derInteger(1)))) });
   await accepts({ revocation: derContext(1) });
   await accepts({ version: 1 });
-  await refuses("malformed", { version: 2 }, { opensslToo: false });
-  await refuses("malformed", { digestAlgorithms: encodeDigestAlgorithm("SHA-512") }, { opensslToo: false });
+  await refuses("malformed", { version: 2 }, { askOpenssl: false });
+  await refuses("malformed", { digestAlgorithms: encodeDigestAlgorithm("SHA-512") }, { askOpenssl: false });
   const certificates = [authority.der, ...Array.from({ length: 16 }, () => root.der)];
   await accepts({ certificates: certificates.slice(1).with(0, authority.der) });
-  await refuses("malformed", { certificates }, { opensslToo: false });
+  await refuses("malformed", { certificates }, { askOpenssl: false });
 });
 
 test("a time stamp of another version or with an unknown critical extension is refused", async () => {
   await refuses("malformed", { infoVersion: 2 });
-  await accepts({ infoRest: [infoExtension(false)] }, { opensslToo: false });
-  await refuses("critical_extension", { infoRest: [infoExtension(true)] }, { opensslToo: false });
+  await accepts({ infoRest: [infoExtension(false)] }, { askOpenssl: false });
+  await refuses("critical_extension", { infoRest: [infoExtension(true)] }, { askOpenssl: false });
   const extensions = [purposes(true, purpose.timeStamping), extension("1.2.3.4", true, Uint8Array.of(5, 0))];
   await refuses("critical_extension", { authority: await issueAuthority({ by: root, extensions }) });
 });
@@ -475,9 +475,9 @@ test("trailing data in a signed attribute is refused", async () => {
   ];
   await accepts({ attributes: { [attributeType.signingCertificateV2]: id(derSequence(derSequence(name), serial)) } });
   for (const value of crowded)
-    await refuses("malformed", { attributes: { [attributeType.signingCertificateV2]: value } }, { opensslToo: false });
+    await refuses("malformed", { attributes: { [attributeType.signingCertificateV2]: value } }, { askOpenssl: false });
   const attribute = derSequence(derOid("1.2.3"), derSet(hash), more);
-  await refuses("malformed", { arrange: (made) => derSorted([...made, attribute]) }, { opensslToo: false });
+  await refuses("malformed", { arrange: (made) => derSorted([...made, attribute]) }, { askOpenssl: false });
 });
 
 test("the ordering field is accepted whether it is true or false", async () => {
@@ -497,7 +497,7 @@ test("trailing data in a part of the time stamp is refused", async () => {
     { infoRest: [derContext(0, name, name)] },
     { infoRest: [derContext(1, derSequence(derOid("1.2.3"), derOctets(new Uint8Array()), more))] },
   ];
-  for (const parts of crowded) await refuses("malformed", parts, { opensslToo: false });
+  for (const parts of crowded) await refuses("malformed", parts, { askOpenssl: false });
 });
 
 test("the name that an authority gives itself must be one of its certificate's", async () => {
@@ -505,16 +505,16 @@ test("the name that an authority gives itself must be one of its certificate's",
   const common = (text: Uint8Array) => derElement(0xa4, derSequence(derSet(derSequence(derOid("2.5.4.3"), text))));
   await accepts(names(common(derElement(0x0c, encodeUtf8("Time")))));
   await accepts(names(common(derElement(0x13, encodeUtf8("Time")))));
-  await refuses("authority_name", names(common(derElement(0x0c, encodeUtf8("Tide")))), { opensslToo: false });
-  await refuses("authority_name", names(derElement(0x82, encodeUtf8("time.example"))), { opensslToo: false });
+  await refuses("authority_name", names(common(derElement(0x0c, encodeUtf8("Tide")))), { askOpenssl: false });
+  await refuses("authority_name", names(derElement(0x82, encodeUtf8("time.example"))), { askOpenssl: false });
   const crowded = derElement(0xa4, common(derElement(0x0c, encodeUtf8("Time"))).subarray(2), derInteger(1));
-  await refuses("malformed", names(crowded), { opensslToo: false });
+  await refuses("malformed", names(crowded), { askOpenssl: false });
   const named = await issueAuthority({ by: root, names: [{ type: "dns", value: "time.example" }] });
   await accepts({ authority: named, ...names(derElement(0x82, encodeUtf8("time.example"))) });
   await refuses(
     "authority_name",
     { authority: named, ...names(derElement(0x82, encodeUtf8("tide.example"))) },
-    { opensslToo: false },
+    { askOpenssl: false },
   );
 });
 
@@ -587,8 +587,8 @@ test("bytes that are not a token, and malformed roots, are each refused with the
     );
   });
   fc.assert(law, { numRuns: runs(500) });
-  await accepts({ infoRest: [derInteger(new Uint8Array(60_000).fill(1))] }, { opensslToo: false });
-  await refuses("malformed", { infoRest: [derInteger(new Uint8Array(65_000).fill(1))] }, { opensslToo: false });
+  await accepts({ infoRest: [derInteger(new Uint8Array(60_000).fill(1))] }, { askOpenssl: false });
+  await refuses("malformed", { infoRest: [derInteger(new Uint8Array(65_000).fill(1))] }, { askOpenssl: false });
   const token = await makeToken({ authority });
   const checking = checkTimeStamp({ token, imprint, roots: [Uint8Array.of(1)] });
   await assert.rejects(checking, (error) => isAttestryError(error) && error.code === "MALFORMED_CERTIFICATE");

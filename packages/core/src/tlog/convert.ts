@@ -29,8 +29,8 @@ export function toTlogProof(proofFile: Uint8Array): TlogProof {
 }
 
 /**
- * The proof file in `extra`, with the index, path and checkpoint of the other lines in its receipt. So a verdict is
- * about what other tools see, and cosignatures that they added count.
+ * Returns the proof file from `extra`, after writing the index, path and checkpoint of the other lines into its receipt.
+ * The verdict is therefore about the same data that other tools check, and cosignatures that they added count.
  * @throws MALFORMED_* when `extra` holds another application's data
  */
 export function fromTlogProof({ extra = new Uint8Array(), index, path, checkpoint }: TlogProof): Uint8Array {

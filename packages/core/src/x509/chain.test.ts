@@ -49,21 +49,21 @@ async function accepts(
   chain: readonly Issued[],
   roots: readonly Issued[],
   time: number = at,
-  { opensslToo = true } = {},
+  { askOpenssl = true } = {},
 ): Promise<void> {
   const { leaf, root, path } = await checkChain({ chain: der(chain), roots: der(roots), at: time });
   assert.deepEqual(leaf.der, chain[0]?.der);
   assert.ok(roots.some((trusted) => Buffer.compare(trusted.der, root.der) === 0));
   assert.equal(path[0], leaf);
   assert.equal(path.at(-1), root);
-  if (opensslToo) assert.notEqual(opensslAccepts(der(chain), der(roots), time), false, "openssl refuses it");
+  if (askOpenssl) assert.notEqual(opensslAccepts(der(chain), der(roots), time), false, "openssl refuses it");
 }
 
 async function refuses(
   chain: readonly Issued[],
   roots: readonly Issued[],
   reason: ChainFault,
-  { subject, time = at, opensslToo = true }: { subject?: string; time?: number; opensslToo?: boolean } = {},
+  { subject, time = at, askOpenssl = true }: { subject?: string; time?: number; askOpenssl?: boolean } = {},
 ): Promise<void> {
   await assert.rejects(checkChain({ chain: der(chain), roots: der(roots), at: time }), (error) => {
     assert.ok(isAttestryError(error), String(error));
@@ -72,7 +72,7 @@ async function refuses(
     if (subject !== undefined) assert.equal(error.data["subject"], subject);
     return true;
   });
-  if (opensslToo) assert.notEqual(opensslAccepts(der(chain), der(roots), time), true, "openssl accepts it");
+  if (askOpenssl) assert.notEqual(opensslAccepts(der(chain), der(roots), time), true, "openssl accepts it");
 }
 
 let root: Issued;
@@ -140,7 +140,7 @@ test("a CA does not vouch for certificates signed by a CA with the same name and
   for (const by of namesakes) {
     const certificate = await issue({ subject: "CN=Leaf", by });
     for (const other of namesakes) {
-      if (other !== by) await refuses([certificate], [other], "bad_signature", { opensslToo: false });
+      if (other !== by) await refuses([certificate], [other], "bad_signature", { askOpenssl: false });
     }
   }
 });
@@ -159,7 +159,7 @@ test("validity counts at the proven time, for each certificate, ends included", 
   ] as const) {
     await accepts(chain, roots, at);
     await accepts(chain, roots, start);
-    await accepts(chain, roots, end, { opensslToo: false }); // openssl counts the last second as past (§4.1.2.5 does not)
+    await accepts(chain, roots, end, { askOpenssl: false }); // openssl counts the last second as past (§4.1.2.5 does not)
     await refuses(chain, roots, "not_yet_valid", { subject, time: start - 1 });
     await refuses(chain, roots, "expired", { subject, time: end + 1 });
   }
@@ -202,9 +202,9 @@ test("a chain that is shuffled, has gaps or contains unrelated certificates is r
     [leaf, leaf, intermediate],
     [leaf, intermediate, intermediate],
   ]) {
-    await refuses(chain, [root], "unrelated", { opensslToo: false }); // openssl sorts, and drops what it has no use for
+    await refuses(chain, [root], "unrelated", { askOpenssl: false }); // openssl sorts, and drops what it has no use for
   }
-  await refuses([intermediate, leaf, root], [root], "unrelated", { opensslToo: false });
+  await refuses([intermediate, leaf, root], [root], "unrelated", { askOpenssl: false });
 });
 
 test("a trusted certificate ends the chain, wherever in it: an intermediate, or the leaf itself", async () => {
@@ -262,7 +262,7 @@ test("a chain has at most eight certificates", async () => {
   for (let i = 1; i <= 8; i++) chain.unshift(await issue({ subject: `CN=CA ${i}`, by: chain[0] as Issued, ca: {} }));
   const leafOf = (ca: Issued | undefined) => issue({ subject: "CN=Leaf", by: ca as Issued });
   await accepts([await leafOf(chain[1]), ...chain.slice(1, -1)], [root]);
-  await refuses([await leafOf(chain[0]), ...chain.slice(0, -1)], [root], "path_length", { opensslToo: false });
+  await refuses([await leafOf(chain[0]), ...chain.slice(0, -1)], [root], "path_length", { askOpenssl: false });
 });
 
 test("a leaf must be allowed to sign data, if its use is restricted at all", async () => {
@@ -272,9 +272,9 @@ test("a leaf must be allowed to sign data, if its use is restricted at all", asy
   await accepts([await leafWith(KeyUsageFlags.digitalSignature | KeyUsageFlags.keyAgreement)], [root]);
   await accepts([await leafWith(KeyUsageFlags.nonRepudiation)], [root]);
   for (const usage of [KeyUsageFlags.keyEncipherment, KeyUsageFlags.keyAgreement, KeyUsageFlags.keyCertSign]) {
-    await refuses([await leafWith(usage)], [root], "key_usage", { subject: "CN=Leaf", opensslToo: false });
+    await refuses([await leafWith(usage)], [root], "key_usage", { subject: "CN=Leaf", askOpenssl: false });
   }
-  await refuses([intermediate], [root], "key_usage", { subject: "CN=Intermediate", opensslToo: false });
+  await refuses([intermediate], [root], "key_usage", { subject: "CN=Intermediate", askOpenssl: false });
 });
 
 test("a leaf that names its purposes must name one of signing data", async () => {
@@ -283,7 +283,7 @@ test("a leaf that names its purposes must name one of signing data", async () =>
   const [serverAuth, documentSigning, any] = ["1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.36", "2.5.29.37.0"] as const;
   await accepts([await leafFor(documentSigning)], [root]);
   await accepts([await leafFor(serverAuth, any)], [root]);
-  await refuses([await leafFor(serverAuth)], [root], "key_usage", { opensslToo: false });
+  await refuses([await leafFor(serverAuth)], [root], "key_usage", { askOpenssl: false });
 });
 
 test("unknown extensions are refused anywhere in the chain if critical, and otherwise ignored", async () => {
@@ -353,7 +353,7 @@ test("a DNS name constraint applies to every way of naming a host, and crafted n
     const value = derSequence(derContext(part, ...list));
     return issue({ subject: "CN=CA", by: root, ca: {}, extensions: [extension("2.5.29.30", true, value)] });
   };
-  const ours = { opensslToo: false }; // OpenSSL treats URIs as another kind of name
+  const ours = { askOpenssl: false }; // OpenSSL treats URIs as another kind of name
   const [permits, excludes] = [await constrain(0, "kent.gov"), await constrain(1, "kent.gov")];
   for (const host of ["deeds.kent.gov", "deeds.kent.gov."]) {
     for (const options of [{ subject: `CN=${host}` }, uri(`https://${host}/`), dns(host)]) {
@@ -403,7 +403,7 @@ test("a leaf whose key type is not supported for statements is refused", async (
   for (const kind of ["RSA 1024", "P-521"] as const) {
     const other = await issue({ subject: "CN=Other", kind, by: root });
     assert.equal(parseCertificate(other.der).publicKey, undefined);
-    await refuses([other], [root], "unsupported_algorithm", { subject: "CN=Other", opensslToo: false });
+    await refuses([other], [root], "unsupported_algorithm", { subject: "CN=Other", askOpenssl: false });
   }
 });
 
@@ -455,5 +455,5 @@ test("a chain under an RSA root is reported as unsupported without WebCrypto", a
   const rsaRoot = await issue({ subject: "CN=RSA Root", kind: "RSA 2048", ca: {} });
   const issued = await issue({ subject: "CN=Registrar", by: rsaRoot });
   disableWebCrypto(t);
-  await refuses([issued], [rsaRoot], "unsupported_algorithm", { subject: "CN=RSA Root", opensslToo: false });
+  await refuses([issued], [rsaRoot], "unsupported_algorithm", { subject: "CN=RSA Root", askOpenssl: false });
 });

@@ -82,7 +82,7 @@ function namesOf({ raw, subjectAltNames }: Certificate): DerElement[] {
 }
 
 /**
- * The hosts that it names by URIs and by its common name. `certificateNames` accepts these as issuer names like its DNS
+ * The host names in a certificate's URIs and common name. `certificateNames` accepts these as issuer names like its DNS
  * names, so DNS name constraints apply to them too.
  */
 function hostsOf({ commonName = "", subjectAltNames }: Certificate): DerElement[] {

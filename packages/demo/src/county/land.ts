@@ -79,7 +79,7 @@ function oldRecord({ parcel, owner }: Title, lender: Person | undefined): OldRec
 
 async function makeHistory(office: Office, title: Title, at: number): Promise<void> {
   const price = 1000 * Math.round(title.parcel.area * (0.22 + 0.16 * chance(at, 1)));
-  const buyer = (turn: number): Person => resident(turn * parcels.length + at);
+  const buyer = (sale: number): Person => resident(sale * parcels.length + at);
   if (awaitingRegistrar.includes(title.parcel)) return sell(office, title, buyer(1), price);
   const fate = chance(at, 2);
   if (fate < 0.17) await sell(office, title, buyer(1), price);

@@ -2,7 +2,7 @@
 import type { RegisterClient } from "@attestry/core/client";
 import type { Gathered, GatheredRecord, RefusedRow } from "./records.ts";
 
-/** Records in one request, and how many characters of them. */
+/** The most records in one request, and the most characters that they may have together. */
 const batchLength = 2000;
 const batchSize = 4_000_000;
 
@@ -47,7 +47,7 @@ export function acceptedOf({ records }: Gathered, { refused }: Outcome): Gathere
   return records.filter(({ rows }) => !rows.some((row) => refusedRows.has(row)));
 }
 
-/** For a person to check: three records of each kind, from one row or several, with entries or without. */
+/** A sample for a person to check. It has up to three records of each kind: from one row or several, with or without entries. */
 export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
   const kinds = Map.groupBy(records, ({ rows, record }) => `${rows.length > 1} ${record.entries !== undefined}`);
   return [...kinds.values()].flatMap((some) => some.slice(0, 3)).sort((a, b) => (a.rows[0] ?? 0) - (b.rows[0] ?? 0));

@@ -42,13 +42,13 @@ export async function judgeByBlocks(voter: Voter, validator: string): Promise<st
   if (!validators.includes(validator)) {
     return "It is not a validator yet, or no longer. If its member is joining, run attestry network accept; if it has left, attestry network remove.";
   }
-  const turns = 2 * validators.length;
-  const first = (await voter.newest()) - turns + 1;
+  const recent = 2 * validators.length;
+  const first = (await voter.newest()) - recent + 1;
   // The node has not been a validator for long enough to be judged by its blocks.
   if (first < 1 || !(await voter.validators(first)).includes(validator)) return undefined;
-  const makers = await Promise.all(Array.from({ length: turns }, (_, at) => voter.makerOf(first + at)));
+  const makers = await Promise.all(Array.from({ length: recent }, (_, at) => voter.makerOf(first + at)));
   if (makers.includes(validator)) return undefined;
-  return `It made none of the last ${turns} blocks: its member can see why.`;
+  return `It made none of the last ${recent} blocks: its member can see why.`;
 }
 
 export async function observeNode(plan: Plan, url: string): Promise<Observation> {

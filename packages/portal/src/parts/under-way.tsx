@@ -12,7 +12,7 @@ export function UnderWay(): VNode {
       {isShown && <a href="/notarize">{words.underWay.count(count)}</a>}
       {/* Not each file: a screen reader would announce nothing else. */}
       <p class="usa-sr-only" role="status">
-        {isShown && words.underWay.goesOn}
+        {isShown && words.underWay.continues}
       </p>
     </div>
   );

@@ -64,7 +64,7 @@ export async function recordFolder(folder: string, recording: Recording): Promis
     // After a start every signed file is hashed again. New ones must not wait for that.
     const open = [...seen.values()].filter(({ isDone }) => !isDone).map((one) => ({ one, order: hasProof(one) }));
     for (const { one } of open.sort((a, b) => a.order - b.order)) {
-      const hasWorked = await take(one, recording).catch((error: unknown) => giveUp(one, error, recording));
+      const hasWorked = await take(one, recording).catch((error: unknown) => skipUnreadable(one, error, recording));
       if (hasWorked) report();
       if (stop.aborted || (hasWorked && performance.now() - began > interval)) break;
     }
@@ -117,7 +117,7 @@ const whyAgain = {
 } as const;
 
 /** One file that cannot be read must not stop the others. */
-function giveUp(seen: Seen, error: unknown, recording: Recording): boolean {
+function skipUnreadable(seen: Seen, error: unknown, recording: Recording): boolean {
   if (!isAttestryError(error) || (error.code !== "USAGE_FILE" && error.code !== "CONFLICT_FILE_CHANGED")) throw error;
   const isBusy = error.code === "CONFLICT_FILE_CHANGED" || !existsSync(seen.file.path); // retried at the next scan
   return isBusy || raise(seen, `${seen.file.name} is not signed: ${error.message}`, recording);

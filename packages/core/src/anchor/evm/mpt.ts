@@ -39,8 +39,8 @@ export function checkTrieProof({ root, key, proof }: TrieProof, code: ErrorCode)
       continue;
     }
     const { isLeaf, nibbles } = parseShortcut(items, code);
-    const goesOn = nibbles.every((nibble, i) => nibble === path[at + i]);
-    if (!goesOn || (isLeaf && at + nibbles.length !== path.length)) return nodes.finish(undefined);
+    const matchesPath = nibbles.every((nibble, i) => nibble === path[at + i]);
+    if (!matchesPath || (isLeaf && at + nibbles.length !== path.length)) return nodes.finish(undefined);
     if (isLeaf) return nodes.finish(asRlpBytes(items[1], "A leaf's value", code));
     at += nibbles.length;
     node = nodes.follow(items[1]);

@@ -95,7 +95,7 @@ function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
 
 /**
  * An entry has only the hash of its signer's key, and the key itself is in the entry's proof. So one proof is fetched
- * for each key, one at a time.
+ * for each key, one at a time, and none after a fetch has failed.
  */
 function createKeyFinder(log: ServedLog): (statement: Statement, index: number) => Promise<IssuerKey | undefined> {
   const keys = new Map<string, Promise<IssuerKey | undefined>>();

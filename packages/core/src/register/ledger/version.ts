@@ -17,11 +17,11 @@ type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
  * @param old undefined: the step opens the record
  * @param keeps as `LedgerChange.keeps`
  */
-export function nextVersion(old: Version | undefined, step: Hash, keeps: boolean): Version {
+export function nextVersion(old: Version | undefined, step: Hash, keepsApprovals: boolean): Version {
   const { version, made, steps } = old ?? { version: 0, made: nobody, steps: nobody };
   return {
     version: version + 1,
-    made: keeps ? made : step,
+    made: keepsApprovals ? made : step,
     steps: encodeHex(sha256(encodeWords([steps, step]))),
   };
 }

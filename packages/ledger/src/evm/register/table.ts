@@ -28,7 +28,7 @@ export interface Page {
 export const noPage: Page = { host: `0x${nobody}`, page: "" };
 
 const words = ["", "losers", "owner", "taker", "holder", "applicant", "order"];
-/** The bit of the first office. Lower bits are for the words of `needs` that the contract computes. */
+/** Offices are numbered from here. Lower numbers are for `words`: the approvers that the contract derives itself. */
 const firstOffice = 16;
 const most = { states: 15, kinds: 16, steps: 128, offices: 48, needs: 8, choices: 2 } as const;
 

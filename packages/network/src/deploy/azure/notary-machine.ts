@@ -1,4 +1,4 @@
-/** The notary machine's setup: fetches its secrets from its vault, and runs the notary. */
+/** The notary machine's setup: fetches its secrets from Azure Key Vault, and runs the notary. */
 import type { NotaryAccess } from "../deployment.ts";
 import { inFolder, json, publicFiles } from "../machines.ts";
 import { shellScript } from "../shell.ts";

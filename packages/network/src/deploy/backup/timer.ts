@@ -34,7 +34,7 @@ RequiresMountsFor=${backupFolder}
 Type=oneshot
 ExecStart=/bin/sh ${installed} --daily ${backupFolder}
 ExecStopPost=/bin/sh ${installed} --resume
-# Then the copy is given up and the node started, before another node has its turn.
+# After this time the copy is abandoned and the node is started again, before another node's backup begins.
 TimeoutStartSec=${copyMinutes * own.length}min
 `,
     "ledger-backup-resume.service": `[Unit]

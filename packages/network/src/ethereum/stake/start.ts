@@ -35,12 +35,12 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   }
   const urls = (await startNodes(geth, network)).map(({ url }) => url);
   const file = join(path, "beacon.json");
-  const goesOn = (await Promise.all(nodes.map(follows))).includes(true);
-  if (!goesOn) await Promise.all(nodes.map(({ folder }) => stopProcess(folder)));
+  const isChainAlive = (await Promise.all(nodes.map(follows))).includes(true);
+  if (!isChainAlive) await Promise.all(nodes.map(({ folder }) => stopProcess(folder)));
   const before = await Promise.all(nodes.map(({ folder }) => runningProcess(folder)));
   const running = await startAll(nodes.map(async (node, at) => before[at] ?? loadBeacon(home, node)));
   let warning: string | undefined;
-  if (!goesOn) {
+  if (!isChainAlive) {
     for (const { folder } of nodes) await rm(join(folder, "data"), { recursive: true, force: true });
     const { final, number, hash } = await findHead(urls);
     await writeJson(file, newChain(network, hash, (nodes.at(-1)?.validators[1] ?? 0) + 1));

@@ -22,7 +22,7 @@ export interface Contents {
   readonly statement: Statement;
   readonly leafHash: Uint8Array;
   readonly certificates: readonly CertificateContents[];
-  /** The receipt that the entry was registered with, or the most useful one. */
+  /** The proof's first receipt. */
   readonly receipt: ReceiptContents | undefined;
   readonly cosignatures: readonly CosignatureContents[];
   readonly anchors: readonly AnchorContents[];

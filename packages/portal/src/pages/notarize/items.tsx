@@ -25,8 +25,8 @@ export interface ItemsProps {
 export function Items({ words, view, session }: ItemsProps): VNode {
   const { items, trouble, decide, clear, abandon } = view;
   const registered = items.filter((item) => item.state === "registered");
-  const toKeep = registered.filter(({ keep }) => keep !== undefined);
-  const kept = toKeep.filter(({ keep }) => keep?.object !== undefined);
+  const toStore = registered.filter(({ keep }) => keep !== undefined);
+  const stored = toStore.filter(({ keep }) => keep?.object !== undefined);
   const unfinished = items.filter((item) => itemStatus(item) === "unfinished");
   const signedOut = unfinished.filter(isSignedOut);
   const undecided = items.filter((item) => itemStatus(item) === "undecided");
@@ -42,7 +42,7 @@ export function Items({ words, view, session }: ItemsProps): VNode {
       <div class="items__bar">
         <p role="status">
           <strong>{words.progress(registered.length, items.length)}</strong>
-          {toKeep.length > 0 && <> · {words.keep.progress(kept.length, toKeep.length)}</>}
+          {toStore.length > 0 && <> · {words.keep.progress(stored.length, toStore.length)}</>}
         </p>
         {registered.length > 0 && (
           <button type="button" class="usa-button" onClick={saveAll}>
@@ -52,8 +52,8 @@ export function Items({ words, view, session }: ItemsProps): VNode {
         <SaveAllSealed words={words.sealed} items={registered} />
         <progress
           aria-label={words.heading}
-          max={items.length + toKeep.length}
-          value={registered.length + kept.length}
+          max={items.length + toStore.length}
+          value={registered.length + stored.length}
         />
       </div>
       {trouble && (

@@ -193,24 +193,24 @@ async function send(
   const { digest, statement, recordClass } = keep;
   const done = (object: string): Promise<void> => note({ ...entry().keep, object });
   let upload = keep.upload;
-  const stands = upload === undefined ? undefined : await orNothing(vault.upload(upload));
-  if (upload !== undefined && stands === undefined) {
+  const progress = upload === undefined ? undefined : await orNothing(vault.upload(upload));
+  if (upload !== undefined && progress === undefined) {
     // The upload is gone: either it was committed and the response was lost, or it was cancelled.
     const object = await orNothing(vault.commit(upload, statement, purpose));
     if (object !== undefined) return done(object.id);
     upload = undefined;
   }
   if (upload === undefined) {
-    const kept = mayFind ? (await vault.find({ hash: digest, state: "whole" })).objects : [];
-    const same = kept.find(({ entryIndex }) => entryIndex === index);
+    const stored = mayFind ? (await vault.find({ hash: digest, state: "whole" })).objects : [];
+    const same = stored.find(({ entryIndex }) => entryIndex === index);
     if (same !== undefined) return done(same.id);
     const contentType = file.type === "" ? {} : { contentType: file.type };
     upload = await vault.beginUpload({ size: file.size, ...contentType, ...(recordClass && { recordClass }) });
     await note({ ...entry().keep, upload });
   }
-  let offset = stands?.offset ?? 0;
+  let offset = progress?.offset ?? 0;
   // Only a final part completes an upload, even an empty one.
-  for (let isWhole = stands?.hash !== undefined; !isWhole; isWhole = offset >= file.size) {
+  for (let isWhole = progress?.hash !== undefined; !isWhole; isWhole = offset >= file.size) {
     if (isClosed()) return;
     onItem(entry(), file.size === 0 ? 1 : offset / file.size);
     const piece = new Uint8Array(await file.slice(offset, offset + pieceLength).arrayBuffer());

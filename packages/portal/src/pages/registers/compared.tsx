@@ -54,7 +54,7 @@ export function afterwards({ record, others }: Preview): readonly RecordState[] 
   return opened.length === 0 ? [record] : opened;
 }
 
-/** Combines them into one record. */
+/** Combines several records into one, so that a split or a merge can be compared like a change of one record. */
 function together([first, ...more]: readonly RecordState[]): RecordState | undefined {
   if (first === undefined || more.length === 0) return first;
   const all = [first, ...more];

@@ -1,4 +1,4 @@
-/** The log's figures over the last hour, day or month: four plots with the same steps. */
+/** The log's figures over the last hour, day or month: four plots on the same time axis. */
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { notary } from "../../api.ts";

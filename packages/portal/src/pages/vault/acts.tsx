@@ -147,7 +147,7 @@ function ActForm({ context, object, name, choice, barred, act, confirm = false, 
             object={object}
             typed={typed}
             onErase={carryOut}
-            onKeep={() => setAsking(false)}
+            onCancel={() => setAsking(false)}
           />
         )}
       </div>

@@ -11,16 +11,16 @@ export interface ConfirmProps {
   readonly object: VaultObject;
   readonly typed: { readonly what: string; readonly purpose: string };
   onErase(): void;
-  onKeep(): void;
+  onCancel(): void;
 }
 
-export function Confirm({ words, object, typed, onErase, onKeep }: ConfirmProps): VNode {
+export function Confirm({ words, object, typed, onErase, onCancel }: ConfirmProps): VNode {
   const { confirm, order, purpose } = words.acts;
   const [isRead, setRead] = useState(false);
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
-    <dialog class="confirm" aria-labelledby="confirm-title" ref={dialog} onClose={onKeep}>
+    <dialog class="confirm" aria-labelledby="confirm-title" ref={dialog} onClose={onCancel}>
       <h2 id="confirm-title">{confirm.title}</h2>
       <p>{confirm.text}</p>
       <Rows
@@ -37,7 +37,7 @@ export function Confirm({ words, object, typed, onErase, onKeep }: ConfirmProps)
         </label>
       </p>
       <div class="confirm__buttons">
-        <button type="button" class="usa-button" autofocus onClick={onKeep}>
+        <button type="button" class="usa-button" autofocus onClick={onCancel}>
           {confirm.keep}
         </button>
         <button type="button" class="usa-button usa-button--secondary" disabled={!isRead} onClick={onErase}>

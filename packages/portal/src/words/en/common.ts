@@ -28,7 +28,7 @@ export const words = {
   underWay: {
     count: (files: number): string =>
       files === 1 ? "1 file is still being notarized" : `${files} files are still being notarized`,
-    goesOn: "Notarizing continues while you look at this page. Keep this tab open until it is done.",
+    continues: "Notarizing continues while you look at this page. Keep this tab open until it is done.",
   },
   problem: {
     unreachable: "The notary cannot be reached.",

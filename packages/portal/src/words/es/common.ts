@@ -30,7 +30,7 @@ export const words: typeof en = {
   underWay: {
     count: (files: number): string =>
       files === 1 ? "Queda 1 archivo por certificar" : `Quedan ${files} archivos por certificar`,
-    goesOn: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
+    continues: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
   problem: {
     unreachable: "No se puede contactar con el servicio.",

@@ -108,14 +108,14 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
       message,
     });
   } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > actionDelay) {
-    const [wanted, stands] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
-    const message = `Issuer ${issuer} is revoked as of ${stands} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
+    const [wanted, storedTime] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
+    const message = `Issuer ${issuer} is revoked as of ${storedTime} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
     found.push({
       record: "issuer",
       problem: "changed",
       at: { ...at, ...entryOf(expected.revoked?.by), field: "revoked" },
       expected: wanted ?? "",
-      found: stands ?? "",
+      found: storedTime ?? "",
       message,
     });
   } else if (expected.revoked === undefined && revoked !== undefined && parts.isWhole) {

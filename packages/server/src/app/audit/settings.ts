@@ -46,7 +46,7 @@ export interface SettingsAudit {
   readonly acts: readonly RecordedAction[];
 }
 
-/** Seconds in which a recorded action may not be carried out yet. */
+/** An action that was recorded less than this many seconds ago may still be in progress. */
 const underWay = 5;
 /** If administrators keep making changes, findings are reported after this many comparisons. */
 const maxRepeats = 20;

@@ -96,7 +96,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   const job: Job = { ...options, storage, older, evidence, damaged, ...lists };
   let keys: Pick<KeyWrapper, "unwrap"> | undefined;
   if (await repairOwnLog(job)) {
-    release(); // the notary that is opened now takes the lock
+    release(); // `repairFeatures` opens a notary, which takes the lock itself
     release = () => {};
     keys = await repairFeatures(job);
     release = take();
@@ -120,7 +120,7 @@ function checkFolder({ folder, keys }: DataFolder, database: string | undefined)
   throw new AttestryError("USAGE_FILE", message);
 }
 
-/** Runs one part, unless its files are damaged. What is too damaged for it does not stop the others. */
+/** Runs one part of the repair, unless its files are damaged. A part that fails on damaged data does not stop the others. */
 async function attempt<T>(job: Job, name: string, files: string[], part: () => Promise<T>): Promise<T | undefined> {
   const file = files.find((one) => job.damaged.has(one));
   try {
@@ -165,7 +165,7 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const { data, database, passphrase, storage, logger = pino({ level: "silent" }) } = job;
   await using opened = new AsyncDisposableStack();
   const notary = await attempt(job, "the notary", ["issuers.db"], async () => {
-    await (await openTables(storage, issuersSchema)).close(); // no notary opens without them
+    await (await openTables(storage, issuersSchema)).close(); // creates the issuers' tables if they are missing
     const given = { ...(database !== undefined && { database }), ...(passphrase !== undefined && { passphrase }) };
     return opened.adopt(await createNotary({ data, ...given, logger }), (one) => one.close());
   });

@@ -5,12 +5,13 @@ import type { Finding } from "../../log/audit/finding.ts";
 import type { RegisterStore } from "../store.ts";
 import { type CheckedRange, type CheckRange, createRangeCheck, type RecordRange, rangeLength } from "./records.ts";
 
-/** A request to a thread, and its answer. */
+/** A request to a thread. */
 export interface Asked {
   readonly id: number;
   readonly range: RecordRange;
 }
 
+/** A thread's answer to the request with this `id`. */
 export interface Answered {
   readonly id: number;
   readonly checked: CheckedRange;
@@ -35,7 +36,8 @@ export async function* checkRecords(
   threads: number = availableParallelism(),
 ): AsyncGenerator<Finding, number> {
   const ranges = rangesOf(store, registers);
-  const first: RecordRange[] = []; // up to the first range that does not end its register
+  // Threads start only once a register turns out to have more than one range. These are the ranges read until then.
+  const first: RecordRange[] = [];
   while (first.at(-1)?.to === undefined) {
     const next = await ranges.next();
     if (next.done === true) return yield* collect([createRangeCheck(store)], joined(first, ranges));

@@ -1,6 +1,7 @@
 /**
  * Finds the rows that nothing in the log accounts for. Every table has its rule here, so the type checker reports a new
- * table without one. A row that belongs to a doubtful item is left alone: the item itself is reported (`lacking.ts`).
+ * table without one. If an item does not match the log, its rows are left alone: the item itself is reported
+ * (`lacking.ts`).
  */
 import { encodeHex, encodeUtf8, equalBytes, isAttestryError, parseStatement, sha256 } from "@attestry/core";
 import {
@@ -210,7 +211,7 @@ function hasField(fields: RecordState["fields"], digest: Uint8Array): boolean {
   return fields.some((field) => field.digest === encodeHex(digest));
 }
 
-/** Whether it decrypts under its hash, and is found by its own value. Without the key it counts as intact. */
+/** Whether a stored value decrypts, matches its hash, and has the right search key. True if the key to decrypt is missing. */
 export function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTables["secrets"]): boolean {
   if (secrets === undefined) return true;
   try {

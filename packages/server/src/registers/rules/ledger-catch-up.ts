@@ -23,7 +23,7 @@ import { type Application, createApplication, hashOf } from "../state/applicatio
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 
 /**
- * Registers the ledger's newest steps that the register lacks, and reports the records of those that it cannot.
+ * Registers the ledger's newest steps that the register lacks, and reports each record whose step cannot be registered.
  * @throws UNAVAILABLE_LEDGER
  */
 export async function catchUpWithLedger(

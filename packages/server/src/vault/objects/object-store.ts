@@ -29,7 +29,7 @@ export interface ObjectStore {
    * connections.
    */
   readonly writesAtOnce: number;
-  /** Memory of `segmentLength` bytes that it can write fastest. Other memory works too. */
+  /** Allocates a buffer of `segmentLength` bytes of the kind that this driver writes fastest. Any other buffer works too. */
   readonly newMemory?: () => Uint8Array;
   /**
    * Writes one segment (1 to `segmentLength` bytes) of an object that is not whole yet; repeated with the same index,

@@ -24,7 +24,7 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
   };
   return (
     <section aria-labelledby="documents">
-      <h2 id="documents">{form.rule.instrument ? apply.documents : apply.documentsToo}</h2>
+      <h2 id="documents">{form.rule.instrument ? apply.documents : apply.optionalDocuments}</h2>
       <FileDrop label={apply.drop} action={apply.choose} hint={apply.dropHint} multiple compact onFiles={take} />
       <p role="status">{told}</p>
       <ul class="files">

@@ -17,7 +17,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
   const hasSay = Object.values(rules.steps).some(({ needs }) => needs.flat().includes(kind));
   return (
     <section aria-labelledby="entry">
-      <h2 id="entry">{form.givers.length > 0 ? apply.entryToo : apply.entry}</h2>
+      <h2 id="entry">{form.givers.length > 0 ? apply.optionalEntry : apply.entry}</h2>
       <ChoiceField
         id="kind"
         label={apply.kind}

@@ -34,7 +34,7 @@ export function ParticularsPart({ words, form, rules, record, draft, change }: P
   return (
     <details class="panel">
       <summary>
-        <h3>{apply.particularsToo}</h3>
+        <h3>{apply.optionalParticulars}</h3>
         <Icon name="chevron" />
       </summary>
       <div class="panel__body">{fields}</div>

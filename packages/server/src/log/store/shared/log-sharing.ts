@@ -33,7 +33,7 @@ export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
     if (!(await sql.lock.take(session))) {
       throw new AttestryError(
         "UNAVAILABLE_STORAGE",
-        "A connection to the database holds the turn to write, and does not respond.",
+        "A connection to the database holds the write lock, and does not respond.",
       );
     }
     try {
