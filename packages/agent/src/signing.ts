@@ -26,7 +26,7 @@ export interface Head extends Spooled {
   readonly statement: Uint8Array;
   /** Number of marks that it signs. */
   readonly size: number;
-  /** Monotonic end time of the first segment that no earlier state covers. */
+  /** When the first segment that is new in this state ended, by the monotonic clock. */
   readonly since: number;
 }
 
@@ -60,8 +60,8 @@ export function quotedNote(proof: Uint8Array): Uint8Array | undefined {
 /**
  * Builds a recording's proof file from the notary's proof of the statement and all marks.
  * @param proof undefined when it is not registered yet
- * @param note of the checkpoint that the statement quotes, where `proof` lacks it
- * @param hardware evidence that the start names
+ * @param note the signed checkpoint that the statement quotes, in case `proof` lacks it
+ * @param hardware the hardware evidence that the recording's start refers to
  */
 export function recordingProof(
   statement: Uint8Array,

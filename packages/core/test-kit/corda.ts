@@ -1,4 +1,4 @@
-/** For tests: a transaction that a real Corda network notarised, of `../shared/evidence`, and who signed it. */
+/** For tests: a transaction that a real Corda network notarised (from `../shared/evidence`), and who signed it. */
 import { type BatchStep, type TornTransaction, tearOff } from "../src/anchor/corda/index.ts";
 import { type CordaLedger, type CordaParty, encodeBase64 } from "../src/index.ts";
 import { sample } from "./shared-evidence.ts";
@@ -24,7 +24,7 @@ export interface NotarisedSample {
   readonly checkpoint: { readonly origin: string; readonly size: number; readonly rootHash: Uint8Array };
   readonly id: string;
   readonly ledger: CordaLedger;
-  /** The same as a trust file has it. */
+  /** The same network, as an entry of a trust file. */
   readonly trusted: object;
 }
 

@@ -22,7 +22,7 @@ export interface Sale {
   encode(step?: PlayedStep, until?: number): Promise<Hex>;
 }
 
-/** Party "A" sells to the party "thief", which is an ordinary buyer here. @param put further entries on the title */
+/** Party "A" sells to the party "thief", which is an ordinary buyer here. @param put further entries to add to the title */
 export async function openSale(
   { chain, deploy, open }: RegisterChain,
   put: (rules: Rules) => Partial<LedgerRecord> = () => ({}),

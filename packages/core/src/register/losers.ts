@@ -56,7 +56,7 @@ function findRenamedLater({ before, opened }: Outcome): Party[] {
   );
 }
 
-/** Renaming a party makes their right look like somebody else's. */
+/** Parties whose name the step changes. They count as worse off: their right would look like somebody else's. */
 export function findRenamed({ before, record }: Pick<Outcome, "before" | "record">): Party[] {
   const own = before.find(({ number }) => number === record.number);
   if (own === undefined || own.fields === record.fields) return [];

@@ -9,7 +9,7 @@ export interface TrustEntry {
   readonly quorum: number;
 }
 
-/** @param name for people */
+/** @param name the network's name, as verdicts show it */
 export function describeTrust({ notary, members, quorum }: CordaNetwork, name: string = notary.name): TrustEntry {
   return { kind: "corda", name, notary, members, quorum };
 }

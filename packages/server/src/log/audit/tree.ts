@@ -60,7 +60,7 @@ interface Leaf {
   readonly byTile: Uint8Array | undefined;
   /** The rows that the stored entry requires, or why there are none. */
   readonly rows: DerivedRows | undefined;
-  /** The index that the duplicate rows have for the stored entry. */
+  /** The index that the table for detecting duplicates has for the stored entry. */
   readonly seenAt: number | undefined;
   readonly isUnreadable: boolean;
 }
@@ -135,7 +135,7 @@ interface Grown {
   readonly nodes: Parameters<TileChecker["push"]>[];
 }
 
-/** The candidate that leads to the head's root hash; if none does, the one that the duplicate rows confirm. */
+/** The candidate that leads to the head's root hash; if none does, the one that the table for detecting duplicates confirms. */
 async function chooseBelief(
   seen: SeenChecker,
   frontier: Frontier,

@@ -33,7 +33,7 @@ export interface Asked extends EncodedStep {
   /** The number of the application. */
   readonly application: number;
   readonly approvals: readonly Approval[];
-  /** The engine's input as of that time, on which it allowed the step. */
+  /** Builds the engine's input for this application as of the given time. */
   question(now: number): Question | Promise<Question>;
 }
 
@@ -45,7 +45,7 @@ export type SubmissionStatus = Taken | "underway" | "void";
 
 export interface Taken {
   readonly decision: Registering;
-  /** Including the log's own. */
+  /** The parties' approvals, and the one by the log's key. */
   readonly approvals: readonly Approval[];
   readonly entered: number;
 }
@@ -103,8 +103,8 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   }
 
   /**
-   * The step as of its application time, and its state on the ledger; undefined if the rules would not have allowed it
-   * then.
+   * Decides the step as of the time of its application, and reads its state on the ledger. Undefined if the rules would
+   * not have allowed it then.
    */
   async function look({ bytes, approvals, question }: Asked, entered: number): Promise<Looked | undefined> {
     const asked = await question(entered);
