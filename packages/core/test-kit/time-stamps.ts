@@ -68,14 +68,14 @@ export interface Parts {
   readonly signerId?: Uint8Array;
   /** Attributes by type; `null` leaves one out, further types are added. */
   readonly attributes?: Readonly<Record<string, Uint8Array | null>>;
-  /** The contents of the set of attributes, from those made. */
+  /** Reorders or replaces the signed attributes before they are encoded as a set. */
   readonly arrange?: (attributes: readonly Uint8Array[]) => readonly Uint8Array[];
   readonly signatureAlgorithm?: Uint8Array;
   /** What follows the signature in SignerInfo. */
   readonly unsigned?: Uint8Array;
   /** What follows the certificates, before the signers. */
   readonly revocation?: Uint8Array;
-  /** The contents of the set of signers, from the one made. */
+  /** Given the correct signer, returns the signers to encode. */
   readonly signers?: (signer: Uint8Array) => readonly Uint8Array[];
 }
 

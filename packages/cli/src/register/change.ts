@@ -168,8 +168,8 @@ function readOpened({ from, to, add, name, parcel }: ChangeOptions, hashed: Hash
 }
 
 /**
- * For a step that replaces a party's key in all their shares and entries: the record with every such party as a holder.
- * A party who has only an entry is listed with the share 1/1.
+ * Lists the parties of entries as holders too, with the share 1/1. A step that replaces a party's key can then find
+ * any party of the record among its holders.
  */
 function asReplaceable(record: RecordNow): RecordNow {
   const parties = new Set(record.holders.map(({ party }) => party));

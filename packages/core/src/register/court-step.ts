@@ -1,6 +1,6 @@
 /**
- * For a court that keeps its orders in its own register: the effect of its steps on records of other registers. The
- * step that the court signed there is its order, so nobody signs twice.
+ * The effect of a step in a court's own register of orders on records of other registers. The court's signatures on
+ * that step also count as its order to those registers, so nobody signs twice.
  */
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";

@@ -346,7 +346,7 @@ test("the signer's certificate must be included, and may be named by its key", a
   await refuses("malformed", { signerVersion: 3 }, { askOpenssl: false });
 });
 
-/** The subject key identifier is there in the certificates of these tests: 04 14 after its object identifier. */
+/** In the certificates of these tests, the subject key identifier follows its object identifier and the bytes 04 14. */
 function parseSubjectKeyId(der: Uint8Array): Uint8Array {
   const at = Buffer.from(der).indexOf(Buffer.from("0603551d0e04160414", "hex"));
   assert.ok(at > 0);

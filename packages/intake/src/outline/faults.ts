@@ -1,4 +1,4 @@
-/** Finds outlines that cross themselves or overlap others. Shared borders and a survey's slivers are neither. */
+/** Finds outlines that cross themselves or overlap others. Shared borders and tiny overlaps from surveying do not count. */
 import Flatbush from "flatbush";
 import type { Point, Polygon } from "./polygons.ts";
 

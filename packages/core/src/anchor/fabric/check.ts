@@ -13,8 +13,8 @@ import { checkEndorsements, readStoredAnchor } from "./transaction.ts";
 const code = "VERIFY_ANCHOR_CONFIGURATION";
 
 /**
- * Checks that the anchor is for that checkpoint, that its channel is a trusted one, that the members in force signed
- * block and result, and that the transaction stored the checkpoint.
+ * Checks that the anchor is for that checkpoint, that its channel is a trusted one, that the channel's members of
+ * that time signed the block and the transaction's result, and that the transaction stored the checkpoint.
  * @throws the first check that fails, in this order: VERIFY_ANCHOR_CHECKPOINT, VERIFY_ANCHOR_LEDGER,
  *   VERIFY_ANCHOR_TRANSACTION, VERIFY_ANCHOR_CONFIGURATION, VERIFY_ANCHOR_HEADER, VERIFY_ANCHOR_ORDERERS,
  *   VERIFY_ANCHOR_ENDORSEMENTS

@@ -58,7 +58,7 @@ interface Leaf {
   readonly index: number;
   readonly byEntry: Uint8Array | undefined;
   readonly byTile: Uint8Array | undefined;
-  /** The rows that the stored entry requires, or why there are none. */
+  /** The index rows that follow from the stored entry, or why it cannot be parsed; undefined if it is missing. */
   readonly rows: DerivedRows | undefined;
   /** The index that the table for detecting duplicates has for the stored entry. */
   readonly seenAt: number | undefined;

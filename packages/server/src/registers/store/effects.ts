@@ -1,4 +1,4 @@
-/** What is written when an item is in the log. All of it runs within a transaction. */
+/** Writes the rows that follow from an item's entry once that is in the log. Everything here runs within a transaction. */
 import { decodeHex } from "@attestry/core";
 import { parseErasure, type RecordState } from "@attestry/core/register";
 import { addMissingRows, inPieces, putRows } from "../../db/sql/rows.ts";
@@ -13,8 +13,8 @@ interface Logged extends Pending {
 }
 
 /**
- * Applies them in order. Consecutive steps of one register are written together. A planted row with a new row's key is
- * left alone and fails its check later, so that it cannot stop all registers.
+ * Applies them in order. Consecutive steps of one register are written together. If somebody has inserted a row with
+ * the key of a new one, it is left alone and fails its check later; an error here would stop all registers.
  */
 export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {
   let steps: Logged[] = [];

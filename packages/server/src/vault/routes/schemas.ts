@@ -165,7 +165,7 @@ export const classList: TSchema = Type.Object({
   ),
 });
 
-/** As in `classList`. */
+/** The classes in the form of the schema `classList`. */
 export function toClassList(classes: RecordClasses): { recordClasses: { name: string; retention: Retention }[] } {
   return { recordClasses: [...classes].map(([name, retention]) => ({ name, retention })) };
 }
