@@ -3,7 +3,7 @@
  * state stays in memory for the next part, unless somebody else has continued the upload meanwhile.
  */
 
-import { equalBytes, isAttestryError } from "@attestry/core";
+import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
 import { retry } from "@attestry/core/retry";
 import type { Lock, LockedUpload, Tail, UploadRow } from "./catalogue/catalogue.ts";
 import { newObjectId } from "./objects/object-store.ts";
@@ -40,6 +40,8 @@ export interface Locks {
   lock<T>(id: string, run: (row: UploadRow) => Promise<T>): Promise<T>;
   /** The same with the upload's session. @throws CONFLICT_UPLOAD when it is complete */
   write<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;
+  /** Like `write`, but lets the waiting writers of this process go first, so that frequent queries cannot starve them. */
+  query<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;
   /** Drops the state in memory. */
   wipe(): void;
 }
@@ -55,8 +57,22 @@ export function createLocks(parts: LockParts): Locks {
   const sessions = createSessions(parts);
   /** Locks that this process could not release, to be taken again. */
   const left = new Map<string, string>();
+  /** The writers that are trying to take a lock. */
+  const waiting = new Set<{ readonly id: string }>();
 
-  async function locked<T>(id: string, run: (lock: Held) => Promise<T>): Promise<T> {
+  async function acquire(id: string, isQuery: boolean, take: () => Promise<LockedUpload>): Promise<LockedUpload> {
+    const writer = { id };
+    if (!isQuery) waiting.add(writer);
+    const attempt = async (): Promise<LockedUpload> => {
+      if (isQuery && waiting.values().some((other) => other.id === id)) throw new AttestryError("CONFLICT_LOCKED");
+      return take();
+    };
+    return retry(attempt, (error, failures) =>
+      failures <= tries && isAttestryError(error) && error.code === "CONFLICT_LOCKED" ? 20 : undefined,
+    ).finally(() => waiting.delete(writer));
+  }
+
+  async function locked<T>(id: string, isQuery: boolean, run: (lock: Held) => Promise<T>): Promise<T> {
     const holder = left.get(id) ?? newObjectId();
     left.delete(id);
     let renewed = clock();
@@ -65,14 +81,10 @@ export function createLocks(parts: LockParts): Locks {
       const terms: Lock = { holder, now: renewed, until: renewed + lockTime };
       return catalogue.lockUpload(id, terms);
     };
-    const first = (): Promise<LockedUpload> =>
-      retry(take, (error, failures) =>
-        failures <= tries && isAttestryError(error) && error.code === "CONFLICT_LOCKED" ? 20 : undefined,
-      );
     const renewLock = (): Promise<unknown> | undefined => (clock() - renewed >= renewAfter ? take() : undefined);
     let held: Held | undefined;
     try {
-      const row = await first();
+      const row = await acquire(id, isQuery, take);
       held = { row, holder, renewLock, isSettled: row.leftBy === undefined };
       return await run(held);
     } finally {
@@ -81,24 +93,26 @@ export function createLocks(parts: LockParts): Locks {
     }
   }
 
+  async function withSession<T>(id: string, held: Held, run: (writing: Writing) => Promise<T>): Promise<T> {
+    const { holder, renewLock } = held;
+    const row = await parts.uploadReader.prove(held.row);
+    if (row.content !== undefined) throw endedAt(row.content.size);
+    const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
+    const session = await sessions.take(row, { holder, renewLock, saveCopy });
+    try {
+      return await run({ row, session, holder, renewLock });
+    } finally {
+      await session.settle().catch(() => {}); // an error shows in `hasFailed`
+      held.isSettled = !session.hasFailed;
+      sessions.giveBack(session);
+    }
+  }
+
   return {
     begin: (row, dataKey) => sessions.add(beginSession(row, dataKey, parts)),
-    lock: (id, run) => locked(id, ({ row }) => run(row)),
-    write: (id, run) =>
-      locked(id, async (held) => {
-        const { holder, renewLock } = held;
-        const row = await parts.uploadReader.prove(held.row);
-        if (row.content !== undefined) throw endedAt(row.content.size);
-        const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
-        const session = await sessions.take(row, { holder, renewLock, saveCopy });
-        try {
-          return await run({ row, session, holder, renewLock });
-        } finally {
-          await session.settle().catch(() => {}); // an error shows in `hasFailed`
-          held.isSettled = !session.hasFailed;
-          sessions.giveBack(session);
-        }
-      }),
+    lock: (id, run) => locked(id, false, ({ row }) => run(row)),
+    write: (id, run) => locked(id, false, (held) => withSession(id, held, run)),
+    query: (id, run) => locked(id, true, (held) => withSession(id, held, run)),
     wipe: sessions.wipe,
   };
 }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
@@ -158,6 +159,31 @@ test("an upload has one writer, which loses its lock after a minute of inactivit
   await assert.rejects(first, refusal("CONFLICT_LOCKED"));
   await rest;
   await readBack(vault, id, content);
+});
+
+test("a client that asks for the offset without a pause does not keep a writer out", async (t) => {
+  const vault = await openTestVault(t);
+  const { id } = await vault.begin({ who: "clerk" });
+  // Each query holds the lock across a turn of the event loop, so a writer's timer never finds it free by chance.
+  const isAsking = Promise.withResolvers<void>();
+  replace(vault.objects, {
+    async stat() {
+      isAsking.resolve();
+      await nextTurn();
+      return undefined;
+    },
+  });
+  let isOver = false;
+  const ask = async (): Promise<void> => {
+    while (!isOver) await vault.upload(id).catch((error: unknown) => assert.ok(refusal("CONFLICT_LOCKED")(error)));
+  };
+  const asking = ask();
+  await isAsking.promise;
+  const upload = await vault.append(id, 0, [sampleContent(10)]).finally(() => {
+    isOver = true;
+    return asking;
+  });
+  assert.equal(upload.offset, 10);
 });
 
 for (const { length, last, where } of [

@@ -107,7 +107,7 @@ export function createUploads(parts: UploadParts): Uploads {
       const known = await uploadReader.find(id);
       if (known === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
       if (known.content !== undefined) return toUpload(parts, known, known.content.size);
-      return locks.write(id, async ({ row, session }) => toUpload(parts, row, session.offset));
+      return locks.query(id, async ({ row, session }) => toUpload(parts, row, session.offset));
     },
 
     async complete(id: string): Promise<CompleteUpload> {

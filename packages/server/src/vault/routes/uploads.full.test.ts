@@ -1,6 +1,7 @@
 // tus 1.0.0 over HTTP, by hand: creation, offsets, versions, termination, lost connections, restarts, expiry.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { globSync } from "node:fs";
 import { connect } from "node:net";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
@@ -13,6 +14,7 @@ import {
   type VaultServer,
 } from "../../../test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
+import { until } from "../../../test-kit/postgres/until.ts";
 
 async function offsetOf(server: VaultServer, path: string): Promise<number> {
   const response = await server.ask("HEAD", path, { headers: tus });
@@ -187,9 +189,11 @@ test("an upload resumes after a lost connection, from the last received byte", {
   );
   await new Promise((resolve) => socket.write(content.subarray(0, 2_000_000), resolve));
   const head = (): Promise<Response> => server.ask("HEAD", path, { headers: tus });
+  // Once the first segment is being stored, the request has the upload's lock.
+  await until(() => globSync("objects/*/*.part", { cwd: server.data }).length > 0);
   // The upload stays locked until the server has noticed that the connection ended.
   let answer = await head();
-  for (; answer.status === 200; answer = await head());
+  assert.equal(answer.status, 409);
   socket.end();
   for (; answer.status === 409; answer = await head());
   const offset = Number(answer.headers.get("upload-offset"));
