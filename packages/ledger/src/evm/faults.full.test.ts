@@ -212,6 +212,7 @@ test("a transaction that the node drops between two queries is sent again unchan
   t.after(chain.close);
   const questions = new Set(["eth_getTransactionByHash", "eth_getTransactionCount"]);
   const asked = new Set<string>();
+  const dropped = Promise.withResolvers<void>();
   let dropping: Hex | undefined;
   const url = await startProxy(t, chain.url, async (method) => {
     if (dropping === undefined || !questions.has(method)) return;
@@ -219,6 +220,7 @@ test("a transaction that the node drops between two queries is sent again unchan
     const hash = dropping;
     dropping = undefined;
     await chain.control("anvil_dropTransaction", hash);
+    dropped.resolve();
   });
   const notary = await startNotary(setting.ledger({ url, finality: 0 }), createMemoryAnchorStore());
   t.after(notary.close);
@@ -227,11 +229,8 @@ test("a transaction that the node drops between two queries is sent again unchan
   await notary.reaches(5, "submitted");
   const first = await firstWaiting(setting);
   dropping = first.hash;
-  await eventually(
-    () => dropping,
-    (hash) => hash === undefined,
-  );
   const sent = notary.changes.length;
+  await dropped.promise;
   const second = await firstWaiting(setting);
   assert.deepEqual([second.hash, notary.changes.length], [first.hash, sent], "nothing new was signed");
   await chain.mine();
