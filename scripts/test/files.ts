@@ -9,6 +9,7 @@ export type Tier = "quick" | "full";
 /** Node's options for a process that runs tests. */
 export const testOptions: readonly string[] = [
   ...nodeOptions,
+  ...["--require", join(import.meta.dirname, "untracked.cjs")],
   "--test-timeout=1200000", // ends a case that hangs; the longest take eight minutes on a very busy machine
 ];
 

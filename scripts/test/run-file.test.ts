@@ -8,10 +8,16 @@ import { runFile } from "./run-file.ts";
 
 const runs = pathToFileURL(join(import.meta.dirname, "../../packages/core/test-kit/runs.ts"));
 
+/** A case that meets the fault and would then wait for ever, and a case that passes. */
+const afterFault = (fault: string): string =>
+  `test("a", async () => { await 0; setImmediate(() => { ${fault} }); await new Promise(() => {}) }); test("b", () => {})`;
+
 /** A file's source, and its counts: passed, failed, skipped, and whether it ran in less than full depth. */
 const files: Record<string, readonly [string, number, number, number, boolean]> = {
   "a case passes": ['test("a", () => {})', 1, 0, 0, false],
   "a case fails": ['test("a", () => {}); test("b", () => { throw new Error() })', 1, 1, 0, false],
+  "a callback of a waiting case throws": [afterFault("throw new Error()"), 1, 1, 0, false],
+  "a waiting case leaves a rejection unhandled": [afterFault("Promise.reject(new Error())"), 1, 1, 0, false],
   "a case is skipped": ['test("a", (t) => t.skip("why"))', 0, 0, 1, false],
   "a suite is skipped": ['suite("a", { skip: "why" }, () => test("b", () => {}))', 0, 0, 1, false],
   "the file cannot be loaded": ["throw new Error()", 0, 1, 0, false],
