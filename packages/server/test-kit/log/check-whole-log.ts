@@ -3,7 +3,7 @@
  * the code under test, and compares with all that is stored.
  */
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { entriesPerRun, type LogRows, type LogStore, splitKeys } from "../../src/log/store/log-store.ts";
 import { checkHead, checkNote, deriveEntry } from "./sample-log.ts";
 
@@ -16,8 +16,9 @@ export async function checkWholeLog(store: LogStore): Promise<string[]> {
     leaves.map((_, i) => i),
     "entries have gaps",
   );
-  await checkHeads(store, rows, leaves);
-  checkTiles(rows, leaves);
+  const tree = treeOf(leaves);
+  await checkHeads(store, rows, tree);
+  checkTiles(rows, tree);
   checkIndexRows(rows);
   return leaves.map((leaf) => leaf.toString("hex"));
 }
@@ -44,10 +45,10 @@ export async function readAll(store: LogStore, limit = 500): Promise<Rows> {
   };
 }
 
-async function checkHeads(store: LogStore, { heads }: Rows, leaves: readonly Buffer[]): Promise<void> {
+async function checkHeads(store: LogStore, { heads }: Rows, { leaves, rootOf }: Tree): Promise<void> {
   let before = { size: 0, time: 0 };
   for (const head of heads) {
-    assert.equal(hex(head.rootHash), naiveRoot(leaves.slice(0, head.size)).toString("hex"), `root at ${head.size}`);
+    assert.equal(hex(head.rootHash), rootOf(0, head.size).toString("hex"), `root at ${head.size}`);
     assert.equal(head.previousSize, before.size);
     assert.ok(head.time >= before.time, "times go back");
     await checkHead(head);
@@ -59,13 +60,11 @@ async function checkHeads(store: LogStore, { heads }: Rows, leaves: readonly Buf
   if (current !== undefined) assert.equal((await checkNote(current.note)).size, leaves.length);
 }
 
-function checkTiles({ tiles }: Rows, leaves: readonly Buffer[]): void {
+function checkTiles({ tiles }: Rows, { leaves, rootOf }: Tree): void {
   const expected: string[] = [];
   for (let level = 0; 256 ** level <= leaves.length; level++) {
     const span = 256 ** level;
-    const hashes = Array.from({ length: Math.floor(leaves.length / span) }, (_, i) =>
-      naiveRoot(leaves.slice(i * span, (i + 1) * span)),
-    );
+    const hashes = Array.from({ length: Math.floor(leaves.length / span) }, (_, i) => rootOf(i * span, span));
     for (let i = 0; i * 256 < hashes.length; i++) {
       expected.push(`${level}/${i} ${Buffer.concat(hashes.slice(i * 256, (i + 1) * 256)).toString("hex")}`);
     }
@@ -92,17 +91,30 @@ function checkIndexRows({ entries, seen, lookUps }: Rows): void {
   assert.deepEqual(storedLookUps.sort(), expectedLookUps.sort(), "look-up rows");
 }
 
-/** RFC 9162 §2.1.1: MTH, as it is written there. */
-function naiveRoot(leaves: readonly Buffer[]): Buffer {
-  if (leaves.length === 0) return sha256();
-  if (leaves.length === 1) return leaves[0] as Buffer;
-  let k = 1;
-  while (2 * k < leaves.length) k *= 2;
-  return sha256(Buffer.of(1), naiveRoot(leaves.slice(0, k)), naiveRoot(leaves.slice(k)));
+interface Tree {
+  readonly leaves: readonly Buffer[];
+  /** RFC 9162 §2.1.1: MTH of that many leaves from a position on, as it is written there. */
+  rootOf(from: number, count: number): Buffer;
+}
+
+/** Each subtree is hashed once, since the heads of a log share most of theirs. */
+function treeOf(leaves: readonly Buffer[]): Tree {
+  const known = new Map<string, Buffer>();
+  function rootOf(from: number, count: number): Buffer {
+    if (count === 0) return sha256();
+    if (count === 1) return leaves[from] ?? assert.fail(`entry ${from} is missing`);
+    let k = 1;
+    while (2 * k < count) k *= 2;
+    const name = `${from} ${count}`;
+    const root = known.get(name) ?? sha256(Buffer.of(1), rootOf(from, k), rootOf(from + k, count - k));
+    known.set(name, root);
+    return root;
+  }
+  return { leaves, rootOf };
 }
 
 function sha256(...parts: readonly Uint8Array[]): Buffer {
-  return createHash("sha256").update(Buffer.concat(parts)).digest();
+  return hash("sha256", Buffer.concat(parts), "buffer");
 }
 
 function hex(bytes: Uint8Array): string {

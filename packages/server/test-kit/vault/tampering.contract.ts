@@ -31,12 +31,14 @@ type TestContext = { after(clean: () => void | Promise<void>): void };
 interface Scene {
   readonly vault: TestVault;
   readonly db: Kysely<CatalogueTables>;
-  /** 4 segments, record A: stored, held, released. */
+  /** Record A: stored, held, released. */
   readonly deed: VaultObject;
-  /** 4 segments, record B: stored, read. */
+  /** Record B: stored, read. */
   readonly film: VaultObject;
-  /** 1 segment, record C: stored, erased. */
+  /** Record C: stored, erased. */
   readonly gone: VaultObject;
+  /** The stored segments of the deed and the film, untouched. */
+  readonly whole: Readonly<Record<"deed" | "film", readonly Uint8Array[]>>;
   /** What was in the store and the catalogue before record C was erased. */
   readonly before: { readonly segments: readonly Uint8Array[]; readonly row: ObjectTable };
 }
@@ -47,30 +49,37 @@ type Tampering = (scene: Scene) => Promise<() => Promise<unknown>>;
 /** All findings expected for a tampered scene, in any order: record, problem, name and location. */
 type Expected = (scene: Scene) => readonly string[];
 
+type Tamperings = Readonly<Record<string, readonly [Tampering, Expected]>>;
+
 export function testTampering(driver: string, createFixture: (t: TestContext) => Promise<TamperFixture>): void {
   test(`${driver}: the audit names each thing that was tampered with, and nothing else`, async (t) => {
+    const check = async (scene: Scene, tamperings: Tamperings): Promise<void> => {
+      assert.deepEqual(await findings(scene), [], "before");
+      for (const [name, [tamper, expected]] of Object.entries(tamperings)) {
+        await t.test(name, async () => {
+          const undo = await tamper(scene);
+          const lines = await findings(scene).finally(undo);
+          assert.deepEqual(lines, [...expected(scene)].sort());
+          assert.deepEqual(await findings(scene), [], "after it was undone");
+        });
+      }
+    };
+    // Every audit reads all content, so objects have several segments only where the findings are about segments.
     const fixture = await createFixture(t);
-    const scene = await setScene(t, fixture);
-    assert.deepEqual(await findings(scene), [], "before");
-    for (const [name, [tamper, expected]] of [...Object.entries(tamperings), ...holes(fixture)]) {
-      await t.test(name, async () => {
-        const undo = await tamper(scene);
-        const lines = await findings(scene).finally(undo);
-        assert.deepEqual(lines, [...expected(scene)].sort());
-        assert.deepEqual(await findings(scene), [], "after it was undone");
-      });
-    }
+    await check(await setScene(t, fixture, segmentStart(3) + 2000), { ...ofSegments, ...holes(fixture) });
+    await check(await setScene(t, await createFixture(t), 2000), ofRecords);
   });
 }
 
-async function setScene(t: TestContext, fixture: TamperFixture): Promise<Scene> {
+/** @param size of the deed; the film is a little longer */
+async function setScene(t: TestContext, fixture: TamperFixture, size: number): Promise<Scene> {
   const vault = await openTestVault(t, { location: fixture });
   const db = await fixture.openTables();
   t.after(() => db.destroy());
   const store = (length: number, seed: number, subject: string) =>
     vault.store(sampleContent(length, seed), { subject });
-  const deed = await store(3_500_000, 1, "record A");
-  const film = await store(3_600_000, 2, "record B");
+  const deed = await store(size, 1, "record A");
+  const film = await store(size + 1000, 2, "record B");
   const gone = await store(5000, 3, "record C");
   await vault.hold(deed.id, "case 7", access);
   await vault.release(deed.id, "case 7", access);
@@ -78,7 +87,8 @@ async function setScene(t: TestContext, fixture: TamperFixture): Promise<Scene> 
   const row = await rowOf(db, gone.id);
   const before = { segments: await segmentsOf(vault, gone.id), row };
   await vault.erase(gone.id, "order 99", access);
-  return { vault, db, deed, film, gone, before };
+  const whole = { deed: await segmentsOf(vault, deed.id), film: await segmentsOf(vault, film.id) };
+  return { vault, db, deed, film, gone, whole, before };
 }
 
 /** All findings, a line each: what, which problem, the object by its subject, and where. */
@@ -125,31 +135,25 @@ async function replaceObject({ objects }: TestVault, id: string, segments: reado
   if (segments.length > 0) await objects.seal(id, segments.length);
 }
 
-function holes({ dropSegment }: TamperFixture): [string, [Tampering, Expected]][] {
-  if (dropSegment === undefined) return [];
-  const drop: Tampering = async ({ vault, film }) => {
-    const whole = await segmentsOf(vault, film.id);
+function holes({ dropSegment }: TamperFixture): Tamperings {
+  if (dropSegment === undefined) return {};
+  const drop: Tampering = async ({ vault, film, whole }) => {
     await dropSegment(film.id, 1);
-    return () => replaceObject(vault, film.id, whole);
+    return () => replaceObject(vault, film.id, whole.film);
   };
   // A storage that can lose a single segment also reports the missing segment in its own check.
   const expected: Expected = () => ["segment missing record B 1", "storage unreadable ?"];
-  return [["a segment is removed and leaves a hole", [drop, expected]]];
+  return { "a segment is removed and leaves a hole": [drop, expected] };
 }
 
 /** Changes the segments of objects. */
-function stored(
-  change: (segments: Record<"deed" | "film", Uint8Array[]>) => Record<string, readonly Uint8Array[]>,
-): Tampering {
+function stored(change: (segments: Scene["whole"]) => Partial<Scene["whole"]>): Tampering {
   return async (scene) => {
-    const { vault } = scene;
-    const whole = { deed: await segmentsOf(vault, scene.deed.id), film: await segmentsOf(vault, scene.film.id) };
-    const after = change({ deed: [...whole.deed], film: [...whole.film] });
-    for (const name of ["deed", "film"] as const) {
-      if (after[name] !== undefined) await replaceObject(vault, scene[name].id, after[name]);
-    }
+    const after = change(scene.whole);
+    const names = (["deed", "film"] as const).filter((name) => after[name] !== undefined);
+    for (const name of names) await replaceObject(scene.vault, scene[name].id, after[name] ?? []);
     return async () => {
-      for (const name of ["deed", "film"] as const) await replaceObject(vault, scene[name].id, whole[name]);
+      for (const name of names) await replaceObject(scene.vault, scene[name].id, scene.whole[name]);
     };
   };
 }
@@ -225,7 +229,8 @@ const editedRow = (
   [row("deed", () => ({ [field]: value })), () => [`row changed record A ${name}`]],
 ];
 
-const tamperings: Readonly<Record<string, readonly [Tampering, Expected]>> = {
+/** For objects of four segments. */
+const ofSegments: Tamperings = {
   "a byte of a segment is flipped": [
     stored(({ deed }) => ({ deed: deed.with(2, flipped(deed[2], 5000)) })),
     () => ["segment changed record A 2"],
@@ -276,8 +281,7 @@ const tamperings: Readonly<Record<string, readonly [Tampering, Expected]>> = {
     () => [0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`),
   ],
   "other content is put in its place by one who has the keys": [
-    async ({ vault, deed }) => {
-      const whole = await segmentsOf(vault, deed.id);
+    async ({ vault, deed, whole }) => {
       const { wrappedKey, header } = (await vault.catalogue.readObject(deed.id)) ?? assert.fail();
       const stream = createStream(await vault.keys.unwrap(wrappedKey, deed.id), deed.id, header);
       const other = sampleContent(deed.size, 99);
@@ -286,10 +290,18 @@ const tamperings: Readonly<Record<string, readonly [Tampering, Expected]>> = {
         return stream.sealSegment(index, other.subarray(start + from, start + to), index === deed.segments - 1);
       });
       await replaceObject(vault, deed.id, segments);
-      return () => replaceObject(vault, deed.id, whole);
+      return () => replaceObject(vault, deed.id, whole.deed);
     },
     () => ["object changed record A"],
   ],
+  "a row's place becomes another object's": [
+    row("deed", ({ film }) => ({ place: film.id })),
+    () => [0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`),
+  ],
+};
+
+/** For objects of any size. */
+const ofRecords: Tamperings = {
   "an object is deleted": [stored(() => ({ deed: [] })), () => ["object missing record A"]],
   "an object and its row are deleted": [
     all(
@@ -316,7 +328,7 @@ const tamperings: Readonly<Record<string, readonly [Tampering, Expected]>> = {
   ],
   ...Object.fromEntries([
     editedRow("content_hash", "contentHash", Buffer.from(sha256(new Uint8Array())).toString("hex")),
-    editedRow("size", "size", 3_499_999),
+    editedRow("size", "size", 1999),
     editedRow("segments", "segments", 3),
     editedRow("record_class", "recordClass", "other"),
     editedRow("content_type", "contentType", "text/plain"),
@@ -330,10 +342,6 @@ const tamperings: Readonly<Record<string, readonly [Tampering, Expected]>> = {
     editedRow("header", "header", Buffer.concat([Buffer.of(40), Buffer.alloc(39)])),
   ]),
   "a row's place is edited": [row("film", () => ({ place: "a".repeat(26) })), () => ["object missing record B"]],
-  "a row's place becomes another object's": [
-    row("deed", ({ film }) => ({ place: film.id })),
-    () => [0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`),
-  ],
   "a row's subject is edited": [row("deed", () => ({ subject: "record Z" })), () => ["row changed record A subject"]],
   "a row's state is edited": [
     row("film", () => ({ state: "erased", erased_at: 1_700_000_000 })),

@@ -1,6 +1,7 @@
 /** Tests what `/readyz` reports when the database accepts no writes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { createDelayingProxy } from "../../../test-kit/postgres/delaying-proxy.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
@@ -25,6 +26,7 @@ test("a notary is not ready while its database does not answer, its lock is held
       assert.ok(performance.now() - begun < 6000, "it takes two seconds at most");
       if (response.status === status) return text;
       assert.ok([200, 503].includes(response.status), text);
+      await pause(50);
     }
   };
   await untilStatus(200);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import { encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
 import fc from "fast-check";
 import { readAll } from "../../../test-kit/log/check-whole-log.ts";
@@ -13,6 +13,7 @@ import {
   sampleEntries,
   sampleEntry,
   temporaryFolder,
+  testClock,
 } from "../../../test-kit/log/sample-log.ts";
 import { keyLength, type LogStore, splitKeys } from "../store/log-store.ts";
 import { openSqliteStore } from "../store/sqlite/log-store.ts";
@@ -24,10 +25,11 @@ const entries = sampleEntries(700);
 const batches = [1, 299, 1, 300, 99];
 
 /** A log of 700 entries in five batches (heads at 0, 1, 300, 301, 601, 700) with two cosigned checkpoints, closed. */
-async function makeLog(t: TestContext): Promise<string> {
-  const folder = temporaryFolder(t);
+async function writeLog(): Promise<string> {
+  const folder = temporaryFolder({ after });
   const store = openSqliteStore({ folder, origin });
-  const sequencer = await openSequencer(store);
+  // The clock stands still, so a head that is moved back by a second is older than the one before it.
+  const sequencer = await openSequencer(store, { clock: testClock().read });
   let from = 0;
   for (const width of batches) {
     const [first] = await sequencer.submit(entries.slice(from, from + width));
@@ -39,9 +41,18 @@ async function makeLog(t: TestContext): Promise<string> {
   return folder;
 }
 
+const original = await writeLog();
+
+/** A copy of that log for one test. */
+function copyLog(t: TestContext): string {
+  const folder = temporaryFolder(t);
+  cpSync(original, folder, { recursive: true });
+  return folder;
+}
+
 /** Changes the stored rows directly in the database, then audits. */
 async function auditAfter(t: TestContext, tamper: (db: DatabaseSync) => void): Promise<Finding[]> {
-  const folder = await makeLog(t);
+  const folder = copyLog(t);
   const db = new DatabaseSync(join(folder, "log.db"));
   tamper(db);
   db.close();
@@ -58,7 +69,7 @@ function named({ record, problem, at }: Finding): string {
 }
 
 test("an audit of an intact log finds nothing and says what it did not check", async (t) => {
-  const folder = await makeLog(t);
+  const folder = copyLog(t);
   const store = openSqliteStore({ folder, readOnly: true });
   t.after(() => store.close());
   const { findings, summary } = await collectAudit(store);
@@ -311,7 +322,7 @@ test("the audit reports a removed newest head and the entries left of its batch"
 });
 
 test("any flipped byte of the file is refused, reported, or without effect", async (t) => {
-  const folder = await makeLog(t);
+  const folder = copyLog(t);
   const path = join(folder, "log.db");
   const sound = readFileSync(path);
   const readEverything = async (store: LogStore) => ({ head: await store.readHead(), rows: await readAll(store) });
@@ -352,7 +363,7 @@ test("any flipped byte of the file is refused, reported, or without effect", asy
 });
 
 test("entries on a damaged page are reported, and the others are audited", async (t) => {
-  const folder = await makeLog(t);
+  const folder = copyLog(t);
   const path = join(folder, "log.db");
   const bytes = readFileSync(path);
   const pageStart = Math.floor(bytes.indexOf("entry-400") / 4096) * 4096;
@@ -406,7 +417,7 @@ test("an audit of a log without a head reports its entries", async (t) => {
 });
 
 test("an audit reports its progress", async (t) => {
-  const folder = await makeLog(t);
+  const folder = copyLog(t);
   const store = openSqliteStore({ folder, readOnly: true });
   t.after(() => store.close());
   const told: [number, number][] = [];
