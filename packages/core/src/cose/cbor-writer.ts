@@ -13,13 +13,15 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
 export function encodeCbor(value: CborValue): Uint8Array {
   writer.length = 0;
   writer.item(value);
-  const encoded = writer.written().slice();
+  const encoded = writer.bytes.slice(0, writer.length);
   if (writer.bytes.length > maxReusedBytes) writer = new CborWriter(maxReusedBytes);
   return encoded;
 }
 
 /** The largest buffer that is reused between calls. */
 const maxReusedBytes = 64 * 1024;
+/** Up to this length, a loop is faster than a call of the encoder. */
+const maxShortText = 64;
 const textEncoder = new TextEncoder();
 
 /**
@@ -70,10 +72,9 @@ export class CborWriter {
 
   map(map: CborMap): void {
     this.head(5, map.size);
-    const entries = map.size < 2 ? map : [...map].sort((a, b) => compareKeys(a[0], b[0]));
-    for (const [key, value] of entries) {
+    for (const key of sortedKeys(map)) {
       this.item(key);
-      this.item(value);
+      this.item(map.get(key) as CborValue);
     }
   }
 
@@ -85,6 +86,8 @@ export class CborWriter {
   text(text: string): void {
     this.reserve(9 + 3 * text.length); // UTF-8 takes at most three bytes a UTF-16 unit
     const start = this.length;
+    if (text.length <= maxShortText && this.#ascii(text)) return;
+    this.length = start;
     // The head precedes the text and holds its length in bytes. That usually equals the number of characters; otherwise
     // a second pass uses the measured length.
     for (let length = text.length; ; this.length = start) {
@@ -96,6 +99,17 @@ export class CborWriter {
       }
       length = written;
     }
+  }
+
+  /** Writes text byte by byte, and returns false at the first character that is not ASCII. */
+  #ascii(text: string): boolean {
+    this.head(3, text.length);
+    for (let at = 0; at < text.length; at++) {
+      const unit = text.charCodeAt(at);
+      if (unit > 0x7f) return false;
+      this.bytes[this.length++] = unit;
+    }
+    return true;
   }
 
   /** An item's head (RFC 8949 §3): a number, or the length of what follows. */
@@ -143,15 +157,23 @@ export function headLength(argument: number): number {
 /** Reused: a buffer of its own for each of the many small values would cost more than writing them. */
 let writer = new CborWriter(maxReusedBytes);
 
-/** Text that is one byte a character in UTF-8. */
-const plain = /^[ -~]*$/;
+function sortedKeys(map: CborMap): CborKey[] {
+  const keys = [...map.keys()];
+  const isSorted = keys.every((key, at) => at === 0 || compareKeys(keys[at - 1] as CborKey, key) < 0);
+  return isSorted ? keys : keys.sort(compareKeys);
+}
+
+function isAscii(text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 0x7f) return false;
+  return true;
+}
 
 /** Orders keys as their encodings are ordered: integers before text, then by size, then bytewise. */
 function compareKeys(a: CborKey, b: CborKey): number {
   if (typeof a === "number" && typeof b === "number") return a >= 0 === b >= 0 ? Math.abs(a) - Math.abs(b) : b - a;
   if (typeof a === "number" || typeof b === "number") return typeof a === "number" ? -1 : 1;
-  // Most keys are printable ASCII, and can be compared without encoding them each time.
-  if (plain.test(a) && plain.test(b)) return a.length - b.length || (a < b ? -1 : 1);
+  // Most keys are ASCII, and can be compared without encoding them each time.
+  if (isAscii(a) && isAscii(b)) return a.length - b.length || (a < b ? -1 : 1);
   const [left, right] = [encodeUtf8(a), encodeUtf8(b)];
   return left.length - right.length || compareBytes(left, right);
 }

@@ -36,8 +36,16 @@ export function issuerId(issuer: string): Uint8Array {
   return sha256(encodeUtf8(issuer));
 }
 
-function keyOf(kind: number, ...parts: Uint8Array[]): Uint8Array {
-  return sha256(concatBytes(Uint8Array.of(kind), ...parts));
+/** Reused: allocating the input of a key would take as long as hashing it. */
+const input = new Uint8Array(1024);
+
+function keyOf(kind: number, first: Uint8Array, second: Uint8Array = new Uint8Array()): Uint8Array {
+  const length = 1 + first.length + second.length;
+  const bytes = length > input.length ? new Uint8Array(length) : input.subarray(0, length);
+  bytes[0] = kind;
+  bytes.set(first, 1);
+  bytes.set(second, 1 + first.length);
+  return sha256(bytes);
 }
 
 const indexLength = 6;
