@@ -28,8 +28,20 @@ import {
 import { checkVisibility, parseVisibility } from "./visibility.ts";
 import type { WrittenApproval } from "./written-approval.ts";
 
-/** @throws MALFORMED_RULES */
+/** The most recently parsed files. Writing a version reads the same text several times, at milliseconds each. */
+const recent = new Map<string, Rules>();
+const maxRecent = 16;
+
+/** The same text may return the same object. @throws MALFORMED_RULES */
 export function parseRules(text: string): Rules {
+  const rules = recent.get(text) ?? parseRuleFile(text);
+  recent.delete(text);
+  recent.set(text, rules);
+  if (recent.size > maxRecent) recent.delete(recent.keys().next().value as string);
+  return rules;
+}
+
+function parseRuleFile(text: string): Rules {
   const file = asObject(parseJson(text), "the file", [
     "register",
     "version",

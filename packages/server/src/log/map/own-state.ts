@@ -162,9 +162,11 @@ export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version"
 
 /** Adds random facts until their number is a multiple of `count`, and sorts all by name. */
 export function padFacts(facts: readonly StatedFact[], count: number): StatedFact[] {
-  const random = (): StatedFact => ({ name: new Uint8Array(randomBytes(32)), value: new Uint8Array(randomBytes(32)) });
   const missing = Math.max(1, Math.ceil(facts.length / count)) * count - facts.length;
-  return [...facts, ...Array.from({ length: missing }, random)].sort((a, b) => Buffer.compare(a.name, b.name));
+  const random = new Uint8Array(randomBytes(64 * missing));
+  const part = (at: number): Uint8Array => random.slice(32 * at, 32 * (at + 1));
+  const added = Array.from({ length: missing }, (_, at) => ({ name: part(2 * at), value: part(2 * at + 1) }));
+  return [...facts, ...added].sort((a, b) => Buffer.compare(a.name, b.name));
 }
 
 function listed(map: MapReader, own: readonly OwnKey[], kind: string, subject: string): number[] {
