@@ -8,7 +8,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
 import { createInterface } from "node:readline";
+import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
@@ -51,11 +53,18 @@ async function awaitPort(): Promise<number> {
   return once(child, "exit").then(() => process.exit(1));
 }
 
+// An import would load all of the module's exports, and with them the code of `fetch`.
+const { Agent, request } = process.getBuiltinModule("node:http");
+const agent = new Agent({ keepAlive: true });
+
+/** With `node:http`, since `fetch` would add 20 MB to this small process. */
 async function ask(port: number, method: string, ...parameters: unknown[]): Promise<unknown> {
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params: parameters });
   const headers = { "content-type": "application/json" };
-  const response = await fetch(`http://127.0.0.1:${port}`, { method: "POST", headers, body });
-  return ((await response.json()) as { result?: unknown }).result;
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request({ host: "127.0.0.1", port, method: "POST", headers, agent }, resolve).on("error", reject).end(body);
+  });
+  return ((await json(response)) as { result?: unknown }).result;
 }
 
 const saving = createLock();
@@ -112,6 +121,6 @@ void gone.then(async () => {
 
 const port = await listening;
 child.stdout.resume();
-process.on("message", (request) => void answer(port, request as SaveRequest));
+process.on("message", (message) => void answer(port, message as SaveRequest));
 if (process.connected) process.send?.({ pid: child.pid, port });
 if (file !== "") void savePeriodically(port);
