@@ -3,7 +3,7 @@
 // Node.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -49,7 +49,16 @@ function buildPortalWhenNeeded() {
   if (status !== 0) console.error("attestry: the portal could not be built (see above); the notary starts without it.");
 }
 
+/** Lets the examples import "attestry" in a clone, from its sources. `npm pack` replaces this file with the bundle. */
+function linkLibraryWhenNeeded() {
+  const library = join(root, "dist/library.js");
+  if (existsSync(library)) return;
+  mkdirSync(dirname(library), { recursive: true });
+  writeFileSync(library, 'export * from "../packages/cli/src/library/index.ts";\n');
+}
+
 installWhenNeeded();
+linkLibraryWhenNeeded();
 const [file, ...args] = process.argv.slice(2);
 const isNotary = args[0] === "up" || args[0] === "demo";
 if (isNotary || file === undefined) buildPortalWhenNeeded();
@@ -62,11 +71,12 @@ const options = isNotary
       .trim()
       .split(" ")
   : [];
-// The IPC channel closes when this process ends, however it ends, and lets a server detect that.
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
+const mapped = args[0] === "demo" ? { MALLOC_MMAP_THRESHOLD_: "131072" } : {};
 const env = isNotary
-  ? { NODE_COMPILE_CACHE: cache, MALLOC_ARENA_MAX: String(cpus().length), ...process.env }
+  ? { NODE_COMPILE_CACHE: cache, MALLOC_ARENA_MAX: String(cpus().length), ...mapped, ...process.env }
   : process.env;
+// The IPC channel closes when this process ends, however it ends, and lets a server detect that.
 const stdio = ["inherit", "inherit", "inherit", "ipc"];
 const imports = join(root, "packages/cli/bin/imports.cjs");
 const child = spawn(pinnedNode(), [...options, "--require", imports, join(root, file), ...args], { env, stdio });

@@ -5,13 +5,14 @@ import { test } from "node:test";
 import { followPages, tutorialData } from "../test-kit/follow-page.ts";
 import { startNotary, temporaryHome } from "../test-kit/program.ts";
 
-test("the tutorial's commands, typed as they stand, print what it shows", async (t) => {
+test("the commands of the tutorial and the examples, typed as they stand in a clone, print what is shown", async (t) => {
   const home = temporaryHome(t);
   const folder = dirname(tutorialData(home));
   mkdirSync(folder);
   const notary = await startNotary(t, folder);
-  await followPages(["docs/tutorial.md"], {
+  await followPages(["docs/tutorial.md", "examples/README.md"], {
     HOME: home,
+    EXAMPLES: join(import.meta.dirname, "../../../examples"),
     PATH: [join(import.meta.dirname, "../../../node_modules/.bin"), process.env["PATH"]].join(delimiter),
     XDG_CACHE_HOME: process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"),
     ATTESTRY_SERVER: notary.url,
