@@ -14,22 +14,35 @@ function leavesOf(command: Command): Command[] {
   return command.commands.length === 0 ? [command] : command.commands.flatMap(leavesOf);
 }
 
-test("every command that is given a notary takes --server and --data", async () => {
+function nameOf(command: Command): string {
+  return command.parent?.parent ? `${nameOf(command.parent)} ${command.name()}` : command.name();
+}
+
+/** Commands and groups that never contact a notary. Every other command, a new one too, must take both options. */
+const withoutNotary = [
+  ...["demo", "up", "witness"], // they are servers
+  ...["audit", "backup", "repair", "restore", "key new", "key import", "key list", "key replace"], // they open a folder
+  ...["inspect", "proof check", "proof export", "register disclose", "renew files", "renew key"], // they read files
+  ...["trust export", "trust show", "install", "network"],
+  ...["account", "approve", "chaincode", "cordapp", "resign", "rotate-log-key", "status", "trust"].map(
+    (name) => `ledger ${name}`,
+  ),
+];
+
+test("every command that talks to a notary takes --server and --data", async () => {
   const program = new Command("attestry");
   for (const { name, load } of commands) (await load()).configure(program.command(name));
   const takes = (command: Command, flags: string): boolean => command.options.some((one) => one.flags === flags);
-  const talking = leavesOf(program).filter(
-    (command) =>
-      takes(command, "--server <url>") ||
+  const wrong = leavesOf(program).filter((command) => {
+    const isListed = withoutNotary.some((name) => `${nameOf(command)} `.startsWith(`${name} `));
+    const hasServer = takes(command, "--server <url>"); // this option also turns on the proxy
+    const namesNotary =
       takes(command, "--notary <url>") ||
-      command.registeredArguments.some(({ description }) => description === "the notary's address"),
-  );
-  assert.ok(talking.length > 50, `only ${talking.length} commands were found`);
-  const lacking = talking.filter((command) => !takes(command, "--server <url>") || !takes(command, "--data <dir>"));
-  assert.deepEqual(
-    lacking.map((command) => `${command.parent?.name()} ${command.name()}`),
-    [],
-  );
+      command.registeredArguments.some(({ description }) => description === "the notary's address");
+    return isListed ? hasServer || namesNotary : !hasServer || !takes(command, "--data <dir>");
+  });
+  assert.ok(leavesOf(program).length > 90);
+  assert.deepEqual(wrong.map(nameOf), []);
 });
 
 /** A proxy that forwards every request to one port of this machine. `asked` lists the hosts that were asked for. */
