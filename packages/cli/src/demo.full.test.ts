@@ -1,20 +1,22 @@
 /** The demo's tour in a browser, its commands in a shell, and starts after a crash. */
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { buildIfNeeded } from "../../portal/build.ts";
 import { checkNoSideways, look, openPage, screenshot, widths } from "../../portal/test-kit/browser.ts";
 import { startDemo, type TestDemo } from "../test-kit/demo.ts";
-import { start, temporaryHome } from "../test-kit/program.ts";
+import { collect } from "../test-kit/hosts.ts";
+import { environment, start, temporaryHome } from "../test-kit/program.ts";
 
 test("the demo", async (t) => {
   await buildIfNeeded();
   const home = join(temporaryHome(t), "it's my home");
-  const options = { home: join(home, ".."), env: { HOME: home, ATTESTRY_DATABASE: "not the demo's" } };
+  mkdirSync(home);
+  const options = { home, env: { ATTESTRY_DATABASE: "not the demo's" } };
   const stray = join(home, ".attestry-demo/half-written");
 
   const killed = start(["demo", "--port", "0"], options);
@@ -30,12 +32,13 @@ test("the demo", async (t) => {
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
     const { view } = await first.ask("chapters/sale");
     await first.end("SIGKILL");
-    const demo = await startDemo(t, options);
+    const demo = await startDemo(t, { ...options, ownProcess: true }); // its scripts start the program that it runs in
     assert.deepEqual((await demo.ask("chapters/sale")).view, view);
     async function paste(chapter: string, step: string): Promise<string> {
       const lines = [(await demo.ask("demo")).enter, ...(await demo.ask(`chapters/${chapter}`)).commands[step]];
-      const env = { ...process.env, ...options.env, ATTESTRY_TOKEN: "of-a-real-notary" };
-      const { stdout, stderr } = spawnSync("sh", ["-c", lines.join("\n")], { env, encoding: "utf8" });
+      const env = { ...environment(options), ATTESTRY_TOKEN: "of-a-real-notary" };
+      // Not `spawnSync`: `fetch` must see that an idle connection was closed meanwhile.
+      const { stdout, stderr } = await collect(spawn("sh", ["-c", lines.join("\n")], { env }));
       return stdout + stderr;
     }
     assert.match(await paste("deed", "change"), /changed\.txt: ALTERED/);
@@ -65,9 +68,16 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("sale/accept", /Still to sign: Ruth Chen/);
   await take("sale/register", /^Registered/);
   await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
+  const outcomes = await page.locator(".outcome").allTextContents();
+  await page.reload();
+  await page.locator(".title__owner").waitFor();
+  await page.locator("del").getByText("$285,000").waitFor();
+  assert.deepEqual(await page.locator(".outcome").allTextContents(), outcomes, "a reload keeps the results");
   await page.getByRole("button", { name: "Sell it back" }).click();
   await page.getByText("You are Sam Okafor, the seller").waitFor();
 
+  const follow = page.locator('[data-step="follow"] .terminal__commands');
+  const beforeRestart = await follow.getByText("--ledger").locator("..").textContent();
   await take("insider/edit", /The database took it/);
   await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
@@ -78,6 +88,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await playThroughGap(page.locator(".player"));
 
   await take("offline/follow", /^Verified/);
+  assert.equal(await follow.getByText("--ledger").locator("..").textContent(), beforeRestart);
   assert.equal(await page.locator('.chain [data-status="pass"]').count(), 5);
   await take("offline/stop", /^Verified/);
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);

@@ -50,7 +50,8 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
       { ...json, "sec-fetch-site": "same-site" },
       { "content-type": "text/plain" },
     ])
-      assert.equal(await post("notary/stop", headers), 403, JSON.stringify(headers));
+      for (const path of ["notary/stop", "../chain"])
+        assert.equal(await post(path, headers), 403, `${path} ${JSON.stringify(headers)}`);
     const [rebound] = await once(get(`${demo.url}/tour/api/demo`, { headers: { host: "other.example" } }), "response");
     assert.equal((rebound as IncomingMessage).resume().statusCode, 403);
     assert.equal(await post("chapters/deed/change?price=1'", json), 400);

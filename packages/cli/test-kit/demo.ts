@@ -1,15 +1,12 @@
 /** `attestry demo` as a process of its own, and the tour's shortcuts as its page uses them. */
 import assert from "node:assert/strict";
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
-import { firstLine, type Json, type RunOptions, type Scope, start } from "./program.ts";
+import { type Json, launch, nextLine, type RunOptions, type Scope } from "./program.ts";
 
 export interface TestDemo {
   readonly tour: string;
   /** The demo's address, on 127.0.0.1. */
   readonly url: string;
   readonly data: string;
-  readonly process: ChildProcess;
   /** Resolves with the exit code. */
   end(signal: NodeJS.Signals): Promise<number | null>;
   /** Asserts that the server accepts it. */
@@ -18,14 +15,21 @@ export interface TestDemo {
 
 /** In its usual folder below `home`, on a free port; it ends with the test at the latest. */
 export async function startDemo(t: Scope, options: RunOptions): Promise<TestDemo> {
-  const child = start(["demo", "--port", "0", "--json"], options);
-  const exited = once(child, "exit").then(([code]) => code as number | null);
+  const { process: child, ended } = launch(["demo", "--port", "0", "--json"], options);
+  let hasEnded = false;
+  const exited = ended.then(({ code }) => {
+    hasEnded = true;
+    return code;
+  });
   const end = (signal: NodeJS.Signals): Promise<number | null> => {
-    child.kill(signal);
+    if (!hasEnded) child.kill(signal);
     return exited;
   };
   t.after(async () => void (await end("SIGINT")));
-  const line = await firstLine(child);
+  const line = await Promise.race([
+    nextLine(child),
+    ended.then(({ stdout, stderr }) => Promise.reject(new Error(`It does not start: ${stdout}${stderr}`))),
+  ]);
   const { tour, data } = JSON.parse(line) as Partial<TestDemo>;
   assert.ok(tour !== undefined && data !== undefined, line);
   const url = `http://127.0.0.1:${new URL(tour).port}`;
@@ -38,5 +42,5 @@ export async function startDemo(t: Scope, options: RunOptions): Promise<TestDemo
     assert.equal(response.status, 200, JSON.stringify(body));
     return body;
   }
-  return { tour, url, data, process: child, end, ask };
+  return { tour, url, data, end, ask };
 }

@@ -37,7 +37,7 @@ process.on("beforeExit", () => {
 
 /** Commands that run at the same time get different hosts. */
 export function runInHost(request: CommandRequest): RunningCommand {
-  const isServer = request.args[0] === "up";
+  const isServer = ["up", "demo"].includes(request.args[0] ?? "");
   const fitting = idle.findLastIndex((one) => servers.has(one) === isServer);
   const host = idle.splice(fitting, 1)[0] ?? startHost(request.env);
   if (isServer) servers.add(host);

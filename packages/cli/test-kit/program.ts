@@ -51,7 +51,8 @@ export async function runEach(lines: readonly (readonly string[])[], options: Ru
   return results;
 }
 
-function launch(args: readonly string[], options: RunOptions): RunningCommand {
+/** Starts a command as `run` does, and gives its process too. */
+export function launch(args: readonly string[], options: RunOptions): RunningCommand {
   if (!needsOwnProcess(args, options)) return runInHost({ args, cwd: options.home, env: environment(options) });
   const child = start(args, options);
   child.stdin?.on("error", () => {}); // it need not read its input
@@ -67,7 +68,8 @@ function needsOwnProcess(args: readonly string[], { ownProcess, program, input, 
   return isWanted || program !== undefined || readsInput || configuresNode;
 }
 
-function environment({ home, env }: RunOptions): NodeJS.ProcessEnv {
+/** The variables that a command is started with. */
+export function environment({ home, env }: RunOptions): NodeJS.ProcessEnv {
   // On a terminal, Node's test runner sets FORCE_COLOR for its child processes.
   const ours = /^(ATTESTRY_.*|FORCE_COLOR|COLUMNS)$/;
   const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
@@ -158,7 +160,8 @@ export async function startSuite(
   return { suite, home, notary, notaryArgs: ["--server", notary.url, "--data", notary.data] };
 }
 
-function nextLine(child: ChildProcess): Promise<string> {
+/** The next line that a launched command prints. */
+export function nextLine(child: ChildProcess): Promise<string> {
   let out = "";
   return new Promise((resolve) =>
     child.stdout?.on("data", (piece) => {

@@ -2,9 +2,8 @@
 import { chapters } from "./chapters/chapters.ts";
 import { fillCounty } from "./county/fill.ts";
 import { createApi } from "./http/api.ts";
-import { openFrontServer } from "./http/server.ts";
+import { chainPath, openFrontServer } from "./http/server.ts";
 import { claimFolder } from "./stage/folder.ts";
-import { openNotary } from "./stage/notary.ts";
 import type { Ran } from "./stage/protocol.ts";
 import { enterFolder, writeScripts } from "./stage/scripts.ts";
 import { createStage } from "./stage/stage.ts";
@@ -46,9 +45,11 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   // Passkeys work at a name, not at an IP address.
   const url = `http://localhost:${front.port}`;
   if (!folder.isFilled) options.onFilling();
+  // The server takes seconds to load, so the user first hears that the folder and the port are fine.
+  const { openNotary } = await import("./stage/notary.ts");
   const notary = opening.use(await openNotary({ folder, publicUrl: url, portal: options.portal }));
-  front.forwardTo(() => notary.running()?.url);
-  const stage = createStage(folder.path, notary, options.run);
+  front.forwardTo(notary);
+  const stage = createStage({ folder, notary, chainUrl: shell.server + chainPath, run: options.run });
   if (!folder.isFilled) {
     await fillCounty(stage);
     for (const chapter of chapters) await chapter.prepare?.(stage);

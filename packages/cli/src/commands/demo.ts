@@ -1,4 +1,5 @@
 /** `attestry demo`: an invented county on a real notary, with a tour in the browser (docs/demo.md). */
+import { flushCompileCache } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
@@ -69,6 +70,7 @@ async function demo({ output, untilInterrupted }: Context, options: Options, com
 
 Its data is in ${plain(data)}; delete that folder for a new county.
 Ctrl-C stops it; starting it again continues.`);
+  flushCompileCache(); // after a first start, Node would otherwise hold 20 MB of it in memory until the end
   await interrupted;
   await running.close();
   output.note("Stopped.");

@@ -5,10 +5,9 @@ const file = "files/deed.txt";
 
 export const offline: Chapter = {
   name: "offline",
-  async read({ attestry, notary, start, stop }) {
+  async read({ attestry, notary, chainUrl, start, stop }) {
     const running = notary.running();
-    const node = await notary.chain();
-    const chain = node === undefined ? [] : ["--ledger", node];
+    const chain = (await notary.chain()) === undefined ? [] : ["--ledger", chainUrl];
     const steps = {
       follow: running !== undefined && [
         attestry("proof", "refresh", file),

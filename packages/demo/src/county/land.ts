@@ -82,10 +82,10 @@ async function makeHistory(office: Office, title: Title, at: number): Promise<vo
   const buyer = (sale: number): Person => resident(sale * parcels.length + at);
   if (awaitingRegistrar.includes(title.parcel)) return sell(office, title, buyer(1), price);
   const fate = chance(at, 2);
-  if (fate < 0.17) await sell(office, title, buyer(1), price);
-  if (fate < 0.13 || fate > 0.21) return;
+  if (fate < 0.08) await sell(office, title, buyer(1), price);
+  if (fate < 0.06 || fate > 0.1) return;
   const mortgage = await borrow(office, title, price * 0.7);
-  if (fate > 0.19) await payOff(office, title, mortgage);
+  if (fate > 0.09) await payOff(office, title, mortgage);
 }
 
 async function buyAndPayOff(office: Office, title: Title, buyer: Person): Promise<void> {

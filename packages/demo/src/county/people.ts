@@ -2,8 +2,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import type { Signer } from "@attestry/core";
 import { type Party, partyOf } from "@attestry/core/register";
-import { openOrCreateSigner } from "@attestry/server";
-import { createThreadSigner } from "@attestry/server/keys";
+import { createThreadSigner, openOrCreateSigner } from "@attestry/server/keys";
 import type { Stage } from "../stage/stage.ts";
 
 export interface Person {

@@ -28,7 +28,10 @@ export function createApi(stage: Stage, chapters: readonly Chapter[]): Api {
   const route = (name: string, read: (input: Input, last: string) => unknown): void =>
     void routes.set(name, async (input, last) => json(await read(input, last)));
   const enter = commandLine(["cd", stage.path(".")]);
-  route("GET demo", (): DemoState => ({ enter, isRunning: stage.notary.running() !== undefined }));
+  route(
+    "GET demo",
+    (): DemoState => ({ county: stage.origin, enter, isRunning: stage.notary.running() !== undefined }),
+  );
   route("GET map", () => readMap(stage));
   route("GET parcels/*", (_, number) => createRegisterClient(stage.connection()).record("land", number));
   route("POST notary/stop", stage.stop.run);

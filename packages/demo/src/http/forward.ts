@@ -1,4 +1,4 @@
-/** Passes a request on to the notary. Its pages come back with the demo's banner; nothing else is changed. */
+/** Passes a request on to the notary or the chain. Pages come back with the demo's banner; nothing else is changed. */
 import { Agent, type IncomingMessage, request as requestOf, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
@@ -15,9 +15,14 @@ const styleSheet = '<link rel="stylesheet" href="/tour/banner.css">';
 const agent = new Agent({ keepAlive: true });
 
 /** @throws UNAVAILABLE_SERVER when the notary stops before it answers */
-export async function forward(request: IncomingMessage, response: ServerResponse, notary: string): Promise<void> {
-  const { method, url: path = "/", headers } = request;
-  const sent = requestOf(notary, { method, path, headers, agent });
+export async function forward(
+  request: IncomingMessage,
+  response: ServerResponse,
+  server: string,
+  path: string = request.url ?? "/",
+): Promise<void> {
+  const { method, headers } = request;
+  const sent = requestOf(server, { method, path, headers, agent });
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
     sent.on("response", resolve).on("error", () => reject(notaryStopped()));
     response.on("close", () => sent.destroy());

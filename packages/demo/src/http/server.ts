@@ -1,6 +1,6 @@
 /**
- * The demo's one address, on loopback: the tour below `/tour`, and the notary for everything else. It keeps answering
- * while the notary is stopped.
+ * The demo's one address, on loopback: the tour and the chain below `/tour`, and the notary for everything else. It
+ * keeps answering while the notary is stopped.
  */
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
@@ -8,6 +8,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import { AttestryError } from "@attestry/core";
+import type { DemoNotary } from "../stage/notary.ts";
 import { notaryStopped } from "../stage/stage.ts";
 import { type Answer, problem, send } from "./answer.ts";
 import type { Api } from "./api.ts";
@@ -15,12 +16,13 @@ import { forward } from "./forward.ts";
 
 export interface FrontServer extends Disposable {
   readonly port: number;
-  /** @param notary gives its address; undefined while it is stopped */
-  forwardTo(notary: () => string | undefined): void;
+  forwardTo(notary: DemoNotary): void;
   /** Sets the handler of the tour's API. Requests wait until this is called. */
   answerWith(answer: Api["answer"]): void;
 }
 
+/** Where the chain's node answers JSON-RPC. */
+export const chainPath = "/tour/chain";
 /** Differs from the notary's default port, 8080, so that commands do not reach the demo by accident. */
 const usualPort = 8090;
 /** Written by `build.ts`. */
@@ -36,7 +38,7 @@ const types: Readonly<Record<string, string>> = {
 
 /** @throws USAGE when the port cannot be listened on */
 export async function openFrontServer(port: number | undefined): Promise<FrontServer> {
-  let notary = (): string | undefined => undefined;
+  let notary: DemoNotary | undefined;
   const api = Promise.withResolvers<Api["answer"]>();
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -47,8 +49,14 @@ export async function openFrontServer(port: number | undefined): Promise<FrontSe
       const route = `${request.method} ${pathname.slice("/tour/api/".length)}`;
       return send(response, await (await api.promise)(route, Object.fromEntries(searchParams)));
     }
+    if (pathname === chainPath) {
+      checkOwnPage(request);
+      const node = await notary?.chain();
+      if (node === undefined) throw notaryStopped();
+      return forward(request, response, node, "/");
+    }
     if (/^\/tour(\/|$)/.test(pathname)) return send(response, await readPageFile(pathname.slice("/tour/".length)));
-    const url = notary();
+    const url = notary?.running()?.url;
     if (url !== undefined) return forward(request, response, url);
     if (!request.headers.accept?.includes("text/html")) throw notaryStopped();
     response.writeHead(303, { location: "/tour" }).end();

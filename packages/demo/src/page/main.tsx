@@ -8,6 +8,7 @@ import { Explore } from "./explore.tsx";
 import { ask, TourContext, useRemote } from "./parts/api.ts";
 import { Icon } from "./parts/icon.tsx";
 import { firstLanguage, type Language, LanguageContext, languages, saveLanguage } from "./parts/language.ts";
+import { useSavedFor } from "./parts/use-saved.ts";
 
 const en = {
   tab: "Tour of the demo | Attestry",
@@ -44,10 +45,10 @@ function App(): VNode {
   const [language, setLanguage] = useState(firstLanguage);
   const words = { en, es }[language];
   const [changes, setChanges] = useState(0);
-  const [finished, setFinished] = useState<readonly string[]>([]);
   const changed = useCallback(() => setChanges((count) => count + 1), []);
-  const finish = useCallback((name: string) => setFinished((names) => [...names, name]), []);
   const { value: demo, error } = useRemote<DemoState>("demo", changes);
+  const [finished, setFinished] = useSavedFor<readonly string[]>(demo?.county, "finished", []);
+  const finish = useCallback((name: string) => setFinished((names) => [...new Set([...names, name])]), [setFinished]);
   useEffect(() => {
     // The visitor may come back from a terminal, or from the portal.
     addEventListener("focus", changed);

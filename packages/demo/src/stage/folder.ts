@@ -8,7 +8,7 @@ import { basename, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
 import { writeAtomicallySync } from "@attestry/files";
-import { createDataFolder } from "@attestry/server";
+import { createDataFolder } from "@attestry/server/folder";
 
 export interface DemoFolder extends Disposable {
   readonly path: string;

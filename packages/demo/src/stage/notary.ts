@@ -56,6 +56,7 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
       anchoring: [ledger],
       endPendingApplications: true, // allows a restart on another port
+      signatureThreads: 0, // each would take 30 MB, to save milliseconds
       stopTimeout: 1000,
     });
     starting.defer(server.close);

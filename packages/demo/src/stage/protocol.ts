@@ -24,6 +24,8 @@ export interface ChapterState<View = unknown> {
 }
 
 export interface DemoState {
+  /** The name of the county's log; each new county has another. */
+  readonly county: string;
   /** The command that enters the demo's folder, where all others are run. */
   readonly enter: string;
   readonly isRunning: boolean;

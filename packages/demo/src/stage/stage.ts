@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { HttpOptions } from "@attestry/core/client";
-import { dataFolder } from "@attestry/server";
+import { dataFolder } from "@attestry/server/folder";
+import type { DemoFolder } from "./folder.ts";
 import type { DemoNotary } from "./notary.ts";
 import type { Ran } from "./protocol.ts";
 import { commandLine } from "./scripts.ts";
@@ -16,6 +17,10 @@ export interface Line {
 
 export interface Stage {
   readonly notary: DemoNotary;
+  /** The name of the county's log. */
+  readonly origin: string;
+  /** The chain's address for commands. It stays the same when the chain is restarted on another port. */
+  readonly chainUrl: string;
   /** The absolute path of a file of the demo's folder. */
   path(name: string): string;
   /** How a client reaches the notary as its administrator. @throws UNAVAILABLE_SERVER while it is stopped */
@@ -32,10 +37,17 @@ export function line(text: string, act: () => Promise<string> | string): Line {
   return { text, run: async () => ({ code: 0, printed: await act() }) };
 }
 
-export function createStage(folder: string, notary: DemoNotary, run: (args: readonly string[]) => Promise<Ran>): Stage {
+export interface StageParts extends Pick<Stage, "notary" | "chainUrl"> {
+  readonly folder: DemoFolder;
+  run(args: readonly string[]): Promise<Ran>;
+}
+
+export function createStage({ folder: { path: folder, origin }, notary, chainUrl, run }: StageParts): Stage {
   const token = readFileSync(dataFolder(folder).adminToken, "utf8").trim();
   return {
     notary,
+    origin,
+    chainUrl,
     path: (name) => join(folder, name),
     connection() {
       const url = notary.running()?.url;

@@ -167,7 +167,7 @@ async function compose(
     witnesses: witnesses?.client.status ?? [],
     anchoring: anchoring.status(),
   });
-  const checks = createCheckPool();
+  const checks = createCheckPool(options.signatureThreads);
   opening.defer(() => checks.close());
   const admission = createAdmission({ issuers, now, checks, localUser: localUserName(signer.origin) });
   const latency = openLatency(folder.latency, clock);

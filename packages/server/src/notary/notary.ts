@@ -67,6 +67,8 @@ export interface NotaryOptions {
   /** The largest queue before registrations get PUSHBACK. */
   readonly maxQueuedEntries?: number;
   readonly maxQueuedBytes?: number;
+  /** The most threads that check signatures when many statements arrive at once. Default: one for each core. */
+  readonly signatureThreads?: number;
 }
 
 export interface NotaryStatus {

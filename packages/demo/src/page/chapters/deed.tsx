@@ -1,12 +1,12 @@
 /** Verify a deed, change its price, verify again. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import type { DeedView } from "../../chapters/deed.ts";
 import type { RanLine } from "../../stage/protocol.ts";
 import { useWords } from "../parts/language.ts";
 import { Fingerprint, Verdict, verificationOf } from "../parts/outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
+import { useSaved } from "../parts/use-saved.ts";
 
 const en = {
   short: "Forge a deed",
@@ -45,8 +45,8 @@ const es: typeof en = {
 
 function Body(): VNode {
   const words = useWords({ en, es });
-  const [price, setPrice] = useState("85000");
-  const [shownPrice, setShownPrice] = useState<string>();
+  const [price, setPrice] = useSaved("deed price", "85000");
+  const [shownPrice, setShownPrice] = useSaved<string | undefined>("deed shown price", undefined);
   const chapter = useChapter<DeedView>("deed", { price: price || "0" });
   const { view, results } = chapter;
   useFinish("deed", verificationOf(results["change"])?.verdict === "altered");
@@ -95,9 +95,15 @@ function Body(): VNode {
         name="verify"
         {...words.verify}
         outcome={outcome}
-        onTake={() => setShownPrice(undefined)}
+        onTake={() => setShownPrice(() => undefined)}
       />
-      <Step chapter={chapter} name="change" {...words.change} outcome={outcome} onTake={() => setShownPrice(price)}>
+      <Step
+        chapter={chapter}
+        name="change"
+        {...words.change}
+        outcome={outcome}
+        onTake={() => setShownPrice(() => price)}
+      >
         <label class="field">
           {words.price}
           <input
@@ -106,7 +112,7 @@ function Body(): VNode {
             maxLength={9}
             required
             value={price}
-            onInput={({ currentTarget }) => setPrice(currentTarget.value.replace(/\D/g, ""))}
+            onInput={({ currentTarget }) => setPrice(() => currentTarget.value.replace(/\D/g, ""))}
           />
         </label>
       </Step>

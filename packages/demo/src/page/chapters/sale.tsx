@@ -1,7 +1,6 @@
 /** Sell a house, as seller, buyer and registrar in turn. */
 import type { ApplicationState } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useRef } from "preact/hooks";
 import type { SaleView } from "../../chapters/sale.ts";
 import type { RanLine } from "../../stage/protocol.ts";
 import { Icon } from "../parts/icon.tsx";
@@ -9,6 +8,7 @@ import { useWords } from "../parts/language.ts";
 import { Outcome, Unexpected } from "../parts/outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
+import { useSaved } from "../parts/use-saved.ts";
 
 const en = {
   loading: "Waiting for the notary…",
@@ -66,9 +66,9 @@ function Body(): VNode {
   const isSold = steps.some((step) => stateOf(results[step]).state === "registered");
   useFinish("sale", isSold);
   // The buyer is the next seller, but only once the visitor asks for the next sale.
-  const parties = useRef(view);
-  if (!isSold) parties.current = view;
-  const { seller = "…", buyer = "…", registrar = "…" } = parties.current ?? {};
+  const [atLastStep, setAtLastStep] = useSaved<SaleView | undefined>("sale parties", undefined);
+  const parties = isSold ? atLastStep : view;
+  const { seller = "…", buyer = "…", registrar = "…" } = parties ?? {};
   const names = { apply: seller, accept: buyer, register: registrar };
   const isPending = "accept" in commands || "register" in commands;
   const hasSigned = (step: string): boolean => isSold || (isPending ? !(step in commands) : step in results);
@@ -121,7 +121,7 @@ function Body(): VNode {
       </p>
     </>
   );
-  if (view === undefined && parties.current === undefined) return <p class="aside">{words.loading}</p>;
+  if (parties === undefined) return <p class="aside">{words.loading}</p>;
   return (
     <>
       <Scene picture={picture}>
@@ -134,6 +134,7 @@ function Body(): VNode {
             button={words[step].button}
             hint={hasSigned(step) ? words.signed : step === "apply" ? "" : words.hint}
             isClosed={isSold}
+            onTake={() => setAtLastStep(() => view)}
             outcome={outcome}
           />
         ))}

@@ -8,6 +8,7 @@ import { useWords } from "../parts/language.ts";
 import { Verdict, verificationOf } from "../parts/outcome.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
+import { useSaved } from "../parts/use-saved.ts";
 
 const en = {
   short: "Cut a video",
@@ -46,8 +47,8 @@ const clock = (seconds: number): string => `0:${String(Math.round(seconds)).padS
 
 function Body(): VNode {
   const words = useWords({ en, es });
-  const [from, setFrom] = useState(8);
-  const [shown, setShown] = useState<"verify" | "cut">("verify");
+  const [from, setFrom] = useSaved("video from", 8);
+  const [shown, setShown] = useSaved<"verify" | "cut">("video shown", "verify");
   const chapter = useChapter<VideoView>("video", { from: String(from) });
   const { seconds = 20, cutSeconds = 4 } = chapter.view ?? {};
   const cut = shown === "cut" ? chapter.results["cut"] : undefined;
@@ -66,8 +67,14 @@ function Body(): VNode {
   const picture = <Player cut={cut} missing={missingIn(cut)} chosen={chosen} seconds={seconds} describe={describe} />;
   return (
     <Scene picture={picture}>
-      <Step chapter={chapter} name="verify" {...words.verify} outcome={outcome} onTake={() => setShown("verify")} />
-      <Step chapter={chapter} name="cut" {...words.cut} outcome={outcome} onTake={() => setShown("cut")}>
+      <Step
+        chapter={chapter}
+        name="verify"
+        {...words.verify}
+        outcome={outcome}
+        onTake={() => setShown(() => "verify")}
+      />
+      <Step chapter={chapter} name="cut" {...words.cut} outcome={outcome} onTake={() => setShown(() => "cut")}>
         <Strip missing={missingIn(cut)} chosen={chosen} seconds={seconds} />
         <label class="field field--range">
           {words.from} {describe(chosen)}
@@ -76,7 +83,7 @@ function Body(): VNode {
             min={0}
             max={seconds - cutSeconds}
             value={from}
-            onInput={({ currentTarget }) => setFrom(currentTarget.valueAsNumber)}
+            onInput={({ currentTarget }) => setFrom(() => currentTarget.valueAsNumber)}
           />
         </label>
       </Step>

@@ -27,8 +27,8 @@ export function saveLanguage(language: Language): void {
   history.replaceState(null, "", url);
 }
 
-/** A browser may refuse access to storage; the chosen language is then saved only in the URL. */
-function withStorage<T>(use: () => T): T | undefined {
+/** Undefined when `use` fails: a browser may refuse access to storage. */
+export function withStorage<T>(use: () => T): T | undefined {
   try {
     return use();
   } catch {

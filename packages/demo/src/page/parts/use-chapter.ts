@@ -1,7 +1,8 @@
-/** A chapter's state on the server, and the results of the steps that the visitor has taken on this page. */
+/** A chapter's state on the server, and the results of the steps that the visitor has taken in this tab. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChapterState, Input, RanLine } from "../../stage/protocol.ts";
 import { ask, useRemote, useTour } from "./api.ts";
+import { useSaved } from "./use-saved.ts";
 
 export interface ChapterControl<View = unknown> extends ChapterState<View> {
   readonly results: Readonly<Record<string, readonly RanLine[]>>;
@@ -15,10 +16,10 @@ export interface ChapterControl<View = unknown> extends ChapterState<View> {
 }
 
 export function useChapter<View>(name: string, input: Input = {}): ChapterControl<View> {
-  const { changes, changed } = useTour();
+  const { demo, changes, changed } = useTour();
   const query = new URLSearchParams(input);
   const { value } = useRemote<ChapterState<View>>(`chapters/${name}?${query}`, changes);
-  const [results, setResults] = useState<ChapterControl["results"]>({});
+  const [results, setResults] = useSaved<ChapterControl["results"]>(`${name} results`, {});
   const [running, setRunning] = useState<string>();
   const [failure, setFailure] = useState<ChapterControl["failure"]>();
   // The server's state from before the last step. Its commands are out of date until the next answer arrives.
@@ -51,7 +52,7 @@ export function useChapter<View>(name: string, input: Input = {}): ChapterContro
     commands,
     results,
     running,
-    isBusy: running !== undefined || value === outdated,
+    isBusy: demo === undefined || running !== undefined || value === outdated,
     failure,
     take,
     forget,

@@ -9,6 +9,7 @@ export {
   importKeyFile,
   type KeyFile,
   listKeyFiles,
+  openOrCreateSigner,
   type Passphrase,
   threadKey,
 } from "../../keys/file-signer.ts";

@@ -1,0 +1,30 @@
+/** State that survives a reload of the tab. It belongs to one county, so a new county starts with a blank tour. */
+import { useCallback, useMemo, useState } from "preact/hooks";
+import { useTour } from "./api.ts";
+import { withStorage } from "./language.ts";
+
+export type Saved<T> = readonly [value: T, update: (change: (before: T) => T) => void];
+
+/** As `useState`, for values that JSON can hold. The name must be unique in the tour. */
+export function useSaved<T>(name: string, initial: T): Saved<T> {
+  return useSavedFor(useTour().demo?.county, name, initial);
+}
+
+/** @param county undefined until the server has answered */
+export function useSavedFor<T>(county: string | undefined, name: string, initial: T): Saved<T> {
+  const key = `attestry.tour ${county} ${name}`;
+  const saved = useMemo(
+    () => withStorage(() => JSON.parse(sessionStorage.getItem(key) ?? "") as { value: T }) ?? { value: initial },
+    [key],
+  );
+  const [, render] = useState({});
+  const update = useCallback<Saved<T>[1]>(
+    (change) => {
+      saved.value = change(saved.value);
+      withStorage(() => sessionStorage.setItem(key, JSON.stringify(saved)));
+      render({});
+    },
+    [key, saved],
+  );
+  return [saved.value, update];
+}
