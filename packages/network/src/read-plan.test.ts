@@ -22,6 +22,7 @@ test("a plan reads back as it was written, also when an editor on Windows saved 
   const text = formatPlan(plan);
   assert.deepEqual(parsePlan(text, "network.yaml"), plan);
   assert.deepEqual(parsePlan(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "network.yaml"), plan);
+  assert.deepEqual(parsePlan(text.replaceAll("\n", "\r"), "network.yaml"), plan);
 });
 
 test("an error in a plan is reported with its location", () => {
@@ -32,6 +33,8 @@ test("an error in a plan is reported with its location", () => {
     [text.replace("- name: police", "- nam: police"), /has no "nam"/],
     [text.replace("name: police\n", "name: county-court\n"), /"county-court" is named twice/],
     [text.replace("members:", "members: ["), /not valid YAML, line \d+/],
+    [text.replace("version: 1", 'version: "1"'), /without quotes/],
+    [text.replace("version: 1", "version: 2"), /a newer version/],
     ["", /must be a mapping/],
   ] as const) {
     assert.throws(() => parsePlan(wrong, "network.yaml"), { code: "USAGE_FILE", message });

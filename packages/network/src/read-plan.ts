@@ -66,7 +66,7 @@ export function makePlan(options: PlanOptions): Plan {
  * @throws USAGE_FILE with the line, if there is one
  */
 export function parsePlan(text: string, file: string): Plan {
-  const document = parseDocument(text);
+  const document = parseDocument(text.replace(/\r(?!\n)/g, "\n")); // the library takes no lone CR for a line end
   const [error] = document.errors;
   if (error !== undefined) {
     const line = error.linePos?.[0].line;
@@ -83,7 +83,9 @@ export function parsePlan(text: string, file: string): Plan {
 
 function readPlan(value: unknown): Plan {
   const { version, kind: name, members, mayJoin, ...settings } = asObject(value, "the plan");
-  if (version !== 1) throw usage("version must be 1; a newer version of attestry may have written this plan.");
+  if (typeof version === "number" && version > 1)
+    throw usage("version must be 1; a newer version of attestry may have written this plan.");
+  if (version !== 1) throw usage('the plan needs the line "version: 1", without quotes around the number.');
   const kind = parseKind(String(name));
   refuseUnknown(settings, "the plan", Object.keys(kindOf(kind).settings), ["version", "kind", "mayJoin", "members"]);
   return checkPlan({
