@@ -69,10 +69,14 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("sale/register", /^Registered/);
   await page.locator(".title__owner").getByText("Sam Okafor").waitFor();
   const outcomes = await page.locator(".outcome").allTextContents();
-  await page.reload();
+  await page.getByRole("link", { name: "See its history in the portal" }).click();
+  await page.waitForURL(/\/records\//);
+  await page.getByText("Sam Okafor").first().waitFor(); // only staff can see names
+  await page.context().clearCookies();
+  await page.getByRole("link", { name: "Back to the tour" }).click();
   await page.locator(".title__owner").waitFor();
   await page.locator("del").getByText("$285,000").waitFor();
-  assert.deepEqual(await page.locator(".outcome").allTextContents(), outcomes, "a reload keeps the results");
+  assert.deepEqual(await page.locator(".outcome").allTextContents(), outcomes, "the results outlast the page");
   await page.getByRole("button", { name: "Sell it back" }).click();
   await page.getByText("You are Sam Okafor, the seller").waitFor();
 

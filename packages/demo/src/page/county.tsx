@@ -6,6 +6,7 @@ import type { CountyMap, ParcelMark } from "../county/map.ts";
 import type { Point } from "../county/survey.ts";
 import { Refusal, useRemote, useTour } from "./parts/api.ts";
 import { useWords } from "./parts/language.ts";
+import { RecordLink } from "./parts/portal.tsx";
 
 const en = {
   heading: "The county’s land register",
@@ -216,9 +217,7 @@ function History({ number, changes }: { readonly number: string; readonly change
             </li>
           ))}
       </ol>
-      <a href={`/registers/land/records/${record.number}`} target="portal">
-        {words.portal}
-      </a>
+      <RecordLink record={record.number}>{words.portal}</RecordLink>
     </div>
   );
 }

@@ -1,8 +1,9 @@
 /** After the chapters: the rest of the county in the portal, and the way to a notary of one's own. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { ask, useTour } from "./parts/api.ts";
+import { useTour } from "./parts/api.ts";
 import { useWords } from "./parts/language.ts";
+import { signIn } from "./parts/portal.tsx";
 
 const en = {
   title: "Look around",
@@ -46,11 +47,7 @@ export function Explore(): VNode {
 
   async function open(path: string): Promise<void> {
     try {
-      const { link } = await ask<{ link: string }>("sign-in", "POST");
-      // Only the link's path is used, so that the session cookie is set for the host name that this page was opened
-      // with.
-      const { pathname, search } = new URL(link);
-      await fetch(pathname + search, { redirect: "manual" });
+      await signIn();
       location.assign(path);
     } catch {
       setFailed(true);

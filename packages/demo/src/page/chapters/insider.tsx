@@ -5,6 +5,7 @@ import type { InsiderView } from "../../chapters/insider.ts";
 import type { RanLine } from "../../stage/protocol.ts";
 import { useWords } from "../parts/language.ts";
 import { Fingerprint, Outcome, Unexpected } from "../parts/outcome.tsx";
+import { RecordLink } from "../parts/portal.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
 
@@ -144,9 +145,7 @@ function Body(): VNode {
         </dl>
       </div>
       <p class="aside">
-        <a href={`/registers/land/records/${view.record}`} target="portal">
-          {words.portal}
-        </a>
+        <RecordLink record={view.record}>{words.portal}</RecordLink>
       </p>
     </>
   );

@@ -6,6 +6,7 @@ import type { RanLine } from "../../stage/protocol.ts";
 import { Icon } from "../parts/icon.tsx";
 import { useWords } from "../parts/language.ts";
 import { Outcome, Unexpected } from "../parts/outcome.tsx";
+import { RecordLink } from "../parts/portal.tsx";
 import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
 import { useChapter, useFinish } from "../parts/use-chapter.ts";
 import { useSaved } from "../parts/use-saved.ts";
@@ -115,9 +116,7 @@ function Body(): VNode {
         </ul>
       </div>
       <p class="aside">
-        <a href={`/registers/land/records/${view.record}`} target="portal">
-          {words.portal}
-        </a>
+        <RecordLink record={view.record}>{words.portal}</RecordLink>
       </p>
     </>
   );

@@ -1,0 +1,32 @@
+/** Opens pages of the portal as staff, since the public sees no names in a register. */
+import type { ComponentChildren, VNode } from "preact";
+import { ask } from "./api.ts";
+
+export async function signIn(): Promise<void> {
+  const { link } = await ask<{ link: string }>("sign-in", "POST");
+  // Only the link's path is used, so that the session cookie is set for the host name that this page was opened with.
+  const { pathname, search } = new URL(link);
+  await fetch(pathname + search, { redirect: "manual" });
+}
+
+export interface RecordLinkProps {
+  /** The number of a title in the land register. */
+  readonly record: string;
+  readonly children: ComponentChildren;
+}
+
+/** A click for another tab, or one that cannot sign in, opens the record as the public sees it. */
+export function RecordLink({ record, children }: RecordLinkProps): VNode {
+  const href = `/registers/land/records/${record}`;
+  function open(event: MouseEvent): void {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const go = (): void => location.assign(href);
+    signIn().then(go, go);
+  }
+  return (
+    <a href={href} onClick={open}>
+      {children}
+    </a>
+  );
+}
