@@ -114,16 +114,16 @@ abstract contract Comparison is RegisterRules {
     function _compareEntries(StepContext memory context, uint256 i, uint256 j, bool areRights) private view {
         Entry[] memory a = _entries(context.before[i], areRights);
         Entry[] memory b = _entries(context.change.later[j], areRights);
-        bool isKept = areRights && context.change.keeps != 0;
+        bool areRightsFixed = areRights && context.change.keeps != 0;
         for (uint256 k = 0; k < a.length; k++) {
             Entry memory entry = a[k];
             uint256 place = _find(b, entry.id);
             if (place < b.length) {
-                _checkSame(context, entry, b[place], isKept);
+                _checkSame(context, entry, b[place], areRightsFixed);
                 bool isSunk = entry.rank != 0 && (context.before.length > 1 || _hasMoreAhead(a, entry, b, b[place].rank));
                 if (isSunk && _counts(context, entry, areRights)) _lose(context, entry.party);
             } else if (_counts(context, entry, areRights)) {
-                if (isKept || (context.rule >> (48 + entry.kind)) & 1 == 0) revert Refused("CHANGE");
+                if (areRightsFixed || (context.rule >> (48 + entry.kind)) & 1 == 0) revert Refused("CHANGE");
                 _lose(context, entry.party);
             }
         }
@@ -133,9 +133,9 @@ abstract contract Comparison is RegisterRules {
         }
     }
 
-    function _checkSame(StepContext memory context, Entry memory old, Entry memory next, bool isKept) private pure {
+    function _checkSame(StepContext memory context, Entry memory old, Entry memory next, bool areRightsFixed) private pure {
         bool isReplaced = context.change.replaced != 0 && old.party == context.change.replaced && next.party == context.change.applicant;
-        bool isRanked = old.rank == next.rank || (!isKept && (context.rule & RANKS != 0 || (context.rule >> 24) & 0xff != 0));
+        bool isRanked = old.rank == next.rank || (!areRightsFixed && (context.rule & RANKS != 0 || (context.rule >> 24) & 0xff != 0));
         bool isSame = old.kind == next.kind && old.amount == next.amount && old.until == next.until;
         if (!isSame || !isRanked || (old.party != next.party && !isReplaced)) revert Refused("CHANGE");
     }
@@ -179,8 +179,8 @@ abstract contract Comparison is RegisterRules {
                 if (_find(old, entries[k].id) < old.length) isKnown = true;
             }
             if (isKnown) continue;
-            bool isKept = areRights && context.change.keeps != 0;
-            if (j > 0 || isKept || !_canAdd(context, entries[k], areRights)) revert Refused("CHANGE");
+            bool areRightsFixed = areRights && context.change.keeps != 0;
+            if (j > 0 || areRightsFixed || !_canAdd(context, entries[k], areRights)) revert Refused("CHANGE");
         }
     }
 
