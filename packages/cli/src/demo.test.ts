@@ -74,7 +74,10 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
   await t.test("the demo and a real notary refuse each other's folders", async () => {
     mkdirSync(join(home, "notary/keys"), { recursive: true });
     writeFileSync(join(home, "notary/log.db"), "");
+    mkdirSync(join(home, "other"));
+    for (const name of ["attestry-demo.json", "letter.txt"]) writeFileSync(join(home, "other", name), "{}");
     for (const [args, refusal] of [
+      [["demo", "--data", "other", "--port", "0"], /attestry-demo\.json is damaged/],
       [["demo", "--data", "notary"], /has the keys of a real notary/],
       [["up", "--data", demo.data, "--port", "0", "--no-ledger"], /is the folder of a demo/],
       [["demo", "--port", "0"], /A demo is already running/],
@@ -85,8 +88,9 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
       assert.equal(code, 2);
     }
     assert.deepEqual(readdirSync(join(home, "notary")), ["keys", "log.db"]);
+    assert.ok(readdirSync(join(home, "other")).includes("letter.txt"));
   });
 
   assert.equal(await demo.end("SIGINT"), 0);
-  assert.deepEqual(readdirSync(home).sort(), [".attestry-demo", "notary", "second"]);
+  assert.deepEqual(readdirSync(home).sort(), [".attestry-demo", "notary", "other", "second"]);
 });

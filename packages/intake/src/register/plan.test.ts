@@ -163,6 +163,9 @@ test("a file that cannot be imported gets an error that names its type and what 
     strToU8(strFromU8(xml).replace("</sheetData>", '<row r="1000000"><c r="XFD1000000"><v>1</v></c></row>$&'));
   const formula = (xml: Uint8Array): Uint8Array => strToU8(strFromU8(xml).replace("<v>4712</v>", "<f>A5+1</f><v />"));
   const geoPackage = unzipSync(sample("geopackage.zip"))["parcels.gpkg"] as Uint8Array;
+  const replacing = (from: string, to: string): Uint8Array =>
+    Buffer.from(Buffer.from(geoPackage).toString("latin1").replaceAll(from, to), "latin1");
+  const noRows = (xml: Uint8Array): Uint8Array => strToU8(strFromU8(xml).replace(/<row .*<\/row>/s, ""));
   const cases: readonly (readonly [
     file: Uint8Array | string,
     message: RegExp,
@@ -180,6 +183,9 @@ test("a file that cannot be imported gets an error that names its type and what 
     [zip("roads.shp", "lots.shp"), /lots\.shp, but not its \.dbf/, { layer: "lots" }],
     [geoPackage, /no layer "lots".*: parcels\.$/, { layer: "lots" }],
     [geoPackage.subarray(0, 20_000), /GeoPackage is truncated/],
+    [replacing("gpkg_contents", "some_contents"), /SQLite database, but not a GeoPackage/],
+    [replacing("features", "pictures"), /without a table of features/],
+    [edited("owners.xlsx", { "xl/worksheets/sheet1.xml": noRows, "xl/worksheets/sheet2.xml": noRows }), /is empty/],
     [sample("owners.xlsx"), /--sheet: About, Owners/],
     [sample("owners.xlsx").subarray(0, 3000), /truncated or damaged/],
     [edited("shapefile.zip", { "parcels.shp": (shp) => shp.subarray(0, -9) }), /4 shapes, and its \.dbf file 5 rows/],
