@@ -68,6 +68,8 @@ export function createEntries(options: EntriesOptions): Entries {
   async function checkedHead(index: number): Promise<SignedHead | undefined> {
     const stored = await store.readHeadOf(index);
     if (stored === undefined || stored.size <= index) return undefined;
+    // If the entry's own head is missing, the next one would give it a later time.
+    if (index < (stored.previousSize ?? 0)) return undefined;
     const known = checked.get(stored.size);
     if (known !== undefined && isSameRow(known, stored)) return known;
     await signer.check(stored);

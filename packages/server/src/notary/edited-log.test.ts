@@ -50,6 +50,7 @@ test("after any edit of the log's rows, an answer is unchanged or refused", asyn
     [lookUps, `DELETE FROM ${lookUps}`, "served"],
     ["entry", "DELETE FROM entry WHERE idx = 2", "refused"],
     ["entry", "UPDATE entry SET entry = (SELECT entry FROM entry WHERE idx = 1) WHERE idx = 2", "refused"],
+    ["head", "DELETE FROM head WHERE size = 3", "refused"],
     ["head", "UPDATE head SET time = time - 86400 WHERE size = 3", "refused"],
     ["head", "UPDATE head SET root_hash = (SELECT root_hash FROM head WHERE size = 2) WHERE size = 3", "refused"],
   ];

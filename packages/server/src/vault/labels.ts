@@ -29,7 +29,8 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
   async function keyOf(id: string): Promise<WrappedKey> {
     const key = (await reader.object(id)) ?? (await uploadReader.find(id)) ?? (await reader.object(id));
     if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
-    if (key.wrappedKey.length === 0) throw new AttestryError("POLICY_ERASED");
+    if ("state" in key && key.state === "erased") throw new AttestryError("POLICY_ERASED");
+    if (key.wrappedKey.length === 0) throw reader.mismatch(id, "label");
     return key;
   }
 

@@ -56,12 +56,14 @@ export async function isPrefix({ reader }: ProvedSource, earlier: Covered, head:
   );
 }
 
-/** One entry of the head's tree. @throws FATAL_CORRUPT, UNAVAILABLE_STORAGE */
+/** One entry of the head's tree. @throws MALFORMED_REQUEST if it has no such index; FATAL_CORRUPT, UNAVAILABLE_STORAGE */
 export async function readProvedEntry(
   { store, reader }: ProvedSource,
   index: number,
   head: Covered,
 ): Promise<Uint8Array> {
+  if (!(index >= 0 && index < head.size))
+    throw new AttestryError("MALFORMED_REQUEST", `The log has no entry ${index}.`);
   const [[entry], path] = await Promise.all([
     store.readEntries(index, index + 1),
     reader.inclusionPath(index, head.size),

@@ -131,7 +131,7 @@ export interface LogStore {
   lookUp(key: Uint8Array, range: LookUpRange): Promise<number[]>;
 
   /** The head of the entry's own batch: its `time` is when the entry was registered. */
-  readHeadOf(index: number): Promise<SignedHead | undefined>;
+  readHeadOf(index: number): Promise<(SignedHead & { readonly previousSize?: number }) | undefined>;
 
   /**
    * The size of the last head before `time`: the entries registered in [a, b) are those from `sizeAt(a)` to

@@ -10,15 +10,18 @@ export async function readRecord(on: RegisterSql, register: string, record: stri
   return (await readRecords(on, register, [record]))[0];
 }
 
-/** The records that exist, in any order. */
+/** The records that exist, in any order. A row with another record's state is left out. */
 export async function readRecords(
   { db, dialect }: RegisterSql,
   register: string,
   records: readonly string[],
 ): Promise<RecordState[]> {
-  const query = db.selectFrom("records").select("state").where("register", "=", register);
+  const query = db.selectFrom("records").select(["record", "state"]).where("register", "=", register);
   const pages = inPieces(dialect, records).map((some) => query.where("record", "in", some).execute());
-  return (await Promise.all(pages)).flat().flatMap(({ state }) => fromJson<RecordState | null>(state) ?? []);
+  return (await Promise.all(pages)).flat().flatMap(({ record, state }) => {
+    const stored = fromJson<RecordState | null>(state);
+    return stored?.number === record ? stored : [];
+  });
 }
 
 export async function countRecords({ db }: RegisterSql, register: string): Promise<number> {

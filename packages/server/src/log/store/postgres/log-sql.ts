@@ -89,7 +89,7 @@ export const logSql: LogSql = {
   }),
   readEntries: "SELECT idx, entry FROM entry WHERE idx >= $1 AND idx < $2 ORDER BY idx",
   readTile: "SELECT hashes FROM tile WHERE level = $1 AND idx = $2",
-  readHeadOf: `${head} WHERE size > $1 ORDER BY size LIMIT 1`,
+  readHeadOf: `SELECT ${headColumns}, previous_size FROM head WHERE size > $1 ORDER BY size LIMIT 1`,
   readSizeAt: "SELECT size FROM head WHERE time < $1 ORDER BY time DESC, size DESC LIMIT 1",
   putCosigned: "INSERT INTO cosigned VALUES ($1, $2) ON CONFLICT (size) DO UPDATE SET note = excluded.note",
   readCosigned: "SELECT size, note FROM cosigned WHERE size > $1 ORDER BY size LIMIT 1",

@@ -49,7 +49,7 @@ export interface LogSql {
   readonly readEntries: string;
   /** level, index → hashes. */
   readonly readTile: string;
-  /** index → `headColumns` of the first head after it. */
+  /** index → `headColumns` and previous_size of the first head after it. */
   readonly readHeadOf: string;
   /** time → size of the last head before it. */
   readonly readSizeAt: string;

@@ -90,7 +90,7 @@ function createStore(
     readEntries: (from, to) => readEntries(database, sql, from, to),
     readTile: (level, index) => one(sql.readTile, [level, index], ([hashes]) => toBytes(hashes)),
     lookUp: (key, range) => lookUp(database, sql, key, range),
-    readHeadOf: (index) => one(sql.readHeadOf, [index], toHead),
+    readHeadOf: (index) => one(sql.readHeadOf, [index], scannedTables.heads.toRow),
     sizeAt: async (time: number) => (await one(sql.readSizeAt, [time], ([size]) => toInteger(size))) ?? 0,
     putCosigned: async (size, note) => void (await database.query(sql.putCosigned, [size, note])),
     readCosigned: (index) => one(sql.readCosigned, [index], toCosigned),

@@ -7,7 +7,7 @@ import { AttestryError } from "@attestry/core";
 import { lockFolder, translate } from "../../../db/sqlite/database.ts";
 import { findRegression, openHighWaterMark, readHighWaterMark } from "../high-water.ts";
 import { type AdmittedEntry, type CurrentHead, entriesPerRun, type LogStore, type LookUpRange } from "../log-store.ts";
-import { headColumns, optional, toBytes, toCosigned, toHead, toInteger } from "../rows.ts";
+import { headColumns, optional, scannedTables, toBytes, toCosigned, toHead, toInteger } from "../rows.ts";
 import { confineToReading, readTogether } from "./connection.ts";
 import { openDatabase } from "./database.ts";
 import { prepareScans, type Query } from "./rows.ts";
@@ -84,7 +84,7 @@ function createStore(db: DatabaseSync, folder: string, { origin, readOnly, threa
     readEntries: async (from, to) => translate(() => readEntries(sql, from, to)),
     readTile: async (level, index) => translate(() => sql.tile.get(level, index)?.[0] as Uint8Array | undefined),
     lookUp: async (key, range) => translate(() => lookUp(sql, key, range)),
-    readHeadOf: async (index) => translate(() => optional(sql.headOf.get(index), toHead)),
+    readHeadOf: async (index) => translate(() => optional(sql.headOf.get(index), scannedTables.heads.toRow)),
     sizeAt: async (time) => translate(() => toInteger(sql.sizeAt.get(time)?.[0] ?? 0)),
     putCosigned: writer.putCosigned,
     readCosigned: async (index) => translate(() => optional(sql.cosignedOf.get(index), toCosigned)),
@@ -125,7 +125,7 @@ function prepareStatements(db: DatabaseSync) {
   return {
     origin: prepare("SELECT origin FROM log"),
     head: prepare(`${head}, note FROM head, log ORDER BY size DESC LIMIT 1`),
-    headOf: prepare(`${head} FROM head WHERE size > ? ORDER BY size LIMIT 1`),
+    headOf: prepare(`${head}, previous_size FROM head WHERE size > ? ORDER BY size LIMIT 1`),
     sizeAt: prepare("SELECT size FROM head WHERE time < ? ORDER BY time DESC, size DESC LIMIT 1"),
     seen: prepare("SELECT idx FROM seen WHERE issued_at = ? AND leaf_hash = ?"),
     entries: prepare("SELECT idx, entry FROM entry WHERE idx >= ? AND idx < ? ORDER BY idx"),

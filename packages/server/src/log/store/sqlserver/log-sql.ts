@@ -136,7 +136,7 @@ export const logSql: LogSql = {
   },
   readEntries: "SELECT idx, entry FROM attestry.entry WHERE idx >= @1 AND idx < @2 ORDER BY idx",
   readTile: "SELECT hashes FROM attestry.tile WHERE level = @1 AND idx = @2",
-  readHeadOf: `${first} WHERE size > @1 ORDER BY size`,
+  readHeadOf: `SELECT TOP (1) ${headColumns}, previous_size FROM attestry.head WHERE size > @1 ORDER BY size`,
   readSizeAt: "SELECT TOP (1) size FROM attestry.head WHERE time < @1 ORDER BY time DESC, size DESC",
   putCosigned,
   readCosigned: "SELECT TOP (1) size, note FROM attestry.cosigned WHERE size > @1 ORDER BY size",
