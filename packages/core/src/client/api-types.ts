@@ -42,6 +42,12 @@ export interface Alarm {
   readonly part: string;
   /** In English: the item, or a sentence about the audit */
   readonly what: string;
+  /** What differs, in codes; absent for an audit */
+  readonly item?: {
+    readonly kind: "record" | "parcel" | "application" | "order" | "rules" | "object" | "upload" | "class" | "issuer" | "token" | "session" | "code" | "subscription" | "anchor" | "entry" | "index" | "other";
+    readonly id?: string;
+    readonly register?: string;
+  };
   readonly findings?: number;
   /** ISO 8601, e.g. 2026-11-22T10:00:00Z */
   readonly time: string;

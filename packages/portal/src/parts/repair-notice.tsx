@@ -22,9 +22,9 @@ export function RepairNotice(): VNode | null {
           <details open={alarms.length <= 3}>
             <summary>{repair.concerns(alarms.length)}</summary>
             <ul>
-              {alarms.slice(0, alarmsShown).map(({ kind, part, what }) => (
+              {alarms.slice(0, alarmsShown).map(({ kind, part, what, item }) => (
                 <li key={`${part} ${what}`}>
-                  {repair.kinds[kind]} <span lang="en">{what}</span>
+                  {repair.kinds[kind]} {item ? repair.item(item, what) : <span lang="en">{what}</span>}
                 </li>
               ))}
               {alarms.length > alarmsShown && <li>…</li>}

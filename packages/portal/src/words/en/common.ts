@@ -1,4 +1,6 @@
 /** English words that every page shares. */
+import type { Alarm } from "@attestry/core/client";
+
 export const words = {
   skip: "Skip to main content",
   navigation: "Main",
@@ -52,6 +54,8 @@ export const words = {
       "audit-failed": "An audit found inconsistencies:",
       "audit-stopped": "An audit did not finish:",
     },
+    /** @param what the notary's own description, which is in English */
+    item: (_item: NonNullable<Alarm["item"]>, what: string): string => what,
     cure: "On the notary’s machine, run:",
     audit: "Then run an audit.",
   },

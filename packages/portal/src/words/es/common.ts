@@ -54,6 +54,28 @@ export const words: typeof en = {
       "audit-failed": "Una auditoría encontró discrepancias:",
       "audit-stopped": "Una auditoría no terminó:",
     },
+    item({ kind, id, register }) {
+      const name = {
+        record: "inscripción",
+        parcel: "parcela",
+        application: "solicitud",
+        order: "orden judicial",
+        rules: "reglas",
+        object: "documento guardado",
+        upload: "carga sin terminar",
+        class: "clase de documentos",
+        issuer: "emisor",
+        token: "clave de acceso",
+        session: "una sesión",
+        code: "un código de inscripción",
+        subscription: "una suscripción a avisos",
+        anchor: "anclaje de tamaño",
+        entry: "entrada",
+        index: "un índice",
+        other: "otros datos",
+      }[kind];
+      return [name, id, register && `del registro «${register}»`].filter(Boolean).join(" ");
+    },
     cure: "En la máquina del servicio, ejecute:",
     audit: "Después haga una auditoría.",
   },

@@ -12,6 +12,7 @@ import type { Notices } from "../../notices/notices.ts";
 import { createSaver } from "../../notices/saved-file.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
 import { hideInAlarm, hideInReport, type IsOpen } from "./closed-items.ts";
+import { itemOf } from "./items.ts";
 import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
 
 export interface Alarms {
@@ -99,7 +100,7 @@ export function openAlarms({ folder, mismatches, notices, isPublicRegister, regi
       const shown = can(who, "register:read")
         ? [...auditAlarms(folder, last), ...mismatches.list().map(toAlarm)]
         : alarms.map((alarm) => hideInAlarm(alarm, isPublicRegister));
-      return { repairNeeded: true, alarms: shown };
+      return { repairNeeded: true, alarms: shown.map(withItem) };
     },
     auditEnded(report) {
       last = report;
@@ -117,6 +118,8 @@ export function openAlarms({ folder, mismatches, notices, isPublicRegister, regi
     },
   };
 }
+
+const withItem = (alarm: Alarm): Alarm => (alarm.part === "audit" ? alarm : { ...alarm, item: itemOf(alarm.what) });
 
 /** Anybody can read the metrics, so they say only whether there is an alarm. */
 function addMetrics(registry: Registry, list: () => Alarm[], notices: Notices): void {
