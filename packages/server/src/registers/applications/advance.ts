@@ -35,6 +35,7 @@ export interface Outcome {
  * may have been decided.
  */
 export async function reconsider(tx: Transaction, register: string, records?: readonly string[]): Promise<void> {
+  checkLocksAll(tx);
   for (const { number } of await tx.reader.listWaiting(register, records).catch(skipMismatch([]))) {
     const reconsiderOne = async (): Promise<void> => {
       // Deciding an earlier application may have changed this one.
@@ -43,6 +44,11 @@ export async function reconsider(tx: Transaction, register: string, records?: re
     };
     await reconsiderOne().catch(skipMismatch(undefined));
   }
+}
+
+/** An application that waits for one record may be about others too, which another transaction could be changing. */
+function checkLocksAll({ locksAll }: Transaction): void {
+  if (!locksAll) throw new TypeError("this needs a transaction that locks all registers");
 }
 
 /** Re-evaluates the applications that may have been waiting for this step to be decided. */
@@ -64,6 +70,7 @@ export async function reconsiderWaiting(context: RegisterContext, step: Step): P
 
 /** Evaluates the application now and acts on the result. The transaction must lock all registers. */
 export async function advance(tx: Transaction, application: Application): Promise<Outcome> {
+  checkLocksAll(tx);
   const outcome = await advanceAlone(tx, application);
   if (isDecided(outcome.application)) await reconsiderAfter(tx, application.step);
   return outcome;

@@ -32,7 +32,10 @@ export interface ReadContext {
  * The handle of a transaction. It isolates the change from others on the same records, but does not roll back: a write
  * stays when the change throws later, so whatever can fail comes first.
  */
-export interface Transaction extends ReadContext, RegisterWriter {}
+export interface Transaction extends ReadContext, RegisterWriter {
+  /** Whether it locks all registers, or only the records of one step. */
+  readonly locksAll: boolean;
+}
 
 export interface RegisterContext extends ReadContext {
   /**

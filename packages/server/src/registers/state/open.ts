@@ -6,7 +6,7 @@ import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { SecretsKey } from "../secrets/key.ts";
 import type { RegisterStore } from "../store.ts";
 import { type Blinding, createBlinding } from "./blinding.ts";
-import { lockKeysOf, type ReadContext } from "./context.ts";
+import { lockKeysOf, type ReadContext, type Transaction } from "./context.ts";
 import { createRegisterLogWriter, type RegisterLogWriter } from "./log-writer.ts";
 import { createNumbering } from "./numbering.ts";
 import { createProver, type ReadSet } from "./prover.ts";
@@ -38,7 +38,10 @@ export interface RegisterState extends Reads {
   readonly blinding: Blinding;
   readonly logWriter: RegisterLogWriter;
   /** As `RegisterContext.transact`. */
-  transact<T>(change: (handle: Reads & RegisterWriter) => Promise<T>, about?: Step): Promise<T>;
+  transact<T>(
+    change: (handle: Reads & RegisterWriter & Pick<Transaction, "locksAll">) => Promise<T>,
+    about?: Step,
+  ): Promise<T>;
   /** Resolves once all transactions so far have ended. */
   idle(): Promise<void>;
 }
@@ -98,13 +101,18 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
   }
 
   const transact: RegisterState["transact"] = (change, about) => {
+    const keys = about && lockKeysOf(about);
     const run = async (): ReturnType<typeof change> => {
       await logWriter.settle();
       const seen: ReadSet = new Map();
       const { prover, reader, secrets } = startReading(seen);
-      return change({ reader, secrets, ...createWriter(writing, { prover, seen, reader }) });
+      return change({
+        reader,
+        secrets,
+        locksAll: keys === undefined,
+        ...createWriter(writing, { prover, seen, reader }),
+      });
     };
-    const keys = about && lockKeysOf(about);
     const locked = (): ReturnType<typeof change> => store.withWriteLock(run, catchUp);
     return store.durably(() => (keys === undefined ? locks.runAlone(locked) : locks.run(keys, locked)));
   };
