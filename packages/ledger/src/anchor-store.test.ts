@@ -132,9 +132,9 @@ test("anchors of the first release are read, and get the kind that their names i
   const db = new DatabaseSync(path);
   const kept = db.prepare("SELECT * FROM anchor ORDER BY ledger, size").all();
   const kinds = ["ledger", "ledger", "authority", "authority"];
-  assert.deepEqual(kept, rows.map((row, at) => Object.assign(row, { kind: kinds[at] }))); // biome-ignore format: one line
+  assert.deepEqual(kept, rows.map((row, at) => Object.assign(row, { kind: kinds[at], seal: null }))); // biome-ignore format: one line
   const version = db.prepare("PRAGMA user_version").get();
-  assert.deepEqual({ ...version }, { user_version: 2 }, "earlier versions take 1, and refuse what is newer");
+  assert.deepEqual({ ...version }, { user_version: 3 }, "earlier versions take 1, and refuse what is newer");
   db.close();
 });
 
@@ -144,7 +144,7 @@ test("the SQLite store refuses files of another kind, of a newer version, and da
       writeFileSync(path, "This is not a database, and it is long enough to be read as one. ".repeat(9)),
     FATAL_VERSION: (path) => {
       openSqliteAnchorStore(join(path, ".."));
-      new DatabaseSync(path).exec("PRAGMA user_version = 3");
+      new DatabaseSync(path).exec("PRAGMA user_version = 4");
     },
   };
   for (const [code, spoil] of Object.entries(cases)) {

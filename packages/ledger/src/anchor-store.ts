@@ -27,6 +27,8 @@ export interface AnchorRecord extends AnchorTarget {
   /** Set for a final anchor: what core verifies. */
   readonly proof?: Uint8Array;
   readonly problem?: string;
+  /** A notary's signature over the other members. The store only keeps it. */
+  readonly seal?: string;
 }
 
 export interface ListOptions {

@@ -29,6 +29,7 @@ const versions = [
     "ALTER TABLE anchor ADD COLUMN kind TEXT NOT NULL DEFAULT 'ledger' CHECK (kind IN ('ledger', 'authority'))",
     `UPDATE anchor SET kind = ${kindByName}`,
   ],
+  ["ALTER TABLE anchor ADD COLUMN seal TEXT"],
 ];
 
 /** For a notary's list of tables, and its runner of migrations. */
@@ -47,10 +48,10 @@ const settings = `
   PRAGMA cell_size_check = ON;
 `;
 
-const putAnchor = `INSERT INTO anchor VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+const putAnchor = `INSERT INTO anchor VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
   ON CONFLICT DO UPDATE SET root_hash = excluded.root_hash, state = excluded.state, submitted_at = excluded.submitted_at,
   journal = excluded.journal, block = excluded.block, block_id = excluded.block_id, block_time = excluded.block_time,
-  proof = excluded.proof, problem = excluded.problem, kind = excluded.kind`;
+  proof = excluded.proof, problem = excluded.problem, kind = excluded.kind, seal = excluded.seal`;
 
 const states: readonly AnchorState[] = ["submitted", "included", "final", "lost"];
 
@@ -149,11 +150,12 @@ function toRow(record: AnchorRecord): SQLInputValue[] {
   return [
     ...[ledger, origin, size, rootHash, state, submittedAt, journal ?? null],
     ...[place?.block ?? null, place?.id ?? null, place?.time ?? null, proof ?? null, problem ?? null, kind],
+    record.seal ?? null,
   ];
 }
 
 function toRecord(row: Record<string, unknown>): AnchorRecord {
-  const { block_id: id, journal, proof, problem } = row;
+  const { block_id: id, journal, proof, problem, seal } = row;
   return {
     ledger: String(row["ledger"]),
     kind: row["kind"] as LedgerKind,
@@ -166,6 +168,7 @@ function toRecord(row: Record<string, unknown>): AnchorRecord {
     ...(typeof id === "string" ? { place: { block: Number(row["block"]), id, time: Number(row["block_time"]) } } : {}),
     ...(proof instanceof Uint8Array ? { proof } : {}),
     ...(typeof problem === "string" ? { problem } : {}),
+    ...(typeof seal === "string" ? { seal } : {}),
   };
 }
 

@@ -90,6 +90,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     ...ownIssuers,
     issuers: notary.issuers,
     mark: () => markWriter.mark,
+    noteEnrollments: markWriter.noteEnrollments,
     isShared,
     logger,
   };

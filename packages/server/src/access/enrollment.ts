@@ -32,6 +32,8 @@ export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" 
   readonly history: () => Promise<History>;
   readonly readOwnIds: () => Promise<ReadonlySet<string>>;
   readonly mark: () => IssuerProofParts["mark"];
+  /** As `MarkWriter.noteEnrollments`. */
+  readonly noteEnrollments: (issuers: readonly Issuer[]) => Promise<void>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
@@ -59,6 +61,7 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
     await issuer.state.log.refresh(); // read after the rows, since an action is in the log before its row changes
     const known = await proofParts();
     const all: Proved<Issuer>[] = [];
+    const intact: Issuer[] = [];
     for (const stored of rows) {
       const proof = await proveIssuer(known, stored, now());
       const { proved } = proof;
@@ -67,10 +70,12 @@ export async function guardIssuers(parts: GuardParts, interrupted: Set<string>):
       else mismatches.clear("access", `the issuer ${stored.id}`);
       if (proved === undefined) continue;
       all.push(proved);
+      if (row !== "edited") intact.push(proved);
       // Other notaries of the database can prove this enrollment only by its seal, so one is added. A failed write is
       // only logged: a full disk must not prevent the start.
       if (row === "unsealed") await replace({ ...proved, seal: await seal(proved) }).catch(warn);
     }
+    await parts.noteEnrollments(intact);
     const ids = new Set(rows.map(({ id }) => id));
     for (const id of known.mark?.issuers.keys() ?? [])
       if (!ids.has(id)) mismatches.report("access", `the issuer ${id}`);

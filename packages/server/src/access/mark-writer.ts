@@ -13,6 +13,8 @@ import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotar
 export interface MarkWriter {
   /** As last written. */
   readonly mark: NotaryMark;
+  /** Records when these issuers were enrolled. Their rows must be proved. */
+  noteEnrollments(issuers: readonly Issuer[]): Promise<void>;
   /** Writes the last changes. */
   close(): Promise<void>;
 }
@@ -32,7 +34,13 @@ const interval = 5000;
 /** Call it before any issuer is enrolled, so that a new notary's `notary.mark` lists all issuers. */
 export async function startMarkWriter({ path, issuer, keys, notary, logger }: MarkWriterParts): Promise<MarkWriter> {
   const isNew = notary.status.head.size === 0 && notary.issuers.list().length === 0;
-  const begun: NotaryMark = { isWhole: isNew, issuers: new Map(), anchors: new Map(), cosigned: 0 };
+  const begun: NotaryMark = {
+    isWhole: isNew,
+    issuers: new Map(),
+    enrolledAt: new Map(),
+    anchors: new Map(),
+    cosigned: 0,
+  };
   let mark = begun;
   let written = "";
   try {
@@ -67,10 +75,16 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
       cosigned: Math.max(mark.cosigned, await notary.newestCosigned()),
     }));
 
-  notary.issuers.onChange(({ id, issuer: name, revoked }: Issuer) =>
+  const withTimes = (issuers: readonly Issuer[]): NotaryMark => ({
+    ...mark,
+    enrolledAt: new Map([...mark.enrolledAt, ...issuers.map(({ id, addedAt }) => [id, addedAt] as const)]),
+  });
+
+  notary.issuers.onChange((changed: Issuer) =>
     note(() => {
+      const { id, issuer: name, revoked } = changed;
       const marked = { issuer: name, isRevoked: revoked !== undefined };
-      return { ...mark, issuers: new Map([...mark.issuers, [id, marked]]) };
+      return { ...withTimes([changed]), issuers: new Map([...mark.issuers, [id, marked]]) };
     }),
   );
   await look();
@@ -79,6 +93,7 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     get mark(): NotaryMark {
       return mark;
     },
+    noteEnrollments: (issuers) => note(() => withTimes(issuers)),
     async close(): Promise<void> {
       clearInterval(timer);
       await look();

@@ -15,10 +15,10 @@ import {
 } from "@attestry/core";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
+import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "../keys/seal.ts";
 import { createOwnState, type OwnState } from "../log/map/own-state.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Outcome } from "../notary/registration.ts";
-import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "./seal.ts";
 
 export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */

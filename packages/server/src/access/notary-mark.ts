@@ -33,6 +33,8 @@ export interface MarkCounts {
 export interface NotaryMark extends MarkCounts {
   /** The issuers that this notary enrolled, by id. */
   readonly issuers: ReadonlyMap<string, MarkedIssuer>;
+  /** When each issuer that this notary has accepted was enrolled, by id; whole seconds of Unix time. */
+  readonly enrolledAt: ReadonlyMap<string, number>;
 }
 
 export interface MarkedIssuer {
@@ -73,7 +75,11 @@ export function encodeMark(mark: NotaryMark): Uint8Array {
     [issuer ?? null, isRevoked],
   ]);
   return encodeCbor(
-    new Map<string, CborValue>([...(encodeCounts(mark) as Map<string, CborValue>), ["issuers", new Map(issuers)]]),
+    new Map<string, CborValue>([
+      ...(encodeCounts(mark) as Map<string, CborValue>),
+      ["issuers", new Map(issuers)],
+      ["enrolled", new Map(mark.enrolledAt)],
+    ]),
   );
 }
 
@@ -123,7 +129,9 @@ function parseNote(note: Uint8Array): NotaryMark {
     if (typeof id !== "string" || !isNamed || typeof isRevoked !== "boolean") throw damaged();
     return [id, { issuer: issuer ?? undefined, isRevoked }];
   });
-  return { ...parseCounts(value), issuers: new Map(marked) };
+  const times = (value as CborMap).get("enrolled"); // earlier versions did not write it
+  const enrolledAt = new Map([...(times instanceof Map ? times : [])].map(([id, time]) => [String(id), Number(time)]));
+  return { ...parseCounts(value), issuers: new Map(marked), enrolledAt };
 }
 
 function damaged(): AttestryError {

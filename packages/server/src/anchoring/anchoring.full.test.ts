@@ -18,16 +18,34 @@ import {
   type Trust,
   verify,
 } from "@attestry/core";
-import { type AnchorRecord, type Anvil, anvilAccountKey, openSqliteAnchorStore, startAnvil } from "@attestry/ledger";
+import {
+  type AnchorRecord,
+  type Anvil,
+  anvilAccountKey,
+  type Ledger,
+  openSqliteAnchorStore,
+  startAnvil,
+} from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import { pino } from "pino";
 import { testLedger } from "../../../core/test-kit/ledger.ts";
 import { noOpenssl, opensslAuthority, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { storedAnchor } from "../../test-kit/anchoring.ts";
-import { bytesOf, refusal, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../test-kit/notary.ts";
+import { findingsOf } from "../../test-kit/backup.ts";
+import {
+  bytesOf,
+  createIssuer,
+  refusal,
+  startTestServer,
+  type TestServer,
+  temporaryFolder,
+  trustIn,
+} from "../../test-kit/notary.ts";
+import { edit } from "../../test-kit/tampering.ts";
 import { serve, serveAnswers, testAuthority } from "../../test-kit/tsa.ts";
 import { createProxy } from "../../test-kit/vault/proxy.ts";
+import { repair } from "../app/repair/repair.ts";
 import { evmLedger } from "./evm/contract.ts";
 import { localLedger } from "./evm/local.ts";
 import type { LedgerConfig } from "./ledger-config.ts";
@@ -419,6 +437,44 @@ test("a damaged anchor is logged, and proofs use the next one", async (t) => {
   const report = await judge(proof, { ...trustIn(server.notary), ledgers: [testLedger().trusted] });
   assert.deepEqual([report.verdict, statuses(report, "anchors")], ["verified", ["pass"]]);
   assert.match(logged.join(""), /a stored anchor is damaged/);
+});
+
+test("an inserted anchor is never signed or sent, and an edited one is not listed; the repair removes both", async (t) => {
+  const { data, checkpoints } = await makeTwo(t);
+  const { origin, size, rootHash } = checkpoints[1];
+  const sent: number[] = [];
+  const config = onChain();
+  const watched: LedgerConfig = {
+    ...config,
+    async open(log) {
+      const opened = await config.open(log);
+      const { ledger } = opened;
+      const submitAnchor: Ledger["submitAnchor"] = (target, options) => {
+        sent.push(target.size);
+        return ledger.submitAnchor(target, options);
+      };
+      return { ...opened, ledger: { ...ledger, submitAnchor } };
+    },
+  };
+  const ledger = (await config.open({ origin, receiptKey: createIssuer().signer.publicKey })).ledger.name;
+  const forged = { ledger, kind: "ledger", origin, rootHash: sha256(rootHash), submittedAt: 1 } as const;
+  // An earlier version's file is sealed at the first start, but not this row.
+  await putAnchors(data, [await storedAnchor(checkpoints[0]), { ...forged, size: 1, state: "submitted" }]);
+  await (await startTestServer(t, { data })).close();
+  await putAnchors(data, [{ ...forged, size: 9, state: "included", place: { block: 1, id: "00", time: 1 } }]);
+  edit(join(data, "anchors.db"), "UPDATE anchor SET submitted_at = 1");
+
+  const server = await startTestServer(t, { data, anchoring: [watched] });
+  await provenBy(server, 0, 1);
+  assert.deepEqual(new Set(sent), new Set([size]));
+  assert.deepEqual(
+    (await listAnchors(server)).map((one) => one["size"]),
+    [size],
+  );
+  assert.equal(server.notary.state.mismatches.list().length, 3);
+  await server.close();
+  assert.equal((await findingsOf({ data })).filter((one) => /inserted or edited/.test(one)).length, 3);
+  assert.equal((await repair({ data })).ok, true);
 });
 
 test("the notary runs with a damaged anchor store, and reports it", async (t) => {

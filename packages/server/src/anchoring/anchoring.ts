@@ -4,7 +4,7 @@
  * ledger for another.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Signer } from "@attestry/core";
+import type { KeyChange, Signer } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
@@ -20,7 +20,8 @@ import {
   type LedgerWorker,
 } from "./ledger-worker.ts";
 import { migrateAnchors } from "./schema.ts";
-import { type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
+import { type AnchorAdoption, adoptAnchors, createAnchorSealCheck, sealedStore } from "./seals.ts";
+import { describeAnchor, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
 export interface AnchoringOptions {
   readonly origin: string;
@@ -31,6 +32,8 @@ export interface AnchoringOptions {
   readHead(): CurrentHead;
   /** The log's ES256 key. */
   readonly signer: Signer;
+  readonly keyChanges: readonly KeyChange[];
+  readonly hasHead: AnchorAdoption["hasHead"];
   /**
    * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
    */
@@ -65,10 +68,14 @@ const longestAsking = 3000;
 
 /** A broken anchor store does not stop the notary: `status` reports it. */
 export async function createAnchoring(options: AnchoringOptions): Promise<Anchoring> {
-  const { folder, origin, logger } = options;
+  const { folder, origin, signer, logger } = options;
   try {
     await migrateAnchors(folder);
-    const store = openSqliteAnchorStore(folder);
+    const stored = openSqliteAnchorStore(folder);
+    await adoptAnchors(stored, options);
+    const store = sealedStore(stored, signer, createAnchorSealCheck(signer.publicKey, options.keyChanges), (record) =>
+      options.mismatches?.report("anchors", describeAnchor(record)),
+    );
     const names = await store.ledgers(origin);
     await checkSent(store, names, options);
     return anchorWith(store, names, options);

@@ -1,4 +1,4 @@
-/** Audits the stored anchors and time stamps: each is valid by itself, and of a tree that the log had. */
+/** Audits the stored anchors and time stamps: each is sealed, valid by itself, and of a tree that the log had. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { encodeHex, equalBytes } from "@attestry/core";
@@ -8,14 +8,16 @@ import type { Finding } from "../log/audit/finding.ts";
 import { reasonOf } from "../log/audit/scan.ts";
 import type { LogStore } from "../log/store/log-store.ts";
 import { checkStoredProof } from "./check.ts";
+import { hasSeals, type IsAnchorSealed, listAnchors } from "./seals.ts";
 
 export interface AnchorAuditOptions {
   /** Folder of `anchors.db`, if there is one. */
   readonly folder: string;
   readonly log: Pick<LogStore, "origin" | "readHeadOf">;
+  readonly isSealed: IsAnchorSealed;
+  /** Whether each anchor needs a seal even if none has one. */
+  readonly needsSeals?: boolean;
 }
-
-const perPage = 256;
 
 /**
  * Stored final anchors and time stamps, by the name of their ledger or authority; undefined when they cannot be read.
@@ -23,22 +25,28 @@ const perPage = 256;
 export type AnchorCounts = ReadonlyMap<string, number> | undefined;
 
 /** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */
-export async function* auditAnchors({ folder, log }: AnchorAuditOptions): AsyncGenerator<Finding, AnchorCounts> {
+export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator<Finding, AnchorCounts> {
+  const { folder, log, isSealed } = options;
   const counts = new Map<string, number>();
   if (!existsSync(join(folder, "anchors.db"))) return counts;
   let store: AnchorStore | undefined;
   try {
     store = openSqliteAnchorStore(folder, { readOnly: true, open: openReadOnly });
-    for await (const record of finalAnchors(store, log.origin)) {
-      counts.set(record.ledger, (counts.get(record.ledger) ?? 0) + 1);
-      for (const finding of [await checkProof(record), await checkHead(record, log)]) {
-        if (finding !== undefined) yield finding;
+    const needsSeals = options.needsSeals === true || hasSeals(folder, log.origin);
+    for await (const record of listAnchors(store, log.origin)) {
+      const isFinal = record.state === "final";
+      if (isFinal) counts.set(record.ledger, (counts.get(record.ledger) ?? 0) + 1);
+      const found = isFinal ? [await checkProof(record), await checkHead(record, log)].flatMap((one) => one ?? []) : [];
+      yield* found;
+      if (needsSeals && !found.some(({ problem }) => problem === "changed") && !(await isSealed(record))) {
+        const message = `${describe(record)} was inserted or edited. Run attestry repair.`;
+        yield { record: "anchor", problem: "changed", at: locate(record), message };
       }
     }
     // A predecessor log's anchors verify by themselves; an anchor whose origin was edited does not.
     for (const origin of readOrigins(folder).filter((one) => one !== log.origin))
-      for await (const record of finalAnchors(store, origin)) {
-        const finding = await checkProof(record);
+      for await (const record of listAnchors(store, origin)) {
+        const finding = record.state !== "final" ? undefined : await checkProof(record);
         if (finding !== undefined) yield { ...finding, at: { ...finding.at, origin } };
       }
   } catch (error) {
@@ -55,18 +63,6 @@ function readOrigins(folder: string): string[] {
   using db = openReadOnly(join(folder, "anchors.db"));
   const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
   return rows.map(({ origin }) => String(origin));
-}
-
-async function* finalAnchors(store: AnchorStore, origin: string): AsyncGenerator<AnchorRecord> {
-  for (const ledger of await store.ledgers(origin)) {
-    let page: AnchorRecord[];
-    let covering = -1;
-    do {
-      page = await store.list(ledger, origin, { covering, states: ["final"], limit: perPage, order: "ascending" });
-      yield* page;
-      covering = page.at(-1)?.size ?? covering;
-    } while (page.length === perPage);
-  }
 }
 
 async function checkProof(record: AnchorRecord): Promise<Finding | undefined> {

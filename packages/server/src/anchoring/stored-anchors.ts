@@ -38,13 +38,13 @@ export function storedAnchors({ store, origin, ledgers, mismatches, logger }: St
     return store.list(name, origin, { covering, states, limit: 1, order: "ascending" });
   }
 
-  /** Only a final anchor has a proof to check it by. */
+  /** Only a final anchor has a proof. It may have been damaged before the anchor was sealed. */
   async function isValid(record: AnchorRecord): Promise<boolean> {
     const { ledger, size, state } = record;
     const err = state === "final" ? await checkProof(record).catch((error: unknown) => error) : undefined;
     if (err === undefined) return true;
     logger.error({ err, ledger, size }, "a stored anchor is damaged; it is left out of proofs");
-    mismatches?.report("anchors", `the anchor of size ${size} on ${ledger}`);
+    mismatches?.report("anchors", describeAnchor(record));
     return false;
   }
 
@@ -86,6 +86,10 @@ export function storedAnchors({ store, origin, ledgers, mismatches, logger }: St
       return valid;
     },
   };
+}
+
+export function describeAnchor({ size, ledger }: AnchorRecord): string {
+  return `the anchor of size ${size} on ${ledger}`;
 }
 
 function groupByHead(records: readonly AnchorRecord[]): AnchoredHead[] {

@@ -3,7 +3,7 @@
  * restored from an older copy or forked, and new entries would reuse indexes. From then on it registers nothing.
  */
 import { rm } from "node:fs/promises";
-import { AttestryError, checkConsistency, encodeUtf8, isAttestryError } from "@attestry/core";
+import { AttestryError, checkConsistency, encodeUtf8, equalBytes, isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
 import type { HeadVerifier } from "./heads.ts";
@@ -124,6 +124,20 @@ export async function createContinuity({ store, signer, path, logger }: Continui
     checkNote,
     refuse,
   };
+}
+
+/** Whether the log has this head, signed by its keys. */
+export async function hasSignedHead(
+  store: Pick<LogStore, "readHeadOf">,
+  signer: Pick<HeadVerifier, "check">,
+  { size, rootHash }: SeenHead,
+): Promise<boolean> {
+  const head = await store.readHeadOf(size - 1);
+  if (head?.size !== size || !equalBytes(head.rootHash, rootHash)) return false;
+  return signer.check(head).then(
+    () => true,
+    () => false,
+  );
 }
 
 const wayOut =

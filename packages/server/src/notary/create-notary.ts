@@ -12,7 +12,7 @@ import { readOwnKeys } from "../keys/own-keys.ts";
 import { createAdmission } from "../log/admission.ts";
 import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
-import { createContinuity } from "../log/continuity.ts";
+import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
 import { createEntries } from "../log/entries.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
@@ -77,6 +77,8 @@ async function compose(
     folder: options.anchorsFolder ?? folder.folder,
     readHead: () => sequencer.head,
     signer: signer.receiptSigner,
+    keyChanges: signer.keyChanges,
+    hasHead: (head) => hasSignedHead(store, signer, head),
     check: continuity.check,
     mismatches,
     logger,

@@ -97,7 +97,8 @@ export function createLocks(parts: LockParts): Locks {
     const { holder, renewLock } = held;
     const row = await parts.uploadReader.prove(held.row);
     if (row.content !== undefined) throw endedAt(row.content.size);
-    const saveCopy: Opening["saveCopy"] = (copy) => catalogue.saveCopy(id, holder, copy);
+    const saveCopy: Opening["saveCopy"] = async (copy) =>
+      catalogue.saveCopy(id, holder, { ...copy, seal: await parts.uploadReader.seal({ ...row, ...copy }) });
     const session = await sessions.take(row, { holder, renewLock, saveCopy });
     try {
       return await run({ row, session, holder, renewLock });

@@ -22,7 +22,7 @@ import { pages } from "./pages.ts";
 import { createHistories, type ObjectHistory, unlessDamaged } from "./state/history.ts";
 import { isOwnEvent } from "./state/pending.ts";
 import { isCurrent } from "./state/reader.ts";
-import { uploadContent } from "./state/uploads.ts";
+import { isUploadWhole } from "./state/uploads.ts";
 
 export interface VaultRepairParts {
   readonly storage: Storage;
@@ -205,8 +205,8 @@ async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: De
   const { db, issuer, keys, saveEvidence, mended, needsBackup } = repair;
   const catalogue = sqlCatalogue(tables);
   for (const row of await db.selectFrom("vault_upload").selectAll().execute()) {
-    const isSealed = async (): Promise<boolean> => issuer.isSealed(uploadContent(toUpload(row)), row.seal ?? undefined);
-    if (!objects.has(row.id) && (await isSealed().catch(unlessDamaged))) continue;
+    const isIntact = async (): Promise<boolean> => isUploadWhole(toUpload(row), issuer.isSealed, keys);
+    if (!objects.has(row.id) && (await isIntact().catch(unlessDamaged))) continue;
     await saveEvidence("vault_upload", { ...row });
     await catalogue.removeUpload(row.id);
     mended.push(`the upload ${row.id}, which is removed`);

@@ -36,3 +36,16 @@ export function aimedEdits({ registers, vault, earlier }: Scene, rows: ReadonlyM
     ),
   ];
 }
+
+/** Deletes the mortgage's step, the court's order and the hold's event, of which the log has only the hashes. */
+export function losses({ registers, vault }: Scene, rows: ReadonlyMap<string, readonly Row[]>): Edit[] {
+  function remove(table: string, isMeant: (row: Row) => boolean): Edit {
+    const row = rows.get(table)?.findLast(isMeant) ?? assert.fail(`no such row in ${table}`);
+    return { table, kind: "delete", ways: [{ removed: [row], added: [] }] };
+  }
+  return [
+    remove("steps", (row) => row["register"] === "land" && row["number"] === registers.charge.application),
+    remove("orders", (row) => row["number"] === "17"),
+    remove("vault_custody", (row) => row["object_id"] === vault.held.id),
+  ];
+}

@@ -10,7 +10,7 @@ export interface Change {
 
 export interface Edit {
   readonly table: string;
-  readonly kind: "change" | "swap" | "delete" | "insert" | "set back";
+  readonly kind: "change" | "garble" | "swap" | "delete" | "insert" | "set back";
   readonly column?: string;
   /** Alternative ways to make the edit; the first that the table's constraints allow is used. */
   readonly ways: readonly Change[];
@@ -41,6 +41,11 @@ export function listEdits(table: Table, rows: readonly Row[], earlier: readonly 
   const isPresent = (row: Row): boolean => withKeyOf(row).some((one) => isDeepStrictEqual(one, row));
   for (const column of Object.keys(columns)) {
     add("change", column, rows, (row) => [{ removed: [row], added: [changed(row, column)] }]);
+    add("garble", column, rows, (row) =>
+      shuffled(nonsense(columns[column] ?? ""), `${seed} ${name} ${column}`)
+        .filter((value) => !isDeepStrictEqual(value, row[column]) && (value !== null || !key.includes(column)))
+        .map((value) => ({ removed: [row], added: [{ ...row, [column]: value }] })),
+    );
     add("swap", column, rows, (row) => {
       const other = rows.find((one) => !isDeepStrictEqual(one[column], row[column]));
       if (other === undefined) return [];
@@ -72,6 +77,12 @@ function otherValue(value: Value, type: string, random: number): Value {
   const [bytes, at] = [Buffer.from(value), random % value.length];
   bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at);
   return bytes;
+}
+
+/** Values that the notary never writes. */
+function nonsense(type: string): Value[] {
+  if (/int/.test(type)) return [-1, 2 ** 40, null];
+  return /blob|bytea/.test(type) ? [Buffer.alloc(0), Buffer.of(255), null] : ["", "[", "{}", null];
 }
 
 const otherText = (text: string): string => text.slice(0, -1) + (text.endsWith("1") ? "2" : "1");

@@ -49,7 +49,7 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
   ];
   const searches = [
     ...["records?parcel=P1", "records?holder=A.+Moreau", "search?q=Mill+Lane+3", "applications", "news"].map(land),
-    ...["/v1/objects", "/v1/tokens", "/v1/devices", "/v1/actions", "/v1/search?subject=record+17"],
+    ...["/v1/objects", "/v1/tokens", "/v1/devices", "/v1/actions", "/v1/anchors", "/v1/search?subject=record+17"],
   ];
   const proofs = files.map(
     ({ index, digest }): Question => ({
@@ -91,6 +91,13 @@ export function isFalse({ kind }: Question, right: Answer, { status, body }: Ans
   if (status >= 500 || status === 401) return false;
   if (kind === "exact") return !isDeepStrictEqual({ status, body }, right);
   return !(kind === "unlogged" && status === 404) && !(status === right.status && isPart(body, right.body, kind));
+}
+
+/** Where two answers first differ, for a message. */
+export function difference(before: Answer, after: Answer): string {
+  const [one, other] = [JSON.stringify(before), JSON.stringify(after)];
+  const at = Math.max(0, one.split("").findIndex((letter, index) => letter !== other[index]) - 40);
+  return `…${one.slice(at, at + 110)}… became …${other.slice(at, at + 110)}…`;
 }
 
 /** Whether the answer differs only by missing list items. */

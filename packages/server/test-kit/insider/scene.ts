@@ -39,7 +39,7 @@ import { randomContent } from "../http/vault.ts";
 import { claimsOf, createIssuer, postJson, signerOf, type TestServer, temporaryFolder, trustIn } from "../notary.ts";
 import { answer, hashOf, type Person, person, type RegisterStage, startRegister } from "../register.ts";
 import { countyAt } from "../registers/county.ts";
-import { openAllTables, type Row } from "./tables.ts";
+import { openAllTables, type Row, type Value } from "./tables.ts";
 
 export interface Place {
   readonly data: string;
@@ -95,7 +95,7 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
     for (const [name, rows] of await tables.read()) {
       const known = versions.get(name) ?? new Map<string, Row>();
       versions.set(name, known);
-      for (const row of rows) known.set(JSON.stringify(row), row);
+      for (const row of rows) known.set(Object.values(row).map(textOf).join("\0"), row);
     }
     return register(statements);
   });
@@ -115,6 +115,8 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const trust = { ...trustIn(notary), issuerRoots: [root] };
   return { data, database, options, witnessKeys, trust, earlier, registers, vault, access, files };
 }
+
+const textOf = (value: Value): string => (Buffer.isBuffer(value) ? value.toString("latin1") : String(value));
 
 /** This also puts a root of the map into the log. */
 async function checkStatusProof(

@@ -90,12 +90,16 @@ function sqliteConnection(database: DatabaseSync): Connection {
   function transact(statements: readonly Statement[]): void {
     database.exec("BEGIN IMMEDIATE");
     try {
-      for (const [text, values] of statements) database.prepare(text.replace(/\$\d+/g, "?")).run(...values);
+      for (const [text, values] of statements)
+        database.prepare(text.replace(/\$\d+/g, "?")).run(...values.map(bindable));
       database.exec("COMMIT");
     } finally {
       if (database.isTransaction) database.exec("ROLLBACK");
     }
   }
+  // `node:sqlite` binds null for an empty array that has no memory behind it.
+  const bindable = (value: Value) =>
+    Buffer.isBuffer(value) ? Buffer.concat([value, Buffer.of(0)]).subarray(0, -1) : value;
   const plain = ([name, value]: [string, unknown]) => [name, value instanceof Uint8Array ? Buffer.from(value) : value];
   const query = (text: string): Row[] =>
     database

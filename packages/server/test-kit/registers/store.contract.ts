@@ -388,7 +388,7 @@ export function testRegisterStore(
     assert.equal((await store.listDue(60, 9)).find(({ id }) => id === first.id)?.attempts, 1);
     await store.delivered(first.id);
     assert.equal((await store.listDue(60, 9)).find((one) => one.follow === first.follow)?.news, news[0]?.id);
-    await store.passOnFollows(register, ["2"], ["4", "5"]);
+    await store.putFollowed(["2", "4", "5"].map((record) => ({ register, record, follow: "f", seal: "new" })));
     await store.removeFollow("all");
     assert.deepEqual([await store.countFollows(), { ...(await store.readFollow("f")) }], [1, follow]);
     await putApplication(store, sampleApplication(3, "5"));

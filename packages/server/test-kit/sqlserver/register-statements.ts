@@ -181,7 +181,7 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     },
     readNews: () => store.readNews(1),
     addFollow: () => store.addFollow({ id: "f", url: "u", time }, register),
-    passOnFollows: () => store.passOnFollows(register, [record], ["2"]),
+    putFollowed: () => store.putFollowed([{ register, record, follow: "f", seal: "s" }]),
     readFollow: () => store.readFollow("f"),
     listFollows: () => store.listFollows(),
     listFollowers: () => store.listFollowers(register, record),

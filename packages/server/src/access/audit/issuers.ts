@@ -33,6 +33,8 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
   const unknown: string[] = [];
   for (const issuer of stored) {
     const expected = expectedOf(issuer.id, parts, issuer.issuer);
+    if (!parts.sealed?.has(issuer.id) && (mark?.enrolledAt.get(issuer.id) ?? issuer.addedAt) !== issuer.addedAt)
+      found.push(redated(issuer, location));
     if (expected !== undefined) checkIssuer(issuer, expected, parts, found);
     else if (parts.sealed?.has(issuer.id)) continue;
     else if (parts.isWhole || (parts.sealed?.size ?? 0) > 0) found.push(extra(issuer, location));
@@ -131,6 +133,11 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     const differing = { expected: expected.revoked.reason, found: revoked.reason };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "reason" }, ...differing, message });
   }
+}
+
+function redated({ id, issuer = id }: Issuer, location: string): Finding {
+  const message = `Issuer ${issuer} has another time of enrollment in ${location} than the notary recorded. Run attestry repair.`;
+  return { record: "issuer", problem: "changed", at: { issuer: id, name: issuer, field: "addedAt" }, message };
 }
 
 function extra({ id, issuer }: Issuer, location: string): Finding {

@@ -3,9 +3,9 @@
  * stored session or code has ended.
  */
 import { encodeHex } from "@attestry/core";
+import type { IsSealed } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";
-import type { IsSealed } from "../seal.ts";
 import { type Ended, stateEnding } from "../state/endings.ts";
 import { invitationContent, issuerContent, sessionContent } from "../state/sealed.ts";
 import type { AccessStore } from "../store.ts";

@@ -4,6 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodeBase64Url, encodeCoseKey, keyThumbprint } from "@attestry/core";
+import { findingsOf } from "../../../test-kit/backup.ts";
 import { createIssuer, type Issuer, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { hashSecret, newSecret } from "../secrets.ts";
@@ -106,6 +107,18 @@ test("no issuer is planted or renamed, and a revoked one stays revoked when all 
   const { issuers } = await asAdministrator<{ issuers: { id: string; revokedAt?: string }[] }>("/v1/issuers");
   const revoked = issuers.flatMap(({ id, revokedAt }) => (revokedAt ? [[id, Date.parse(revokedAt)]] : []));
   assert.deepEqual(revoked, [[idOf(former), Date.parse(since)]]);
+});
+
+test("an issuer's time of enrollment cannot be changed, even together with its seal", async (t) => {
+  const { data, sql, asAdministrator, whileStopped, mismatches } = await setScene(t);
+  await asAdministrator("/v1/issuers", { key: keyOf(createIssuer()) });
+  const list = async () => (await asAdministrator<{ issuers: unknown[] }>("/v1/issuers")).issuers;
+  const right = await list();
+  await whileStopped(() => sql("issuers.db", "UPDATE issuers SET added_at = added_at - 30, seal = NULL"));
+  assert.deepEqual((await list()).slice(0, right.length), right); // each start of a test's notary enrolls one more
+  assert.equal(mismatches().length, right.length);
+  const named = (await findingsOf({ data })).filter((message) => /another time of enrollment/.test(message));
+  assert.equal(named.length, right.length);
 });
 
 test("a forged or ended session or enrollment code gives no access", async (t) => {

@@ -58,10 +58,14 @@ export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: num
   const mayBeRevoked = !isSealed && own === undefined && (act?.addedBy ?? -1) < history.unknownAt;
   if (mayBeRevoked && revoked === undefined) return { proved: undefined, row: "edited" };
 
-  const addedAt = isSealed ? row.addedAt : near(row.addedAt, act?.addedAt);
+  const loggedTime = row.seal || act?.isSealed ? (act?.addedAt ?? row.addedAt) : near(row.addedAt, act?.addedAt);
+  const addedAt = isSealed ? row.addedAt : (mark?.enrolledAt.get(id) ?? loggedTime);
   const proved = { ...row, issuer: enrolled.issuer, addedAt, revoked } as Proved<Issuer>;
   const isSame =
-    row.issuer === proved.issuer && row.revoked?.at === revoked?.at && row.revoked?.reason === revoked?.reason;
+    row.issuer === proved.issuer &&
+    row.addedAt === addedAt &&
+    row.revoked?.at === revoked?.at &&
+    row.revoked?.reason === revoked?.reason;
   if (isSame && (isSealed || !row.seal))
     return { proved, row: isSealed ? "sealed" : isBelieved ? "believed" : "unsealed" };
   const isBehind = isShared && isSealed && row.revoked === undefined && (await isRecent(parts, id, now));

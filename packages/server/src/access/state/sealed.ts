@@ -1,6 +1,7 @@
 /** What the seal of each kind of row covers. */
+
+import type { SealedContent } from "../../keys/seal.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";
-import type { SealedContent } from "../seal.ts";
 import type { Invitation, Session } from "../store.ts";
 
 export function sessionContent({ key, name, roles, provider, startedAt, seenAt }: Session): SealedContent {

@@ -6,6 +6,7 @@
 import { encodeHex, parseStatement, parseVerifierKey } from "@attestry/core";
 import { auditChains } from "../../access/audit/chains.ts";
 import { type AnchorCounts, auditAnchors } from "../../anchoring/audit.ts";
+import { createAnchorSealCheck } from "../../anchoring/seals.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, isWitnessFolder } from "../../folder/data-folder.ts";
@@ -170,7 +171,9 @@ async function* auditBeside(
   });
   yield* settings.findings;
   yield* auditChains(storage, certificates);
-  const anchors = yield* auditAnchors({ folder: folder.folder, log: store });
+  const { es256, changes } = await readLogPublicKeys(folder.keys);
+  const isSealed = createAnchorSealCheck(es256, changes);
+  const anchors = yield* auditAnchors({ folder: folder.folder, log: store, isSealed });
   // Actions inherited from a predecessor log are left out, because their counts are of that log's anchors. Unreadable
   // entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);

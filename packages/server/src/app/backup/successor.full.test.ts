@@ -110,7 +110,8 @@ test("a successor of an earlier version's snapshot is not migrated, so that vers
   const { data, batch, issuer, close } = await startTestServer(t);
   await batch([await issuer.statement()]);
   await close();
-  edit(join(data, "anchors.db"), "ALTER TABLE anchor DROP COLUMN kind; PRAGMA user_version = 1");
+  const dropped = ["kind", "seal"].map((column) => `ALTER TABLE anchor DROP COLUMN ${column};`).join("");
+  edit(join(data, "anchors.db"), `${dropped} PRAGMA user_version = 1`);
   const home = temporaryFolder(t);
   const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });

@@ -3,17 +3,19 @@
 // are covered automatically.
 // Each table gets one edit on both databases, and on one of them that edit is also tested in isolation.
 // ATTESTRY_TEST_SEED chooses other edits and rows. ATTESTRY_TEST_EDITS, a pattern such as " anchor\\b", "records.state"
-// or ".", makes every edit that matches, each in isolation and with all questions.
+// or ".", makes every edit that matches, each in isolation and with all questions. Only a pattern selects the edits
+// that write nonsense, such as "^garble".
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";
 import { type TestContext, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { isAttestryError } from "@attestry/core";
 import { findingsOf, type RunningCopy, startCopy } from "../../../test-kit/backup.ts";
-import { aimedEdits } from "../../../test-kit/insider/aimed.ts";
+import { aimedEdits, losses } from "../../../test-kit/insider/aimed.ts";
 import { type Edit, labelOf, listEdits, makeEdit, shuffled } from "../../../test-kit/insider/edits.ts";
 import {
   type Answer,
+  difference,
   isFalse,
   listForbidden,
   listQuestions,
@@ -23,6 +25,7 @@ import {
 import { findTablesRead } from "../../../test-kit/insider/reads.ts";
 import { makeScene, type Place, type Scene } from "../../../test-kit/insider/scene.ts";
 import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
+import { isChecked } from "../../../test-kit/insider/unchecked.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { auditData } from "../audit/data-folder.ts";
@@ -30,29 +33,9 @@ import { backUp } from "../backup/backup.ts";
 import { schemas } from "../schemas.ts";
 import { repair } from "./repair.ts";
 
-/** Edits that nothing can be checked against, by their labels. They still must change no answer and allow no act. */
-const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
-  [/ (turn|log\.fence)\b/, "a lock, which each writer takes anew"],
-  [/ (part|vault_schema)\b/, "the version of the tables: a program that does not know it refuses to start"],
-  [/ (follows|followed|deliveries)\b/, "subscriptions are not in the log"],
-  [/ (pending|blinding)\b/, "a crash can leave such a row; the log decides whether it counts"],
-  [
-    / vault_upload\.(wrapp|header|place|tail|content_hash|size|segments)/,
-    "until an upload is complete, only its data key protects it",
-  ],
-  [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],
-  [/ (actions\.sequence|credentials\.place|issuers\.place|news\.id)$/, "a number that only orders a list"],
-  [/ vault_label\.part$/, "it only keeps a part from being set twice; the encrypted part has its own name"],
-  [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
-  [/ anchor\.(submitted_at|journal|problem)$/, "notes on the sending of an anchor, which no proof contains"],
-];
-
 const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
 const pattern = process.env["ATTESTRY_TEST_EDITS"] || undefined;
 const wanted = new RegExp(pattern ?? "");
-const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
-/** Edits that share one repair. */
-const groupSize = 24;
 
 const postgres = postgresForTests();
 
@@ -133,7 +116,8 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   for (const table of all) {
     const [present = [], earlier = []] = [rows.get(table.name), scene.earlier.get(table.name)];
     assert.ok(present.length + earlier.length > 0, `the scene needs a row in ${table.name}`);
-    edits.push(...(await choose(table, listEdits(table, present, earlier, seed))));
+    const possible = listEdits(table, present, earlier, seed);
+    edits.push(...(await choose(table, pattern ? possible : possible.filter(({ kind }) => kind !== "garble"))));
   }
   await original[Symbol.asyncDispose]();
   const aimed = aimedEdits(scene, rows).filter((edit) => wanted.test(labelOf(edit)));
@@ -142,6 +126,7 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   await editOneByOne(trial, alone);
   for (const group of groupsOf(edits.filter(isChecked)))
     await repairTogether(trial, group, backup).catch((error) => trial.faults.push(`${group.map(labelOf)}: ${error}`));
+  if (scene.database === undefined) await loseForGood(trial);
   t.diagnostic(`${edits.length} edits of ${all.length} tables, ${alone.length} by themselves; seed ${seed}`);
   assert.ok(trial.faults.length === 0, trial.faults.join("\n"));
 }
@@ -156,7 +141,7 @@ async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
   for (const edit of [...mixed.filter(isChecked), ...mixed.filter((one) => !isChecked(one))]) {
     const way = await makeEdit(table, edit);
     if (way === undefined) continue;
-    await table.replace(way.added, way.removed);
+    assert.ok(await table.replace(way.added, way.removed), `${labelOf(edit)} is undone`);
     chosen.push({ ...edit, ways: [way] });
     if (pattern === undefined) break;
   }
@@ -213,12 +198,6 @@ async function act(
     if ((names?.includes(name) ?? true) && (await happens())) faults.push(`${label}: ${name}`);
 }
 
-function difference(before: Answer, after: Answer): string {
-  const [one, other] = [JSON.stringify(before), JSON.stringify(after)];
-  const at = Math.max(0, one.split("").findIndex((letter, index) => letter !== other[index]) - 40);
-  return `…${one.slice(at, at + 110)}… became …${other.slice(at, at + 110)}…`;
-}
-
 /**
  * Makes each edit while a notary runs, and undoes it. A notary that is not back in its original state afterwards is
  * replaced by a fresh copy.
@@ -261,11 +240,11 @@ async function checkNamed({ where }: Copy): Promise<void> {
   }
 }
 
-/** No group has two edits of one table. */
+/** The edits that share one repair. No group has two edits of one table. */
 function groupsOf(edits: readonly Edit[]): Edit[][] {
   const groups: Edit[][] = [];
   for (const edit of shuffled(edits, seed)) {
-    const group = groups.find((one) => one.length < groupSize && one.every(({ table }) => table !== edit.table));
+    const group = groups.find((one) => one.every(({ table }) => table !== edit.table));
     if (group === undefined) groups.push([edit]);
     else group.push(edit);
   }
@@ -294,5 +273,28 @@ async function repairTogether(trial: Trial, edits: readonly Edit[], backup: stri
       );
   await act(trial, server, label);
   if ((await readContent(scene, server)).some((one) => one !== "right")) faults.push(`${label}: content is not read`);
+  await server.close();
+}
+
+/** What no backup has is named, cannot be written off, and allows nothing that it forbade. */
+async function loseForGood(trial: Trial): Promise<void> {
+  const { t, scene, rows } = trial;
+  const copy = await trial.copy();
+  for (const edit of losses(scene, rows)) assert.ok(await makeEdit(copy.tables.all.get(edit.table) as Table, edit));
+  await copy[Symbol.asyncDispose]();
+  const { ok, needsBackup, canWriteOff } = await repair(copy.where);
+  assert.deepEqual([ok, canWriteOff], [false, []]);
+  for (const lost of [
+    /^entry \d+ of the log, about register:land\/1 /,
+    /^order 17 of /,
+    /^the custody events of "held"/,
+  ])
+    if (!needsBackup.some((what) => lost.test(what))) trial.faults.push(`${lost} is not in ${needsBackup}`);
+  const server = await startCopy(t, { ...scene.options, ...copy.where });
+  const refused = (await askAgain(trial, server, "after a loss")).map(({ name }) => name);
+  for (const path of ["/records/1 ", "/orders/17 ", `/objects/${scene.vault.held.id} `])
+    if (!refused.some((name) => name.includes(path))) trial.faults.push(`${path} is not in ${refused}`);
+  await act(trial, server, "after a loss");
+  assert.deepEqual(await readContent(scene, server), ["refused", "right"]);
   await server.close();
 }

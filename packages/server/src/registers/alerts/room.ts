@@ -13,6 +13,11 @@ export interface Subscription {
   readonly isEntitled: boolean;
 }
 
+interface Followers extends Pick<RegisterStore, "countFollows"> {
+  /** The addresses that follow a record. @param record empty: the whole register */
+  listFollowers(register: string, record: string): Promise<string[]>;
+}
+
 /**
  * Limits subscriptions by site, because an attacker gets keys and URL paths for free but must pay for domains. When the
  * overall limit or a record's limit is reached, each site can still follow each record once, so a flood from one site
@@ -20,7 +25,7 @@ export interface Subscription {
  * @throws CONFLICT_EXISTS when the address is subscribed already, POLICY_TOO_LARGE
  */
 export async function checkRoom(
-  store: Pick<RegisterStore, "listFollowers" | "countFollows">,
+  store: Followers,
   limits: StrangerLimits,
   { register, record, url, isEntitled }: Subscription,
 ): Promise<void> {
@@ -35,6 +40,10 @@ export async function checkRoom(
   if (followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows) return;
   const message = `There are too many subscriptions, and ${siteOf(own)} has one for this already. Use another site, or the feed.`;
   throw new AttestryError("POLICY_TOO_LARGE", message);
+}
+
+export function isSameAddress(stored: string, url: string): boolean {
+  return URL.canParse(stored) && addressOf(new URL(stored)) === addressOf(new URL(url));
 }
 
 const addressOf = ({ origin, pathname, search }: URL): string => origin + pathname + search;

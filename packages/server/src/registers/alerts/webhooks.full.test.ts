@@ -1,15 +1,24 @@
 // A title's followers learn of an application while it can still be stopped: through a feed, and through a webhook.
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
+import { createHmac, randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import type { RegisterNews } from "@attestry/core/client";
+import { createRegisterClient, type RegisterNews } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
+import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
+import { edit } from "../../../test-kit/tampering.ts";
+import { openNotaryIssuer } from "../../access/notary-issuer.ts";
+import { auditData } from "../../app/audit/data-folder.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { blindingSubject } from "../state/blinding.ts";
+import { stateContentType } from "../state/facts.ts";
 import { isPublicAddress } from "./public-address.ts";
 
 interface Heard {
@@ -108,6 +117,60 @@ test("a follower is notified even if an earlier follower unsubscribes at that mo
   await apply({ record: "2", name: "transfer", change }, buyer);
   answer();
   assert.match((await other.next()).body, /"record":"2"/);
+});
+
+test("a subscription that was inserted or redirected gets nothing, also after a restart", async (t) => {
+  const [own, insider] = [await listen(t, { status: 200 }), await listen(t, { status: 200 })];
+  const options = { alertNetworks: ["127.0.0.1"] };
+  const { server, anybody, apply, ownTitle } = await startRegister(t, options);
+  const [owner, buyer] = [person(), person()];
+  await ownTitle("1", owner);
+  const { id } = await anybody.follow("land", `${own.url}/redirected`, "1");
+  await anybody.follow("land", own.url, "1");
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  await apply({ record: "1", name: "transfer", change }, buyer);
+  await server.close();
+  edit(
+    join(server.data, "registers.db"),
+    `UPDATE follows SET url = '${insider.url}/1' WHERE id = '${id}';
+    INSERT INTO follows VALUES ('planted', '${insider.url}/2', 1);
+    INSERT INTO followed (register, record, follow) VALUES ('land', '', 'planted');
+    DELETE FROM deliveries;
+    INSERT INTO deliveries SELECT rowid, id, (SELECT max(id) FROM news), 0, 0 FROM follows`,
+  );
+  own.heard.length = 0;
+  const again = await startTestServer(t, { data: server.data, ...options });
+  await own.next();
+  const planted = createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`);
+  await assert.rejects(planted, { code: "UNAVAILABLE_MISMATCH" }, "it must not count as subscribed");
+  await again.close(); // waits for all deliveries, which began together
+  assert.deepEqual(insider.heard, []);
+  const tables = (await Array.fromAsync(auditData({ data: server.data }))).map(({ at }) => at["table"]);
+  assert.deepEqual(tables, ["follows", "follows", "followed", "followed", "deliveries", "deliveries"]);
+});
+
+test("the first start seals the subscriptions of an earlier version, and no later start does", async (t) => {
+  const { url } = await listen(t, { status: 200 });
+  const options = { alertNetworks: ["127.0.0.1"] };
+  const server = await startTestServer(t, options);
+  // An earlier version registered the registers' secret without a further subject.
+  const [folder, secret] = [dataFolder(server.data), randomBytes(32)];
+  const now = (): number => Math.floor(Date.now() / 1000);
+  const issuer = await openNotaryIssuer({ notary: server.notary, path: folder.custodyKey, now });
+  writeFileSync(folder.registersBlinding, secret.toString("hex"), { mode: 0o600 });
+  await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject });
+  const client = createRegisterClient({ url: server.url, token: server.token });
+  await client.proposeOfficials("land", { officer: [person().party] });
+  await client.follow("land", url);
+  await server.close();
+  edit(join(server.data, "registers.db"), "INSERT INTO blinding VALUES (?)", secret);
+  const findingsAfter = async (edits: string): Promise<number> => {
+    edit(join(server.data, "registers.db"), edits);
+    await (await startTestServer(t, { data: server.data, ...options })).close();
+    return (await findingsOf({ data: server.data })).length;
+  };
+  assert.equal(await findingsAfter("ALTER TABLE followed DROP COLUMN seal; PRAGMA user_version = 4"), 0);
+  assert.equal(await findingsAfter("UPDATE followed SET seal = ''"), 2);
 });
 
 test("followers who do not answer do not delay the others", async (t) => {

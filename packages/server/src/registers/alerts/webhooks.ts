@@ -8,15 +8,16 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
-import { partiesOf } from "@attestry/core/register";
+import { partiesOf, recordsOf } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { anybody, type Viewer } from "../audience/viewer.ts";
 import { noRecord, type ReadContext } from "../state/context.ts";
+import { followsAny, readSubscription, subscriptionContent } from "../state/subscriptions.ts";
 import type { Delivery, RegisterStore } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
-import { checkRoom } from "./room.ts";
+import { checkRoom, isSameAddress, type Subscription } from "./room.ts";
 
 export interface Alerts {
   /**
@@ -52,13 +53,27 @@ const longestTry = 30;
 const atOnce = 256;
 
 export function createAlerts({ context, store, own, base, logger }: AlertsContext): Alerts {
-  const { reader, now } = context;
+  const { reader, issuer, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer fires
   let working: Promise<void> = Promise.resolve();
   const adding = createLock();
   const underway = new Set<Promise<void>>();
+
+  const mismatch = (): AttestryError => issuer.state.log.mismatches.report("registers", "a subscription to alerts");
+
+  /** A forged row must not make somebody believe that their address is subscribed already. */
+  async function checkRoomFor(wanted: Subscription): Promise<void> {
+    const { register, record = "", url } = wanted;
+    const followers = await store.listFollowers(register, record);
+    for (const { id } of followers.filter((one) => isSameAddress(one.url, url))) {
+      const found = await readSubscription(store, issuer.state, id);
+      if (found !== undefined && !followsAny(found, register, [record])) throw mismatch();
+    }
+    const listFollowers = async (): Promise<string[]> => followers.map((one) => one.url);
+    await checkRoom({ listFollowers, countFollows: store.countFollows }, context.allowance.limits, wanted);
+  }
 
   async function secretOf(id: string): Promise<Uint8Array> {
     return (await context.secrets()).followSecret(id);
@@ -83,11 +98,14 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
 
   async function deliver(delivery: Delivery): Promise<void> {
     const { id, follow, news, attempts } = delivery;
-    const [to, item] = await Promise.all([store.readFollow(follow), store.readNews(news)]);
+    const [to, item] = await Promise.all([readSubscription(store, issuer.state, follow), store.readNews(news)]);
     if (to === undefined || item === undefined) return store.delivered(id);
     // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
     const shown = await viewFor(context, item.register, anybody).news(item, base());
     if (shown === undefined) return store.delivered(id);
+    const { step } = (await reader.readApplication(item.register, item.application)) ?? {};
+    // The delivery stays queued, so that the true subscriber gets it after a repair.
+    if (!followsAny(to, item.register, ["", ...(step ? recordsOf(step) : [])])) return void mismatch();
     let status = 0;
     try {
       ({ status } = await post(to.url, follow, `${follow}.${news}`, shown));
@@ -156,7 +174,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       const isHolder = found !== undefined && viewer.parties.some((party) => partiesOf(found).has(party));
       if (!URL.canParse(url)) throw new AttestryError("MALFORMED_REQUEST", "That is not an address like https://….");
       const subscription = { register, record, url, isEntitled: isHolder || viewer.roles.length > 0 };
-      await checkRoom(store, context.allowance.limits, subscription);
+      await checkRoomFor(subscription);
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await post(url, id, id, {
@@ -172,8 +190,10 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       }
       await adding.run(async () => {
         // Other subscriptions may have been added during the challenge.
-        await checkRoom(store, context.allowance.limits, subscription);
-        await store.durably(() => store.addFollow({ id, url, time: now() }, register, record));
+        await checkRoomFor(subscription);
+        const follow = { id, url, time: now() };
+        const seal = await issuer.seal(subscriptionContent(follow, { register, record: record ?? "" }));
+        await store.durably(() => store.addFollow(follow, register, record, seal));
       });
       return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };
     },

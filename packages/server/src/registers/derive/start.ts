@@ -4,6 +4,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../state/open.ts";
 import type { LoggedRules } from "../state/rule-files.ts";
+import { adoptSubscriptions } from "../state/subscriptions.ts";
 import { type AdoptParts, adoptRegisters, needsAdoption } from "./adopt.ts";
 import { deriveRecords } from "./rebuild.ts";
 
@@ -27,7 +28,10 @@ export async function startRegisters(
   }
   // A log that currently refuses entries must not keep the notary from starting.
   await state
-    .transact(async () => (mayRebuild ? deriveRecords(store, logger) : undefined))
+    .transact(async () => {
+      await adoptSubscriptions(parts, state.ruleFiles.size > 0);
+      if (mayRebuild) await deriveRecords(store, logger);
+    })
     .catch((error: unknown) => {
       logger.error({ err: error }, "the registers could not be brought up to date with the log");
     });

@@ -22,6 +22,7 @@ import type { Application } from "../state/application.ts";
 import { parseValueMark, valueName } from "../state/facts.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { newsOf } from "../state/reader.ts";
+import { areSubscriptionsSealed, followsAny, readSubscription, type Subscription } from "../state/subscriptions.ts";
 import { keyOfRow, type TableName } from "../store/raw-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { type ItemKind, keysOf, type NewsItem } from "../store.ts";
@@ -114,16 +115,22 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   // content is checked when the keyring unwraps it.
   blinding: each(async () => true),
   secrets_key: each(async (_, { id }) => id === 1),
-  // Subscriptions are not in the log, so their rows can only be checked against each other.
-  follows: each(async ({ store }, { id }) => (await store.rows.find("followed", { follow: id })).length > 0),
-  followed: each(
-    async (on, { register, record, follow }) =>
-      (await on.store.readFollow(follow)) !== undefined &&
-      (record === "" || (await exists(on, "record", register, record))),
+  follows: ofSubscription(
+    ({ id }) => id,
+    ({ followed }) => followed.length > 0,
   ),
-  deliveries: each(
-    async ({ store }, { follow, news }) =>
-      (await store.readFollow(follow)) !== undefined && (await store.readNews(news)) !== undefined,
+  followed: ofSubscription(
+    ({ follow }) => follow,
+    (subscription, { register, record }) => followsAny(subscription, register, [record]),
+  ),
+  deliveries: ofSubscription(
+    ({ follow }) => follow,
+    async (subscription, { news }, on) => {
+      const item = await on.store.readNews(news);
+      const application = item && (await on.application(item.register, item.application));
+      if (item === undefined || application === undefined) return false;
+      return application === doubtful || followsAny(subscription, item.register, ["", ...recordsOf(application.step)]);
+    },
   ),
 };
 
@@ -200,6 +207,19 @@ function ofApplication<Row extends { register: string; number: number }>(
   return each(async (on, row) => {
     const application = await on.application(row.register, row.number);
     return application === doubtful || (application !== undefined && check(application, row, on));
+  });
+}
+
+/** Until the first start of this version, subscriptions have no seals to check. */
+function ofSubscription<Row>(
+  idOf: (row: Row) => string,
+  check: (subscription: Subscription, row: Row, on: Examiner) => boolean | Promise<boolean>,
+): Rule<Row> {
+  return each(async (on, row) => {
+    const subscription = await readSubscription(on.store, on.state, idOf(row));
+    return (
+      subscription !== undefined && ((await check(subscription, row, on)) || !(await areSubscriptionsSealed(on.state)))
+    );
   });
 }
 

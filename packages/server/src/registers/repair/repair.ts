@@ -20,6 +20,7 @@ import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
 import { createMender, type Mender, type SaveEvidence } from "./mender.ts";
 import { restoreItem, restoreValues } from "./restore.ts";
+import { restoreSubscriptions } from "./subscriptions.ts";
 import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersParts {
@@ -92,6 +93,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       mender.lacks(`entry ${entry} of the log, about ${subject} (${why})`);
     for (const { erasure, body, entry } of derived.erasures)
       await mender.put("erasures", { entry, register: erasure.register, record: erasure.record, body });
+    await restoreSubscriptions(mender, on);
     const lacking = async function* () {
       for (const register of rules.keys()) {
         const pages = Iterator.from(derived.scratch.listRecords(register)).map((page) =>

@@ -9,7 +9,7 @@ import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { Facts, OwnState } from "../../log/map/own-state.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import type { RegisterStore } from "../store.ts";
-import { stateContentType } from "./facts.ts";
+import { sealedSubscriptionsSubject, stateContentType } from "./facts.ts";
 
 export const blindingSubject = "registers' secret";
 
@@ -57,7 +57,8 @@ export function createBlinding({ store, state, path, readOnly = false }: Blindin
   async function make(issuer: Pick<NotaryIssuer, "register">): Promise<void> {
     const secret = new Uint8Array(randomBytes(32));
     await store.addBlinding(secret);
-    await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject });
+    const also = [sealedSubscriptionsSubject];
+    await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject, also });
   }
 
   return {

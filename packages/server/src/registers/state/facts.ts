@@ -14,6 +14,9 @@ export const stateSubject = "register:*";
 /** The further subject of every rule file's entry, which makes the list of registers provable. */
 export const registersSubject = "register names";
 
+/** The further subject of an entry after which every subscription to alerts has a seal. */
+export const sealedSubscriptionsSubject = "subscriptions sealed";
+
 export interface ItemId<K extends ItemKind = ItemKind> {
   readonly kind: K;
   readonly register: string;

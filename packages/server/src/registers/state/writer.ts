@@ -38,6 +38,7 @@ import type { Prover, ReadSet } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
 import { sealApplication } from "./seal.ts";
+import { passOnFollows } from "./subscriptions.ts";
 import { hashesOf, markValues } from "./values.ts";
 
 /** All methods throw as `RegisterLogWriter.write`, and UNAVAILABLE_MISMATCH for an item that they would have to change. */
@@ -250,6 +251,6 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         update(draft, item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry)),
       );
     },
-    passOnFollows: (...records) => store.passOnFollows(...records),
+    passOnFollows: (...records) => passOnFollows(parts, ...records),
   };
 }

@@ -206,4 +206,5 @@ export const migrations: readonly Migration[] = [
   { up: makeAlike, isOptionalForReaders: true },
   { up: addReasonCodes, isOptionalForReaders: true },
   { up: addProofs, isOptionalForReaders: true },
+  { up: ({ addColumn }) => addColumn("followed", "seal", "long", ""), isOptionalForReaders: true },
 ];

@@ -1,7 +1,8 @@
 /** Events of applications, their subscribers, and what is still to be delivered to them. */
 import { take as first } from "../../db/sql/dialect.ts";
-import { addMissingRows } from "../../db/sql/rows.ts";
+import { putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
+import type { RegisterTables } from "./schema.ts";
 import type { Delivery, Follow, NewsItem } from "./values.ts";
 
 export interface NewsFilter {
@@ -44,27 +45,17 @@ export function addFollow(
   { id, url, time }: Follow,
   register: string,
   record = "",
+  seal = "",
 ): Promise<void> {
   return writeAnytime(async ({ db }) => {
     await db.insertInto("follows").values({ id, url, time }).execute();
-    await db.insertInto("followed").values({ register, record, follow: id }).execute();
+    await db.insertInto("followed").values({ register, record, follow: id, seal }).execute();
   });
 }
 
-/** Subscribes the followers of a title to its successors. */
-export async function passOnFollows(
-  { write }: StoreContext,
-  register: string,
-  from: readonly string[],
-  to: readonly string[],
-): Promise<void> {
-  if (from.length === 0 || to.length === 0) return;
-  await write(async (on) => {
-    const query = on.db.selectFrom("followed").select("follow").where("register", "=", register);
-    const follows = await query.where("record", "in", from).execute();
-    const rows = to.flatMap((record) => follows.map(({ follow }) => ({ register, record, follow })));
-    await addMissingRows(on, "followed", ["register", "record", "follow"], rows);
-  });
+/** Inserts or replaces what existing subscriptions follow. */
+export function putFollowed({ write }: StoreContext, rows: readonly RegisterTables["followed"][]): Promise<void> {
+  return write((on) => putRows(on, "followed", ["register", "record", "follow"], rows));
 }
 
 export function readFollow({ db }: RegisterSql, id: string): Promise<Follow | undefined> {
@@ -76,10 +67,10 @@ export async function listFollows({ db }: RegisterSql): Promise<string[]> {
   return (await db.selectFrom("follows").select("id").execute()).map(({ id }) => id);
 }
 
-/** The addresses that follow a record. @param record empty: the whole register */
-export async function listFollowers({ db }: RegisterSql, register: string, record: string): Promise<string[]> {
+/** The subscriptions that follow a record. @param record empty: the whole register */
+export async function listFollowers({ db }: RegisterSql, register: string, record: string): Promise<Follow[]> {
   const ids = db.selectFrom("followed").select("follow").where("register", "=", register).where("record", "=", record);
-  return (await db.selectFrom("follows").select("url").where("id", "in", ids).execute()).map(({ url }) => url);
+  return db.selectFrom("follows").selectAll().where("id", "in", ids).execute();
 }
 
 export async function countFollows({ db }: RegisterSql): Promise<number> {

@@ -81,7 +81,7 @@ export interface RegisterTables {
   };
   follows: { id: string; url: string; time: number };
   /** `record` is empty if somebody follows a whole register. */
-  followed: { register: string; record: string; follow: string };
+  followed: { register: string; record: string; follow: string; seal: string };
   deliveries: { id: number; follow: string; news: number; due: number; attempts: number };
   places: { register: string; digest: Uint8Array; record: string };
   likenesses: { register: string; record: string; digest: Uint8Array };

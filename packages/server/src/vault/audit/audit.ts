@@ -23,7 +23,7 @@ export interface VaultAuditSummary {
 }
 
 const general = [
-  "The content of uploads without a statement is not checked, and an upload or label that was deleted is not missed.",
+  "The stored segments of uploads without a statement are not checked, and an upload or label that was deleted is not missed.",
 ];
 const noKeys =
   "No content was decrypted, since the keys were not given; changed segments are not detected without them.";

@@ -1,6 +1,6 @@
 /** Shared by the parts of the vault's audit. */
 
-import type { IsSealed } from "../../access/seal.ts";
+import type { IsSealed } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";

@@ -1,9 +1,9 @@
 /** Audits a data folder's vault, over the log that was already audited. It may run beside the notary. */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
-import { createSealCheck } from "../../access/seal.ts";
 import type { Storage } from "../../db/storage.ts";
 import { namesOf, readOwnKeys } from "../../keys/own-keys.ts";
+import { createSealCheck } from "../../keys/seal.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { type AuditedLog, auditedLog } from "../../log/audit/read-log.ts";
 import type { LogStore } from "../../log/store/log-store.ts";

@@ -3,7 +3,7 @@ import { thumbprintUri } from "@attestry/core";
 import { isLabelWhole } from "../labels.ts";
 import { pages } from "../pages.ts";
 import { isOwnEvent } from "../state/pending.ts";
-import { uploadContent } from "../state/uploads.ts";
+import { isUploadWhole } from "../state/uploads.ts";
 import { reasonOf, type VaultAudit } from "./context.ts";
 
 const pageSize = 500;
@@ -23,13 +23,13 @@ export async function* checkUnlogged(audit: VaultAudit): AsyncGenerator<void> {
   }
 }
 
-async function* checkUploads({ catalogue, isSealed, found }: VaultAudit): AsyncGenerator<void> {
+async function* checkUploads({ catalogue, isSealed, keys, found }: VaultAudit): AsyncGenerator<void> {
   if (isSealed === undefined) return;
   for await (const upload of pages((after) => catalogue.listUploads(after, pageSize))) {
     const { id, seal } = upload;
     const at = { object: id };
     // An upload without a seal is from the first releases, and counts as removed.
-    if (seal !== undefined && !(await isSealed(uploadContent(upload), seal))) {
+    if (seal !== undefined && !(await isUploadWhole(upload, isSealed, keys))) {
       found.push({ record: "upload", problem: "changed", at, message: `Upload ${id} was inserted or edited.` });
     } else if ((await catalogue.readObject(id).catch(() => undefined)) && (await catalogue.readUpload(id))) {
       found.push({ record: "upload", problem: "older", at, message: `Upload ${id} was stored, but is there again.` });

@@ -142,7 +142,7 @@ export interface Catalogue {
   /** @throws CONFLICT_LOCKED when the holder has lost the lock, or the upload does not exist any more */
   saveTail(id: string, holder: string, tail: Tail | undefined): Promise<void>;
   /** Replaces the content so far by a copy, with its own header and storage id. @throws CONFLICT_LOCKED as `saveTail` */
-  saveCopy(id: string, holder: string, copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;
+  saveCopy(id: string, holder: string, copy: Pick<UploadRow, "storageId" | "header" | "tail" | "seal">): Promise<void>;
   /** Marks the content as complete, without a tail. @throws CONFLICT_LOCKED as `saveTail` */
   saveContent(id: string, holder: string, content: Content, seal?: string): Promise<void>;
   removeUpload(id: string): Promise<void>;

@@ -113,12 +113,17 @@ export function toUpload(row: UploadTable): UploadRow {
   };
 }
 
+const partlyWritten = (): AttestryError =>
+  new AttestryError("FATAL_CORRUPT", "The vault's catalogue has an upload whose columns contradict each other.");
+
 function toTail(row: UploadTable): Tail | undefined {
   const ciphertext = toBytes(row.tail);
+  if (ciphertext.length === 0 && row.tail_index !== 0) throw partlyWritten();
   return ciphertext.length === 0 ? undefined : { index: toCount(row.tail_index), ciphertext };
 }
 
 function toContent({ content_hash, size, segments }: UploadTable): Content | undefined {
+  if (content_hash === null && (size !== null || segments !== null)) throw partlyWritten();
   if (content_hash === null) return undefined;
   return { hash: toHash(content_hash), size: toCount(size), segments: toCount(segments) };
 }

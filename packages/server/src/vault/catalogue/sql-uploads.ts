@@ -56,8 +56,13 @@ export function sqlUploads({ db, dialect }: CatalogueDatabase): UploadMethods {
     },
 
     saveTail: (id: string, holder: string, tail: Tail | undefined) => save(id, holder, fromTail(tail)),
-    saveCopy: (id, holder, { storageId, header, tail }) =>
-      save(id, holder, { place: storageId === id ? null : storageId, header: fromBytes(header), ...fromTail(tail) }),
+    saveCopy: (id, holder, { storageId, header, tail, seal = null }) =>
+      save(id, holder, {
+        place: storageId === id ? null : storageId,
+        header: fromBytes(header),
+        ...fromTail(tail),
+        seal,
+      }),
     saveContent: (id: string, holder: string, content: Content, seal?: string) =>
       save(id, holder, { ...fromTail(undefined), ...fromContent(content), seal: seal ?? null }),
     removeUpload: async (id) => void (await db.deleteFrom("vault_upload").where("id", "=", id).execute()),

@@ -1,9 +1,12 @@
 /** Uploads have no entry in the log yet. The notary seals their rows, so that what it later records is what was sent. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import type { SealedContent } from "../../access/seal.ts";
+import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { Proved } from "../../log/map/own-state.ts";
 import type { Catalogue, UploadRow } from "../catalogue/catalogue.ts";
+import { segmentStart } from "../format/geometry.ts";
+import { openTail } from "../format/tail.ts";
+import { type KeyWrapper, wrapperIdOf } from "../keys/key-wrapper.ts";
 import type { Reader } from "./reader.ts";
 
 export type ProvedUpload = Proved<UploadRow>;
@@ -24,7 +27,7 @@ export function createUploadReader(
 ): UploadReader {
   async function prove<Row extends UploadRow>(row: Row): Promise<Proved<Row>> {
     if (row.seal === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
-    if (!(await issuer.isSealed(uploadContent(row), row.seal))) throw mismatch(row.id, "upload");
+    if (!(await isUploadSealed(issuer.isSealed, row))) throw mismatch(row.id, "upload");
     return row as Proved<Row>;
   }
 
@@ -38,12 +41,44 @@ export function createUploadReader(
   };
 }
 
-/**
- * What an upload's seal covers. The storage id and header are included only once the content is complete: they can
- * change before that, when only the data key protects the ciphertext.
- */
-export function uploadContent(row: UploadRow): SealedContent {
+/** What an upload's seal covers. Its key and tail are authenticated by their encryption. */
+function uploadContent(row: UploadRow): SealedContent {
+  const content = earlierContent(row);
+  return row.content === undefined ? [...content, row.storageId, row.header] : content;
+}
+
+/** An earlier version sealed the storage id and the header only once the content was complete. */
+function earlierContent(row: UploadRow): SealedContent {
   const { id, who, recordClass, contentType, declaredSize, metadata, createdAt, content } = row;
   const complete = content && [content.hash, content.size, content.segments, row.storageId, row.header];
   return ["upload", id, who, recordClass, contentType, declaredSize, metadata, createdAt, complete];
+}
+
+async function isUploadSealed(isSealed: IsSealed, row: UploadRow): Promise<boolean> {
+  return (await isSealed(uploadContent(row), row.seal)) || isSealed(earlierContent(row), row.seal);
+}
+
+/**
+ * For the audit and the repair: whether the row is sealed, its key unwraps and its tail decrypts.
+ * @param keys Without them, or while their store cannot be reached, only the seal is checked.
+ */
+export async function isUploadWhole(
+  row: UploadRow,
+  isSealed: IsSealed,
+  keys: Pick<KeyWrapper, "unwrap"> | undefined,
+): Promise<boolean> {
+  const { id, wrappedKey, wrapperId, tail } = row;
+  if (!(await isUploadSealed(isSealed, row))) return false;
+  let dataKey: Uint8Array | undefined;
+  try {
+    if (wrapperIdOf(wrappedKey) !== wrapperId) return false;
+    dataKey = await keys?.unwrap(wrappedKey, id);
+    if (dataKey && tail) openTail(dataKey, id, segmentStart(tail.index), tail.ciphertext).fill(0);
+    return true;
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return dataKey === undefined && error.code !== "FATAL_CORRUPT";
+  } finally {
+    dataKey?.fill(0);
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Seals of rows that have no entry in the log: sessions, enrollment codes, uploads, issuers. A seal is the signature of
- * the notary's own key over the row's content. It shows that the notary wrote the row, not that the row is the newest.
+ * Seals of rows that have no entry in the log, such as sessions, uploads and subscriptions. A seal is the signature of
+ * a key of the notary over the row's content. It shows that the notary wrote the row, not that the row is the newest.
  */
 import {
   type CborValue,

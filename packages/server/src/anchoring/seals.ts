@@ -1,0 +1,101 @@
+/**
+ * A proof vouches for a final anchor, but not for its notes, and an unfinished anchor has no proof. So the notary seals
+ * each record with the log's ES256 key. Otherwise an inserted row could make it sign a false checkpoint for a ledger.
+ */
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import type { KeyChange, PublicKey, Signer } from "@attestry/core";
+import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
+import { openReadOnly } from "../db/sqlite/read-only.ts";
+import { createSeal, createSealCheck, type SealedContent } from "../keys/seal.ts";
+
+export type IsAnchorSealed = (record: AnchorRecord) => Promise<boolean>;
+
+function contentOf(record: AnchorRecord): SealedContent {
+  const { ledger, kind, origin, size, rootHash, state, submittedAt, journal, place, proof, problem } = record;
+  const block = place && [place.block, place.id, place.time];
+  return ["anchor", ledger, kind, origin, size, rootHash, state, submittedAt, journal, block, proof, problem];
+}
+
+export async function sealAnchor(signer: Signer, record: AnchorRecord): Promise<AnchorRecord> {
+  return { ...record, seal: await createSeal(signer, contentOf(record)) };
+}
+
+/** Accepts seals of the log's present key, and of its earlier ones. */
+export function createAnchorSealCheck(key: PublicKey, changes: readonly KeyChange[] = []): IsAnchorSealed {
+  const isSealed = createSealCheck([...changes.map(({ from }) => from.es256), key]);
+  return (record) => isSealed(contentOf(record), record.seal);
+}
+
+/** The most records with an invalid seal that one query skips. */
+const maxSkipped = 64;
+
+/** A store that seals what it writes, and lists only what is sealed. */
+export function sealedStore(
+  store: AnchorStore,
+  signer: Signer,
+  isSealed: IsAnchorSealed,
+  onEdited: (record: AnchorRecord) => void,
+): AnchorStore {
+  return {
+    ...store,
+    put: async (record) => store.put(await sealAnchor(signer, record)),
+    async list(ledger, origin, options) {
+      for (let more = 0; ; more = 2 * more + 1) {
+        const limit = Math.min(options.limit + more, Number.MAX_SAFE_INTEGER);
+        const found = await store.list(ledger, origin, { ...options, limit });
+        const sealed: AnchorRecord[] = [];
+        for (const record of found)
+          if (await isSealed(record)) sealed.push(record);
+          else onEdited(record);
+        if (found.length < limit || sealed.length >= options.limit || more >= maxSkipped)
+          return sealed.slice(0, options.limit);
+      }
+    },
+  };
+}
+
+const perPage = 256;
+
+/** All anchors of one log, sealed or not. */
+export async function* listAnchors(store: AnchorStore, origin: string): AsyncGenerator<AnchorRecord> {
+  for (const ledger of await store.ledgers(origin)) {
+    let page: AnchorRecord[];
+    let covering = -1;
+    do {
+      page = await store.list(ledger, origin, { covering, limit: perPage, order: "ascending" });
+      yield* page;
+      covering = page.at(-1)?.size ?? covering;
+    } while (page.length === perPage);
+  }
+}
+
+/** Whether any anchor of that log has a seal. If none has, an earlier version wrote them. */
+export function hasSeals(folder: string, origin: string): boolean {
+  using db = openReadOnly(join(folder, "anchors.db"));
+  if (db.prepare("SELECT 1 FROM pragma_table_info('anchor') WHERE name = 'seal'").get() === undefined) return false;
+  return db.prepare("SELECT 1 FROM anchor WHERE origin = ? AND seal IS NOT NULL").get(origin) !== undefined;
+}
+
+export interface AnchorAdoption {
+  readonly folder: string;
+  readonly origin: string;
+  readonly signer: Signer;
+  /** Whether the log's keys signed a head of that size and root hash. */
+  hasHead(head: Pick<AnchorRecord, "size" | "rootHash">): Promise<boolean>;
+}
+
+/** A one-time upgrade: seals an earlier version's anchors, in one transaction. An unfinished one must be of this log. */
+export async function adoptAnchors(store: AnchorStore, parts: AnchorAdoption): Promise<void> {
+  const { folder, origin, signer } = parts;
+  if ((await store.ledgers(origin)).length === 0 || hasSeals(folder, origin)) return;
+  const rows: [seal: string, ledger: string, size: number][] = [];
+  for await (const record of listAnchors(store, origin))
+    if (record.state === "final" || record.state === "lost" || (await parts.hasHead(record)))
+      rows.push([await createSeal(signer, contentOf(record)), record.ledger, record.size]);
+  using db = new DatabaseSync(join(folder, "anchors.db"), { timeout: 5000 });
+  const update = db.prepare("UPDATE anchor SET seal = ? WHERE ledger = ? AND size = ? AND origin = ?");
+  db.exec("BEGIN IMMEDIATE");
+  for (const row of rows) update.run(...row, origin);
+  db.exec("COMMIT");
+}
