@@ -1,4 +1,5 @@
 import { type Edit, labelOf } from "./edits.ts";
+import type { Scene } from "./scene.ts";
 
 /** Edits that nothing can be checked against, by their labels. They still must change no answer and allow no act. */
 const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
@@ -8,9 +9,20 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   [/ (pending|blinding)\b/, "a crash can leave such a row; the log decides whether it counts"],
   [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],
   [/ (actions\.sequence|credentials\.place|issuers\.place|news\.id)$/, "a number that only orders a list"],
+  [
+    /^change credentials\.(added|revoked)_at$/,
+    "it may be a minute off; the time that counts and is shown is the log's",
+  ],
   [/ vault_label\.part$/, "it only keeps a part from being set twice; the encrypted part has its own name"],
   [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
 ];
 
 /** Whether the audit must report the edit. */
 export const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
+
+/** Nothing records that an imported holder's name is stored under their key too, so another name is deleted instead. */
+export function sparingImportedKey({ registers }: Scene, edit: Edit): Edit {
+  if (labelOf(edit) !== "delete secrets") return edit;
+  const digest = Buffer.from(registers.owner.party, "hex");
+  return { ...edit, ways: edit.ways.filter(({ removed }) => !digest.equals(removed[0]?.["digest"] as Buffer)) };
+}
