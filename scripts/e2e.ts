@@ -1,14 +1,16 @@
 // The first quarter of an hour of a new user, on a real installation: clone, install, start a notary, notarize files,
 // verify them with and without the network, detect a forgery. Every step is a command from the README or the help text.
-// `npm run e2e -- FOLDER` makes the clone there, and leaves it.
+// `npm run e2e -- FOLDER` makes the clone there, and leaves it. With `--same-dependencies` the clone gets this
+// repository's installed dependencies, and does not install them again.
 import assert from "node:assert/strict";
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import {
   appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
@@ -16,10 +18,15 @@ import {
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { resolve as absolute, join } from "node:path";
+import { parseArgs } from "node:util";
 
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { "same-dependencies": { type: "boolean", default: false } },
+});
 const root = join(import.meta.dirname, "..");
 const work = mkdtempSync(join(tmpdir(), "attestry-e2e-"));
-const clone = absolute(process.argv[2] ?? join(work, "clone"));
+const clone = absolute(positionals[0] ?? join(work, "clone"));
 const data = join(work, "data");
 const deeds = join(work, "deeds");
 const proofs = join(work, "proofs");
@@ -27,6 +34,15 @@ let notary: ChildProcess | undefined;
 
 function say(line: string): void {
   console.log(`e2e: ${line}`);
+}
+
+/** As hard links where the file system allows it. The links to the workspaces are relative, so they lead into the clone. */
+function copyDependencies(): void {
+  const [from, to] = [join(root, "node_modules"), join(clone, "node_modules")];
+  const names = readdirSync(from).filter((name) => name !== ".cache");
+  mkdirSync(to);
+  if (spawnSync("cp", ["-al", ...names, to], { cwd: from, stdio: "ignore" }).status === 0) return;
+  execFileSync("cp", ["-af", ...names, to], { cwd: from });
 }
 
 async function freePort(): Promise<number> {
@@ -125,6 +141,7 @@ try {
   }).split("\n")) {
     if (line !== "" && existsSync(join(root, line))) cpSync(join(root, line), join(clone, line));
   }
+  if (options["same-dependencies"]) copyDependencies();
   mkdirSync(deeds);
   for (let i = 1; i <= 20; i++) writeFileSync(join(deeds, `deed-${i}.pdf`), `%PDF-1.7 deed number ${i}\n`);
 
@@ -132,6 +149,7 @@ try {
   const server = `http://127.0.0.1:${port}`;
   await startNotary(port);
   say(`a notary is running, ${server}`);
+  assert.match(await (await fetch(server)).text(), /<script type="module"/, "the portal was not built");
 
   const status = (await (await fetch(`${server}/v1/status`)).json()) as {
     origin: string;

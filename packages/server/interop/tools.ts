@@ -9,6 +9,8 @@ export type CommandOf = (tool: string) => readonly string[];
 export type Toolset = { readonly commandOf: CommandOf } | { readonly missing: string };
 
 const here = import.meta.dirname;
+/** These programs end before Java's optimizing compiler pays for itself. */
+const javaOptions = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
 /** fsck and posix-oneshot of Tessera, and `interop` (go/main.go). Modules come from Go's module proxy, checked against go.sum. */
 export async function goTools(folder: string): Promise<Toolset> {
@@ -28,7 +30,7 @@ export async function goTools(folder: string): Promise<Toolset> {
 export async function pythonTools(folder: string): Promise<Toolset> {
   const venv = join(folder, "venv");
   const python = join(venv, "bin/python");
-  const pip = [python, "-m", "pip", "install", "--quiet", "--no-input", "--disable-pip-version-check"];
+  const pip = [python, "-m", "pip", "install", "--quiet", "--no-input", "--no-compile", "--disable-pip-version-check"];
   const steps: Step[] = [
     ["Python 3", ["python3", "--version"]],
     ["a virtual environment", ["python3", "-m", "venv", venv]],
@@ -36,7 +38,10 @@ export async function pythonTools(folder: string): Promise<Toolset> {
   ];
   const missing = await firstProblem(steps, { seconds: 600 });
   if (missing !== undefined) return { missing };
-  return { commandOf: (tool) => [python, "-B", join(here, "python", tool)] };
+  // Only the modules that are imported are compiled, and not into the repository.
+  return {
+    commandOf: (tool) => [python, "-X", `pycache_prefix=${join(folder, "pycache")}`, join(here, "python", tool)],
+  };
 }
 
 /** The programs of java/, compiled in the folder given. The libraries come from Maven Central, in the versions of pom.xml. */
@@ -49,9 +54,11 @@ export async function javaTools(folder: string): Promise<Toolset> {
     ["Maven", ["mvn", "--version"]],
     ["the Java libraries", ["mvn", "--quiet", "--batch-mode", "compile", copy, "-DoutputDirectory=lib"]],
   ];
-  const missing = await firstProblem(steps, { cwd: project, seconds: 600 });
+  const env = { MAVEN_OPTS: [...javaOptions, process.env["MAVEN_OPTS"] ?? ""].join(" ") };
+  const missing = await firstProblem(steps, { cwd: project, env, seconds: 600 });
   if (missing !== undefined) return { missing };
-  return { commandOf: (tool) => ["java", "-cp", `${join(project, "target/classes")}:${join(project, "lib")}/*`, tool] };
+  const classes = `${join(project, "target/classes")}:${join(project, "lib")}/*`;
+  return { commandOf: (tool) => ["java", ...javaOptions, "-cp", classes, tool] };
 }
 
 /** The programs that typescript/package-lock.json pins, in a copy of that folder. */
