@@ -17,7 +17,7 @@ import fastify, {
 import { type Logger, pino } from "pino";
 import { invalidRequest } from "./invalid-request.ts";
 import { countJsonBodies } from "./json.ts";
-import { lazySchemas } from "./lazy-schemas.ts";
+import { lazySchemas, quickAjv } from "./lazy-schemas.ts";
 import { overrideMethod } from "./method-override.ts";
 import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
@@ -102,7 +102,8 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
     frameworkErrors: (error: FastifyError, request: FastifyRequest, reply: FastifyReply): void => {
       void sendProblem(error, request, reply);
     },
-    ajv: { customOptions: { removeAdditional: false, coerceTypes: true as const, verbose: true } },
+    ajv: { customOptions: { removeAdditional: false, coerceTypes: true as const, verbose: true, ...quickAjv } },
+    serializerOpts: { ajv: quickAjv },
     schemaErrorFormatter: invalidRequest,
     schemaController: lazySchemas(),
   };

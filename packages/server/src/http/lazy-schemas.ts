@@ -11,6 +11,12 @@ type Compiled = ((value: unknown) => unknown) & { readonly errors?: unknown };
 type CompilerFactory = (schemas: unknown, options: unknown) => (route: unknown) => Compiled;
 type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
 
+/**
+ * Options that halve the time of that first request. The schemas are our own, so they need no check against JSON Schema's,
+ * and ajv's optimizer only shortens the code that it generates.
+ */
+export const quickAjv = { validateSchema: false, code: { optimize: false } } as const;
+
 /** Fastify does not lower the case of header names for a custom compiler: write them in lower case in schemas. */
 export function lazySchemas(): SchemaController {
   const compilersFactory = {
