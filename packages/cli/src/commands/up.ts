@@ -1,5 +1,7 @@
 /** `attestry up`: starts a notary and runs it until it is stopped. */
+
 import { existsSync } from "node:fs";
+import { flushCompileCache } from "node:module";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -151,6 +153,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
   const server = await reloadOnHangUp(starting, () => readTls(options), serving.logger);
   welcome(server, settings.anchoring ?? [], { data, database: url, ...publicUrl }, output);
+  flushCompileCache(); // Node saves it at an orderly exit, which a server may never have
   await interrupted;
   output.note("Stopping: completing running requests.");
   await server.close();

@@ -1,4 +1,5 @@
 /** `attestry witness`: runs a witness, which cosigns a log's checkpoints only if each extends the last one. */
+import { flushCompileCache } from "node:module";
 import { AttestryError, parseVerifierKey } from "@attestry/core";
 import type { RunningWitness, WitnessServerOptions } from "@attestry/server";
 import type { Command } from "commander";
@@ -60,6 +61,7 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
   const interrupted = context.untilInterrupted();
   const running = await reloadOnHangUp(withPassphrase(settings, startWitness), () => readTls(options), rest.logger);
   welcome(running, settings.data, output);
+  flushCompileCache(); // Node saves it at an orderly exit, which a server may never have
   await interrupted;
   await running.close();
   output.note("Stopped.");
