@@ -7,7 +7,7 @@ import { extname, join } from "node:path";
 import { after, before, suite, type TestContext, test } from "node:test";
 import { chromium } from "playwright-core";
 import { build } from "vite";
-import { chromiumPath } from "../../packages/portal/test-kit/chromium.ts";
+import { cheapestChromiumPath } from "../../packages/portal/test-kit/chromium.ts";
 import { emptyProject, npm, outsideNpm, packCore, root, whyOffline } from "./installing.ts";
 
 const offline = whyOffline();
@@ -76,7 +76,7 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
     });
   }
 
-  const executablePath = chromiumPath();
+  const executablePath = cheapestChromiumPath();
   const skip = executablePath === undefined && "needs Chromium: install Debian's package `chromium`";
   test("verifies the published proofs in a browser, bundled by vite", { skip }, async (t) => {
     writeFileSync(join(project.folder, "index.html"), '<script type="module" src="consumer.ts"></script>');

@@ -23,8 +23,11 @@ function pathsIn(target: Target): string[] {
   return typeof target === "string" ? [target] : Object.values(target).flatMap(pathsIn);
 }
 
-/** @param outDir created or added to; must be in the repository, so that the libraries' types are found */
-export function compile(folder: string, outDir: string): void {
+/**
+ * @param outDir created or added to; must be in the repository, so that the libraries' types are found
+ * @param options further options of the compiler
+ */
+export function compile(folder: string, outDir: string, options: object = {}): void {
   const root = join(folder, "../..");
   const { exports, imports } = readManifest(folder);
   const config = join(outDir, "tsconfig.json");
@@ -36,6 +39,9 @@ export function compile(folder: string, outDir: string): void {
       types: [relative(outDir, join(root, "node_modules/@types/node"))],
       rootDir: relative(outDir, join(folder, "src")),
       outDir: ".",
+      incremental: false,
+      tsBuildInfoFile: null, // `npm run typecheck` keeps its own results there
+      ...options,
     },
     include: [],
     files: [exports, imports].flatMap(pathsIn).map((path) => relative(outDir, join(folder, path))),

@@ -18,7 +18,9 @@ export function emptyProject(t: TestContext): string {
 /** Runs npm and returns its output. */
 export function npm(cwd: string, ...args: string[]): string {
   const shell = process.platform === "win32";
-  return execFileSync("npm", [...args, "--no-audit", "--no-fund"], { cwd, shell, encoding: "utf8", env: outsideNpm() });
+  // What this repository's installation has just fetched is not asked for again, nor by the npm that this one starts.
+  const env = { ...outsideNpm(), npm_config_prefer_offline: String(args[0] === "install") };
+  return execFileSync("npm", [...args, "--no-audit", "--no-fund"], { cwd, shell, encoding: "utf8", env });
 }
 
 /** The environment without npm's variables for this repository's scripts, which would affect another project. */

@@ -58,8 +58,8 @@ async function build(folder: string): Promise<void> {
   const entries = { main: join(cli, "src/main.ts"), library: libraryEntry, ...libraryEntries() };
   const modules = await bundle({ root, entries, external: addOnLibraries(), folder });
   mkdirSync(join(folder, "types"));
-  compile(core, join(folder, "types"));
-  for (const name of globSync("types/**/*.{js,json}", { cwd: folder })) rmSync(join(folder, name));
+  compile(core, join(folder, "types"), { emitDeclarationOnly: true, noCheck: true });
+  rmSync(join(folder, "types/tsconfig.json"));
   writeLibraryTypes(join(folder, "types/library"));
   cpSync(join(cli, "installed"), folder, { recursive: true });
   for (const name of ["up.options", "record.options", "demo.options"])
