@@ -13,10 +13,15 @@ export const testOptions: readonly string[] = [
   "--test-timeout=1200000", // ends a case that hangs; the longest take eight minutes on a very busy machine
 ];
 
+/** Files that take much longer than their size suggests. */
+const longest =
+  /\b(pack.install|verify.weight|repair.insider|azure.src.audit|cli.src.demo|log.kill|store-memory)\.full/;
+
 /** The full tier includes the quick one. Files that will probably take long come first, so that all jobs end together. */
 export function testFiles(tier: Tier): string[] {
   const all = globSync(["packages/*/src/**/*.test.ts", "scripts/**/*.test.ts"]);
-  const bySize = all.sort((a, b) => statSync(b).size - statSync(a).size);
+  const weight = (file: string): number => (longest.test(file) ? 1e6 : 0) + statSync(file).size;
+  const bySize = all.sort((a, b) => weight(b) - weight(a));
   const isFull = (file: string): boolean => file.endsWith(".full.test.ts");
   return [...(tier === "full" ? bySize.filter(isFull) : []), ...bySize.filter((file) => !isFull(file))];
 }

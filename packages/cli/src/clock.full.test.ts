@@ -31,7 +31,7 @@ async function checkpointAhead(url: string): Promise<number> {
   return (Date.parse(checkpointTime) - Date.now()) / 1000;
 }
 
-describe("a clock that is ahead", { concurrency: 1 }, () => {
+describe("a clock that is ahead", () => {
   test("jumps while the notary runs: nothing is signed until it is right again", async (t) => {
     const home = temporaryHome(t);
     const notary = await startNotary(t, home, ["--no-ledger"], { ...ahead, CLOCK_LEAPS: "1" });

@@ -49,7 +49,7 @@ async function assertStopped(home: string, notary: RunningNotary, size: number, 
   assert.equal(treeSize, size, "no index is given out a second time");
 }
 
-describe("a log restored from an older copy", { concurrency: 1 }, () => {
+describe("a log restored from an older copy", () => {
   test("registers nothing once a witness has seen more of it, and continues with the newest copy", async (t) => {
     const home = temporaryHome(t);
     const plain = await startNotary(t, home, ["--no-ledger"]);

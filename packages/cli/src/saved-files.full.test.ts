@@ -19,7 +19,7 @@ function folder(name: string, files: Record<string, string> = {}): { home: strin
   return { home: join(home, name) };
 }
 
-describe("saved files", { concurrency: 2 }, () => {
+describe("saved files", () => {
   test("a passphrase file equals the typed passphrase, without the editor's line end or byte order mark", {
     skip,
   }, async () => {
@@ -155,7 +155,7 @@ describe("saved files", { concurrency: 2 }, () => {
   });
 });
 
-describe("ordinary folders", { concurrency: 2 }, () => {
+describe("ordinary folders", () => {
   test("an ordinary file may be called brochure.proof, and a proof is found however the name's accents are written", {
     skip,
   }, async () => {
@@ -182,7 +182,7 @@ describe("ordinary folders", { concurrency: 2 }, () => {
   });
 });
 
-describe("certificate files", { concurrency: 2 }, () => {
+describe("certificate files", () => {
   test("a root is enrolled as DER, and as PEM with a byte order mark", { skip }, async () => {
     const ids = await Promise.all(
       ["root.cer", "root-bom.pem"].map(async (name) => {

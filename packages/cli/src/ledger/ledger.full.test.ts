@@ -43,7 +43,7 @@ async function makeAccount(home: string, file: string): Promise<string> {
 
 const ten = "0x8ac7230489e80000"; // ether
 
-describe("ledgers on the command line", { concurrency: 2 }, () => {
+describe("ledgers on the command line", () => {
   test("ledger problems are reported, do not stop registration, and need no restart once fixed", async (t) => {
     const home = temporaryHome(t);
     const node = await startAnvil();

@@ -43,7 +43,7 @@ async function entriesOf(file: string, at: { home: string }): Promise<number> {
   return values[0].entries.length;
 }
 
-describe("notarize", { concurrency: 2 }, () => {
+describe("notarize", () => {
   test("files, folders and globs are notarized together, each proof beside its file", async () => {
     const at = folder("together", { "a.pdf": "a", "in/b.txt": "b", "in/deep/c": "c", "x1.mp4": "x1", "x2.mp4": "x2" });
     const { code, values, stderr } = await runJson(["notarize", "a.pdf", "in", "*.mp4", ...notaryArgs], at);

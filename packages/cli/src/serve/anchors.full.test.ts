@@ -28,7 +28,7 @@ function withDamagedAnchor(proof: ProofFile): Uint8Array {
   return encodeProofFile({ ...proof, receipts });
 }
 
-describe("anchors on the command line", { concurrency: 2 }, () => {
+describe("anchors on the command line", () => {
   test("the first run anchors on a local chain, and every command shows it", async (t) => {
     const home = temporaryHome(t);
     const notary = await startNotary(t, home);

@@ -9,7 +9,7 @@ import { DatabaseSync } from "node:sqlite";
 import { describe, test } from "node:test";
 import { firstLine, run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-describe("up, witness, audit and key", { concurrency: 2 }, () => {
+describe("up, witness, audit and key", () => {
   test("up shows its address, its data folder, and commands that work when copied", async (t) => {
     const home = temporaryHome(t);
     const child = start(["up", "--port", "0", "--data", "my data"], { home });

@@ -7,7 +7,7 @@ import { describe, test } from "node:test";
 import { makeCertificate, tls } from "../../test-kit/certificate.ts";
 import { run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-describe("HTTPS", { concurrency: 2 }, () => {
+describe("HTTPS", () => {
   test("HTTPS with a given certificate", async (t) => {
     const home = temporaryHome(t);
     makeCertificate(home, "2");

@@ -9,7 +9,7 @@ import { firstLine, run, runJson, start, startSuite } from "../../test-kit/progr
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
-describe("attestry token", { concurrency: 2 }, () => {
+describe("attestry token", () => {
   const asked = async (path: string, token: string): Promise<number> =>
     (await fetch(notary.url + path, { headers: { authorization: `Bearer ${token}` } })).status;
 

@@ -59,7 +59,7 @@ function popCount(index: number): number {
 
 const laterOf = ({ values }: Json): Json => values[0].checks.find(({ name }: Json) => name === "later");
 
-describe("asking the notary", { concurrency: 2 }, () => {
+describe("asking the notary", () => {
   test("questions are about the verified entry, whatever other receipts a proof file has", async () => {
     const deed = await entered("decoy", clerk);
     const { home, file, index } = deed;

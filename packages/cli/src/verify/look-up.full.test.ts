@@ -28,7 +28,7 @@ function about({ leaf }: Entered, kind: Relation["kind"]): { readonly relation: 
   return { relation: { kind, target: leaf, reason: "forged" } };
 }
 
-describe("looking up a file without its proof", { concurrency: 2 }, () => {
+describe("looking up a file without its proof", () => {
   test("content revoked by its first issuer stays revoked when others register it, and they are named", async () => {
     const deed = await clerk.enter("masked");
     await mallory.enter("masked", { subject: "before the revocation" });
