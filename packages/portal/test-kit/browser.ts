@@ -24,6 +24,8 @@ export interface OpenOptions extends BrowserContextOptions {
   readonly width?: keyof typeof widths;
   /** Lets the portal's service worker run; by default all requests go to the network. */
   readonly serviceWorker?: boolean;
+  /** A link that signs in. It is followed first, without loading the page that it leads to. */
+  readonly signInLink?: string;
 }
 
 /** The time-out of waits in milliseconds, long enough for a busy machine. */
@@ -32,6 +34,15 @@ const patience = 60_000;
 /** A name of this machine under which pages are not secure contexts, unlike `localhost`. */
 export const plainHost = "notary.test";
 
+const scriptOptions = [
+  "--expose-gc", // lets a test trigger garbage collection, which otherwise runs at unpredictable times
+  // A page lives for seconds, on busy cores: only very hot code is optimized, and without helper threads.
+  "--no-maglev",
+  "--invocation-count-for-turbofan=50000",
+  "--single-threaded-gc",
+];
+
+let built: Promise<void> | undefined;
 let browser: Promise<Browser> | undefined;
 after(async () => (await browser)?.close());
 
@@ -45,17 +56,26 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
   if (browser === undefined) {
     // Debian's Chromium cannot start its sandbox as root, and tests in containers run as root.
     const sandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
-    // Lets a test trigger garbage collection, which otherwise runs at unpredictable times.
-    const args = [...sandbox, "--js-flags=--expose-gc", `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`];
+    const args = [
+      ...sandbox,
+      `--js-flags=${scriptOptions.join(" ")}`,
+      `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`,
+    ];
     browser = chromium.launch({ executablePath, args, timeout: patience });
   }
   return browser;
 }
 
+/** The folder of the built portal. Its sources are compared once in a file's run. */
+export async function builtPortal(): Promise<string> {
+  built ??= buildIfNeeded();
+  await built;
+  return distFolder;
+}
+
 /** A notary that serves the portal. Closed when the test ends. */
 export async function startPortal(t: TestContext, options: Partial<ServerOptions> = {}): Promise<TestServer> {
-  await buildIfNeeded();
-  return startTestServer(t, { portal: distFolder, ...options });
+  return startTestServer(t, { portal: await builtPortal(), ...options });
 }
 
 /**
@@ -65,7 +85,7 @@ export async function startPortal(t: TestContext, options: Partial<ServerOptions
 export async function openPage(t: TestContext, url: string, options: OpenOptions = {}): Promise<Page | undefined> {
   const running = await openBrowser(t);
   if (running === undefined) return undefined;
-  const { width = "desktop", serviceWorker = false, ...rest } = options;
+  const { width = "desktop", serviceWorker = false, signInLink, ...rest } = options;
   const context = await running.newContext({
     viewport: widths[width],
     serviceWorkers: serviceWorker ? "allow" : "block",
@@ -80,6 +100,8 @@ export async function openPage(t: TestContext, url: string, options: OpenOptions
     await context.close();
     assert.deepEqual(faults, []);
   });
+  if (signInLink !== undefined)
+    assert.equal((await context.request.get(signInLink, { maxRedirects: 0 })).status(), 303);
   await page.goto(url);
   await page.locator("h1").waitFor();
   return page;
@@ -109,7 +131,11 @@ export async function checkAccessibility(page: Page): Promise<void> {
     type Results = Record<"violations" | "passes" | "incomplete", AxeResult[]>;
     const { axe } = globalThis as unknown as { axe: { run(options: object): Promise<Results> } };
     // All rules still run. Describing every element that passed would take longer than the checks.
-    const { violations, passes, incomplete } = await axe.run({ resultTypes: ["violations"] });
+    const { violations, passes, incomplete } = await axe.run({
+      resultTypes: ["violations"],
+      selectors: false,
+      preload: { assets: ["media"] }, // only an experimental rule, which does not run, needs copies of the style sheets
+    });
     return {
       violations: violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`),
       passed: passes.flatMap(({ tags }) => tags),

@@ -4,7 +4,7 @@ import type { hashBlob } from "./hash-blob.ts";
 export type HashMessage = { readonly bytes: number } | { readonly hash: string } | { readonly failed: true };
 
 /** Milliseconds between two progress messages: more would only keep the page busy. */
-const patience = 50;
+const patience = 200;
 
 /** Web Crypto is faster and needs no download, but wants the whole file in memory. Pages over plain HTTP lack it. */
 const longestAtOnce = isSecureContext ? 16 * 1024 * 1024 : -1;

@@ -48,9 +48,8 @@ interface Wanted extends OpenOptions {
 /** A page signed in through the link that the notary prints at its start. */
 async function enter(t: TestContext, { server: options, at, ...rest }: Wanted): Promise<AdminContext> {
   const server = await startPortal(t, options);
-  const page = await openPage(t, server.makePortalLink(), rest);
+  const page = await openPage(t, `${server.url}/admin${at}`, { ...rest, signInLink: server.makePortalLink() });
   assert.ok(page);
-  await page.goto(`${server.url}/admin${at}`);
   await page.locator("h2").first().waitFor();
   return { server, page };
 }

@@ -30,9 +30,8 @@ interface Workplace {
 /** A page signed in through the link that the notary prints at its start. */
 async function enter(t: TestContext, options: OpenOptions = {}, query = ""): Promise<Workplace> {
   const server = await startPortal(t);
-  const page = await openPage(t, server.makePortalLink(), options);
+  const page = await openPage(t, `${server.url}/notarize${query}`, { ...options, signInLink: server.makePortalLink() });
   assert.ok(page);
-  await page.goto(`${server.url}/notarize${query}`);
   await page.locator("h2").first().waitFor();
   return { server, page };
 }

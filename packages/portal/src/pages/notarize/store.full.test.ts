@@ -7,8 +7,14 @@ import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { startVaultServer, type VaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { bytesOf, temporaryFolder } from "../../../../server/test-kit/notary.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { checkAccessibility, checkNoSideways, openBrowser, openPage, screenshot } from "../../../test-kit/browser.ts";
+import {
+  builtPortal,
+  checkAccessibility,
+  checkNoSideways,
+  openBrowser,
+  openPage,
+  screenshot,
+} from "../../../test-kit/browser.ts";
 import { type TestFile, testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 
@@ -20,10 +26,9 @@ interface Workplace {
 /** A clerk whose key is enrolled, with the files' record number and the vault chosen. */
 async function enter(t: TestContext): Promise<Workplace | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;
-  await buildIfNeeded();
   const data = temporaryFolder(t);
   writeFileSync(join(data, "vault.json"), JSON.stringify({ recordClasses: { bodycam: 0, deeds: 3650 } }));
-  const server = await startVaultServer(t, { portal: distFolder, data });
+  const server = await startVaultServer(t, { portal: await builtPortal(), data });
   const session = await sessionOf(server, "A. Clerk", "creator");
   const page = await openPage(t, `${server.url}/notarize`, session);
   assert.ok(page);

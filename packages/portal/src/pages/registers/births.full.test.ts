@@ -6,8 +6,13 @@ import { partyOf } from "@attestry/core/register";
 import type { Page } from "playwright-core";
 import { signerOf } from "../../../../server/test-kit/notary.ts";
 import { hashOf, type Person, startRegister } from "../../../../server/test-kit/register.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { checkAccessibility, checkNoSideways, openBrowser, screenshot } from "../../../test-kit/browser.ts";
+import {
+  builtPortal,
+  checkAccessibility,
+  checkNoSideways,
+  openBrowser,
+  screenshot,
+} from "../../../test-kit/browser.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
@@ -22,8 +27,7 @@ const paper = testFile("paper.txt", new TextEncoder().encode("signed and sealed\
 
 test("births are declared, annotated, certified and closed after an adoption, and new officials are appointed", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
-  const { server, anybody, registrar, officer, senior, judge } = await startRegister(t, { portal: distFolder }); // biome-ignore format: one line
+  const { server, anybody, registrar, officer, senior, judge } = await startRegister(t, { portal: await builtPortal() }); // biome-ignore format: one line
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const clerk = partyOf(signerOf(privateKey).publicKey);
   await registrar.proposeOfficials("births", {

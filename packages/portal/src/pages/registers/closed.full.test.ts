@@ -6,14 +6,12 @@ import { partyOf } from "@attestry/core/register";
 import { signerOf, startTestServer } from "../../../../server/test-kit/notary.ts";
 import { hashOf } from "../../../../server/test-kit/register.ts";
 import { countyAt, createPeople, populate } from "../../../../server/test-kit/registers/county.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
+import { builtPortal, checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 
 test("a birth is shown to its mother's passkey, and to nobody else", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
-  const server = await startTestServer(t, { portal: distFolder });
+  const server = await startTestServer(t, { portal: await builtPortal() });
   const [county, people] = [countyAt(server), createPeople()];
   await populate(county, people);
   const site = `${server.url.replace("127.0.0.1", "localhost")}/registers`;
@@ -52,8 +50,7 @@ test("a birth is shown to its mother's passkey, and to nobody else", async (t) =
 
 test("an application with free text is shown only to its parties until the seller approves", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
-  const server = await startTestServer(t, { portal: distFolder });
+  const server = await startTestServer(t, { portal: await builtPortal() });
   const [county, people] = [countyAt(server), createPeople()];
   await populate(county, people);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });

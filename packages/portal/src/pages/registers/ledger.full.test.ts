@@ -10,17 +10,15 @@ import { signerOf, startTestServer, temporaryFolder } from "../../../../server/t
 import { hashOf, person } from "../../../../server/test-kit/register.ts";
 import { awaitLedger } from "../../../../server/test-kit/register-sale.ts";
 import { countyAt } from "../../../../server/test-kit/registers/county.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
+import { builtPortal, checkAccessibility, openBrowser, screenshot } from "../../../test-kit/browser.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 
 test("on a ledger an imported lender gets a passkey, and two heirs inherit in one application", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
   const data = temporaryFolder(t);
   const anchoring = [localLedger({ folder: join(data, "ledger") })];
-  const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"], portal: distFolder });
+  const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["land"], portal: await builtPortal() });
   await awaitLedger(server.url);
   const { admin, anybody } = countyAt(server);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });

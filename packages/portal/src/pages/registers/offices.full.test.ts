@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { person, startRegister } from "../../../../server/test-kit/register.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { look, openBrowser } from "../../../test-kit/browser.ts";
+import { builtPortal, look, openBrowser } from "../../../test-kit/browser.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { words as en } from "../../words/en/register-application.ts";
@@ -35,10 +34,9 @@ async function send(page: Page, words: typeof en, becomes = words.progress.regis
 
 test("courts, lenders and owners complete their steps in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
   let late = 120 * day;
   const judge = passkeyHolder();
-  const stage = await startRegister(t, { portal: distFolder, clock: () => Date.now() - late, judge });
+  const stage = await startRegister(t, { portal: await builtPortal(), clock: () => Date.now() - late, judge });
   const { server, anybody, registrar, officer, senior, apply, approve, ownTitle } = stage;
   const site = server.url.replace("127.0.0.1", "localhost");
 

@@ -7,8 +7,8 @@ import { partyOf, signApproval } from "@attestry/core/register";
 import type { Page } from "playwright-core";
 import { signerOf, type TestServer } from "../../../../server/test-kit/notary.ts";
 import { person, startRegister } from "../../../../server/test-kit/register.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
 import {
+  builtPortal,
   checkAccessibility,
   checkNoSideways,
   openBrowser,
@@ -94,9 +94,8 @@ test("anybody finds a title by its number or parcel, and sees its current state;
 
 test("an objection gives a reason and blocks the application, and a registrar ends both", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
   let late = 25 * 86_400_000; // from now on, applications are dated weeks ago
-  const { server, ownTitle, apply, surveyor } = await startRegister(t, { portal: distFolder, clock: () => Date.now() - late }); // biome-ignore format: one line
+  const { server, ownTitle, apply, surveyor } = await startRegister(t, { portal: await builtPortal(), clock: () => Date.now() - late }); // biome-ignore format: one line
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const signer = signerOf(privateKey);
   const owner = { party: partyOf(signer.publicKey), sign: (hash: string) => signApproval(hash, signer) };
@@ -149,8 +148,7 @@ test("an objection gives a reason and blocks the application, and a registrar en
 
 test("when the record changes under an open form, the form keeps what was typed and says who cannot approve yet", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
-  const { server, registrar, apply, officer } = await startRegister(t, { portal: distFolder });
+  const { server, registrar, apply, officer } = await startRegister(t, { portal: await builtPortal() });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const signer = signerOf(privateKey);
   const owner = { party: partyOf(signer.publicKey), sign: (hash: string) => signApproval(hash, signer) };

@@ -6,8 +6,14 @@ import { partyOf } from "@attestry/core/register";
 import type { Page } from "playwright-core";
 import { signerOf } from "../../../../server/test-kit/notary.ts";
 import { type Person, person, startRegister } from "../../../../server/test-kit/register.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
-import { checkAccessibility, checkNoSideways, openBrowser, openPage, screenshot } from "../../../test-kit/browser.ts";
+import {
+  builtPortal,
+  checkAccessibility,
+  checkNoSideways,
+  openBrowser,
+  openPage,
+  screenshot,
+} from "../../../test-kit/browser.ts";
 import { openPhone } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
@@ -39,8 +45,7 @@ const deed = testFile("deed.txt", new TextEncoder().encode("Ana sells a part of 
 
 test("an owner divides a title and joins it with another, and each record leads to the others", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  await buildIfNeeded();
-  const { server, registrar, approve, officer, surveyor } = await startRegister(t, { portal: distFolder });
+  const { server, registrar, approve, officer, surveyor } = await startRegister(t, { portal: await builtPortal() });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const owner = { name: "Ana Moreau", key: partyOf(signerOf(privateKey).publicKey), share: [1, 1] } as const;
   const [buyer, bank] = [person(), person()];

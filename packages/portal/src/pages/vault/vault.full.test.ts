@@ -8,8 +8,8 @@ import type { Page, Request } from "playwright-core";
 import type { Role } from "../../../../server/src/access/roles.ts";
 import { startVaultServer, type VaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
-import { buildIfNeeded, distFolder } from "../../../build.ts";
 import {
+  builtPortal,
   checkAccessibility,
   checkFocusShows,
   checkNoSideways,
@@ -25,10 +25,9 @@ import { sessionOf } from "../../../test-kit/staff.ts";
 
 async function startVault(t: TestContext, recordClasses?: object): Promise<VaultServer | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;
-  await buildIfNeeded();
   const data = temporaryFolder(t);
   if (recordClasses !== undefined) writeFileSync(join(data, "vault.json"), JSON.stringify({ recordClasses }));
-  return startVaultServer(t, { portal: distFolder, data });
+  return startVaultServer(t, { portal: await builtPortal(), data });
 }
 
 async function enter(

@@ -7,8 +7,8 @@ import { randomBytes } from "node:crypto";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { startVaultServer, type VaultServer } from "../../../../../server/test-kit/http/vault.ts";
-import { buildIfNeeded, distFolder } from "../../../../build.ts";
 import {
+  builtPortal,
   checkAccessibility,
   checkFocusShows,
   checkNoSideways,
@@ -25,8 +25,7 @@ import { globalPosition } from "../../../../test-kit/telemetry.ts";
 
 async function startVault(t: TestContext): Promise<VaultServer | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;
-  await buildIfNeeded();
-  return startVaultServer(t, { portal: distFolder });
+  return startVaultServer(t, { portal: await builtPortal() });
 }
 
 interface Stored {
