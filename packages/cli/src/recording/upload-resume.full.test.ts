@@ -13,7 +13,7 @@ const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 test("an interrupted upload resumes where it stopped when the recorder restarts", async () => {
   const out = join(home, "recordings");
   const common = ["--name", "cam", "--out", out, "--store", ...notaryArgs];
-  const first = start(["record", "-", ...common, "--bandwidth", "200k"], { home });
+  const first = start(["record", "-", ...common, "--bandwidth", "20k"], { home });
   suite.after(() => void first.kill("SIGKILL"));
   first.stdin?.end(noise(600_000));
   const journal = join(notary.data, "uploads");
