@@ -183,7 +183,7 @@ test("anybody sees that data needs repair, and an administrator what it concerns
   await checkAccessibility(page);
   await screenshot(page, "repair-notice");
   await page.getByRole("button", { name: "Español" }).click();
-  await page.getByText("No concuerda con la bitácora: inscripción <b>4711</b> del registro «land»").waitFor();
+  await page.getByText("No concuerda con la bitácora: inscripción <b>4711</b> en «land»").waitFor();
 });
 
 test("the page of a refused record says why, and does not call the notary unreachable", async (t) => {

@@ -74,7 +74,7 @@ export const words: typeof en = {
         index: "un índice",
         other: "otros datos",
       }[kind];
-      return [name, id, register && `del registro «${register}»`].filter(Boolean).join(" ");
+      return [name, id, register && `en «${register}»`].filter(Boolean).join(" ");
     },
     cure: "En la máquina del servicio, ejecute:",
     audit: "Después haga una auditoría.",
