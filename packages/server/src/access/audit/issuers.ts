@@ -33,7 +33,7 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
   const unknown: string[] = [];
   for (const issuer of stored) {
     const expected = expectedOf(issuer.id, parts, issuer.issuer);
-    if (!parts.sealed?.has(issuer.id) && (mark?.enrolledAt.get(issuer.id) ?? issuer.addedAt) !== issuer.addedAt)
+    if (issuer.seal === undefined && (mark?.enrolledAt.get(issuer.id) ?? issuer.addedAt) !== issuer.addedAt)
       found.push(redated(issuer, location));
     if (expected !== undefined) checkIssuer(issuer, expected, parts, found);
     else if (parts.sealed?.has(issuer.id)) continue;
