@@ -47,8 +47,14 @@ const figures: Figure[] = [];
 try {
   for (const name of named.length > 0 ? named : Object.keys(parts)) {
     console.error(`bench: ${name} …`);
-    const bench = await parts[name]?.();
-    figures.push(...((await bench?.({ folder, quick })) ?? []));
+    try {
+      const bench = await parts[name]?.();
+      figures.push(...((await bench?.({ folder, quick })) ?? []));
+    } catch (error) {
+      // The other parts' figures took long to measure, and are still printed.
+      console.error(`bench: ${name} failed:`, error);
+      process.exitCode = 1;
+    }
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });
