@@ -1,12 +1,17 @@
 /** Node's options for the processes that run tests and the commands of tests. They make a short process cheaper. */
 import { join } from "node:path";
 
-export const nodeOptions: readonly string[] = [
-  ...["--require", join(import.meta.dirname, "../../packages/cli/bin/imports.cjs")],
-  ...["--require", join(import.meta.dirname, "libraries.cjs")],
+/** Enough for a program that does not run from this repository's source. */
+export const engineOptions: readonly string[] = [
   // Most of these processes end before optimized code pays for its compilation, so only very hot code is optimized.
   "--invocation-count-for-maglev=2000",
   "--invocation-count-for-turbofan=50000",
   // The other cores are busy with other tests, so helper threads would only add work.
   "--single-threaded-gc",
+];
+
+export const nodeOptions: readonly string[] = [
+  ...["--require", join(import.meta.dirname, "../../packages/cli/bin/imports.cjs")],
+  ...["--require", join(import.meta.dirname, "libraries.cjs")],
+  ...engineOptions,
 ];

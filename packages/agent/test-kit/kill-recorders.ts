@@ -5,6 +5,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { compareRecording, parseProofFile, type Recording, sha256 } from "@attestry/core";
+import { nodeOptions } from "../../../scripts/test/node-options.ts";
 import { contentOf, noise } from "../../core/test-kit/recording.ts";
 import { testDevice } from "./device.ts";
 
@@ -22,6 +23,7 @@ export const contentLength = 120_000;
 const killsInFolder = 4;
 /** About the number of steps of an uninterrupted recorder. */
 const steps = 60;
+const program = join(import.meta.dirname, "kill-child.ts");
 const year = 365 * 86_400;
 
 /** @throws when anything acknowledged is lost, or a gap is hidden */
@@ -31,7 +33,7 @@ export async function killRecorders({ kills, seed, folder, disk, onFolder }: Kil
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * below);
   };
-  const env = { ...process.env, NODE_COMPILE_CACHE: join(folder, "cache") };
+  const env = { NODE_COMPILE_CACHE: join(folder, "cache"), ...process.env };
   for (let [killed, round] = [0, 0]; killed < kills; round++) {
     const isFull = disk !== undefined && round % 2 === 1;
     const roundFolder = join(isFull ? disk : folder, `round-${round}`);
@@ -42,7 +44,7 @@ export async function killRecorders({ kills, seed, folder, disk, onFolder }: Kil
       const clock = [0, year, -year][random(3)];
       const way = ["cut", "slow", "good"][random(3)];
       const args = [content, 1 + random(steps), clock, way, ...(isFull ? [random(contentLength)] : [])].map(String);
-      const child = spawn(process.execPath, [join(import.meta.dirname, "kill-child.ts"), roundFolder, ...args], {
+      const child = spawn(process.execPath, [...nodeOptions, program, roundFolder, ...args], {
         env,
         stdio: ["ignore", "pipe", "pipe"],
       });

@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { engineOptions } from "../../../scripts/test/node-options.ts";
 import type { BlobStoreOptions } from "../src/blob-store.ts";
 import type { CosmosStoreOptions } from "../src/cosmos-store.ts";
 import { hasSdk } from "../src/sdk.ts";
@@ -33,7 +34,7 @@ export interface Emulator {
 async function startEmulator(program: string, args: (port: number) => readonly string[]): Promise<Emulator> {
   const port = await freePort();
   const path = join(import.meta.dirname, "../sdk/node_modules", program);
-  const child = spawn(process.execPath, [path, ...args(port)], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(process.execPath, [...engineOptions, path, ...args(port)], { stdio: ["ignore", "pipe", "pipe"] });
   await listening(child);
   return {
     port,

@@ -4,9 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
 import { bundle } from "../../../scripts/pack/bundle.ts";
+import { engineOptions } from "../../../scripts/test/node-options.ts";
 
 export interface BundledProgram {
-  readonly path: string;
+  /** Node's arguments: its options, and the bundle's path. */
+  readonly args: readonly string[];
   /** This process's environment, with a compile cache for the bundle. */
   readonly env: NodeJS.ProcessEnv;
 }
@@ -18,5 +20,8 @@ export async function bundled(source: string): Promise<BundledProgram> {
   const entries = { program: join(import.meta.dirname, source) };
   await bundle({ root: join(import.meta.dirname, "../../.."), entries, external: [], folder });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  return { path: join(folder, "program.js"), env: { ...process.env, NODE_COMPILE_CACHE: join(folder, "cache") } };
+  return {
+    args: [...engineOptions, join(folder, "program.js")],
+    env: { ...process.env, NODE_COMPILE_CACHE: join(folder, "cache") },
+  };
 }

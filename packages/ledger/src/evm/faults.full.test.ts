@@ -10,6 +10,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { after, type TestContext, test } from "node:test";
+import { nodeOptions } from "../../../../scripts/test/node-options.ts";
 import { awaitFinality } from "../../test-kit/await-finality.ts";
 import { accountOf, type Chain, eventually, fundedAccount, rootOf, startChain } from "../../test-kit/chain.ts";
 import { createSetting, type EvmSetting, origin } from "../../test-kit/evm.ts";
@@ -392,7 +393,7 @@ for (const moment of ["stored", "sent"]) {
     await chain.control("evm_setAutomine", false);
     const data = folder();
     const doomed = join(import.meta.dirname, "../../test-kit/doomed-notary.ts");
-    const death = spawnSync(process.execPath, [doomed, data, chain.url, setting.contract, moment], {
+    const death = spawnSync(process.execPath, [...nodeOptions, doomed, data, chain.url, setting.contract, moment], {
       encoding: "utf8",
     });
     assert.equal(death.signal, "SIGKILL", death.stderr);

@@ -42,7 +42,7 @@ interface Answer {
  */
 async function runAndKill(folder: string, word: string, step: string | undefined): Promise<Answer[]> {
   const env = { ...child.env, KILL_AT: step ?? "" };
-  const running = spawn(process.execPath, [child.path, folder, word], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const running = spawn(process.execPath, [...child.args, folder, word], { env, stdio: ["ignore", "pipe", "pipe"] });
   let output = "";
   let errors = "";
   const enough = Math.floor(Math.random() * 6000);
@@ -72,13 +72,13 @@ async function checkAfterKills(folder: string, answers: readonly Answer[]): Prom
   const { heads } = await readAll(store);
   const newest = heads.at(-1);
   assert.ok(newest !== undefined);
-  for (const { index, leafHash, size } of answers) {
+  const sizes = new Set(heads.map(({ size }) => size));
+  const indexes = answers.map(({ index }) => index);
+  const paths = await reader.inclusionPaths(indexes, newest.size);
+  for (const [at, { index, leafHash, size }] of answers.entries()) {
     assert.equal(leaves[index], leafHash, `entry ${index}`);
-    assert.ok(
-      heads.some((head) => head.size === size && index < size),
-      `head ${size}`,
-    );
-    const path = await reader.inclusionPath(index, newest.size);
+    assert.ok(sizes.has(size) && index < size, `head ${size}`);
+    const path = paths[at] ?? [];
     checkInclusion({ index, size: newest.size, leafHash: decodeHex(leafHash), path, root: newest.rootHash });
   }
   for (const [at, head] of heads.slice(1).entries()) {

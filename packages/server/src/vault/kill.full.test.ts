@@ -24,7 +24,7 @@ const content = sampleContent(2_200_000, 7);
 /** Runs one process, which kills itself at the given step, if any. Returns the lines that it printed. */
 async function run(folder: string, step: string): Promise<string[]> {
   const env = { ...child.env, KILL_AT: step };
-  const running = spawn(process.execPath, [child.path, folder], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const running = spawn(process.execPath, [...child.args, folder], { env, stdio: ["ignore", "pipe", "pipe"] });
   let [output, errors] = ["", ""];
   running.stdout.on("data", (text) => {
     output += text;

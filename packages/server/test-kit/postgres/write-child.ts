@@ -1,8 +1,10 @@
 /**
  * A process that registers entries in a log that others write to as well, and prints each answer and each head that it serves,
- * until its parent kills it or closes its input. Arguments: the database's address, and a word for new names.
+ * until its parent kills it or closes its input. It begins at the first line of input.
+ * Arguments: the database's address, and a word for new names.
  */
 
+import { once } from "node:events";
 import { writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { encodeHex } from "@attestry/core";
@@ -14,7 +16,8 @@ let isEnding = false;
 process.stdin.on("end", () => {
   isEnding = true;
 });
-process.stdin.resume();
+writeSync(1, "loaded\n");
+await once(process.stdin, "data");
 
 const store = await openLogAt(url, { origin });
 const sequencer = await openSequencer(store, {

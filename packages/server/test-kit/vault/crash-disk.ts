@@ -61,8 +61,8 @@ export function tapDisk(attic: string): CrashDisk {
     return never;
   }
 
-  const noteName = (path: string, undo: () => void) =>
-    void changes.push({ kind: "name", target: dirname(path), undo, drop: () => {} });
+  const noteName = (path: string, undo: () => void, drop = (): void => {}) =>
+    void changes.push({ kind: "name", target: dirname(path), undo, drop });
   function settle(isSettled: (change: Change) => boolean): void {
     for (const change of changes.filter(isSettled)) change.drop();
     changes = changes.filter((change) => !isSettled(change));
@@ -136,7 +136,11 @@ export function tapDisk(attic: string): CrashDisk {
     await reach(run);
     const copy = join(attic, `kept-${kept++}`);
     fs.renameSync(path, copy);
-    noteName(path, () => fs.renameSync(copy, path));
+    noteName(
+      path,
+      () => fs.renameSync(copy, path),
+      () => fs.rmSync(copy, { force: true }),
+    );
   }) as typeof promises.unlink;
   promises.mkdir = (async (path: string, options?: fs.MakeDirectoryOptions) => {
     if (!isTapped(path) || fs.existsSync(path)) return original.mkdir(path, options);

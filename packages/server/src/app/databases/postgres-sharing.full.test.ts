@@ -3,11 +3,10 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { checkConsistency, checkInclusion, decodeHex, encodeHex } from "@attestry/core";
+import { nodeOptions } from "../../../../../scripts/test/node-options.ts";
 import { checkWholeLog, readAll } from "../../../test-kit/log/check-whole-log.ts";
 import { collectAudit, origin } from "../../../test-kit/log/sample-log.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
@@ -17,8 +16,6 @@ import type { LogStore } from "../../log/store/log-store.ts";
 
 const postgres = postgresForTests();
 const child = join(import.meta.dirname, "../../../test-kit/postgres/write-child.ts");
-const compileCache = mkdtempSync(join(tmpdir(), "attestry-sharing-"));
-after(() => rmSync(compileCache, { recursive: true, force: true }));
 
 interface Answer {
   readonly index: number;
@@ -37,11 +34,10 @@ interface Writer {
   errors: string;
 }
 
-function startWriter(url: string, word: string): Writer {
-  const process_ = spawn(process.execPath, [child, url, word], {
-    env: { ...process.env, NODE_COMPILE_CACHE: compileCache },
-    stdio: ["pipe", "pipe", "pipe"],
-  });
+/** A process that waits for a line of input before it opens the log. */
+async function loadWriter(url: string, word: string): Promise<Writer> {
+  const process_ = spawn(process.execPath, [...nodeOptions, child, url, word]);
+  await once(process_.stdout, "data"); // it has loaded
   let rest = "";
   let silence = 0;
   let last: number | undefined;
@@ -132,21 +128,22 @@ test("three processes share one log, and killing them in turn loses nothing", {
   skip: postgres.skip ?? false,
 }, async (t) => {
   const url = await (await postgres.server()).createDatabase();
-  const all: Writer[] = [];
-  const start = (word: string): Writer => {
-    const writer = startWriter(url, word);
-    all.push(writer);
-    t.after(() => writer.process.kill("SIGKILL"));
+  // All are loaded first: otherwise the log would grow for as long as Node takes to start, and all of it be checked.
+  const all = await Promise.all(Array.from({ length: 9 }, (_, at) => loadWriter(url, `writer-${at}`)));
+  for (const writer of all) t.after(() => writer.process.kill("SIGKILL"));
+  const start = (at: number): Writer => {
+    const writer = all[at] as Writer;
+    writer.process.stdin?.write("\n");
     return writer;
   };
-  const alive = [start("a"), start("b"), start("c")];
+  const alive = [0, 1, 2].map(start);
   await Promise.all(alive.map((writer) => untilAnswers(writer, 30)));
   for (let life = 0; life < 6; life++) {
     const slot = life % 3;
     await kill(alive[slot] as Writer);
     const others = alive.filter((_, at) => at !== slot);
     await Promise.all(others.map((writer) => untilAnswers(writer, 50)));
-    alive[slot] = start(`life-${life}`);
+    alive[slot] = start(3 + life);
     await untilAnswers(alive[slot], 30);
   }
   await Promise.all(alive.map((writer) => untilAnswers(writer, 100)));

@@ -5,11 +5,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { decodeBase64Url, type EvmLedger, encodeHex, sha256, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { encodeStep, signApproval } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
+import { nodeOptions } from "../../../../../scripts/test/node-options.ts";
 import { testSigner } from "../../../../core/test-kit/log.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
@@ -107,7 +109,10 @@ test("a sale that is being sent to the ledger can no longer be refused, and is r
   release.resolve();
   let { state } = await sale;
   const until = Date.now() + 30_000;
-  while (state === "waiting" && Date.now() < until) ({ state } = await anybody.application("land", application));
+  while (state === "waiting" && Date.now() < until) {
+    await pause(50);
+    ({ state } = await anybody.application("land", application));
+  }
   assert.equal(state, "registered");
 });
 
@@ -130,7 +135,9 @@ test("a sale that came too early by the ledger's clock is sent again", { timeout
 
 async function sellAndDie(data: string, moment: string): Promise<void> {
   const doomed = fileURLToPath(new URL("../../../test-kit/doomed-register.ts", import.meta.url));
-  const child = spawn(process.execPath, [doomed, data, moment], { stdio: ["ignore", "ignore", "inherit"] });
+  const child = spawn(process.execPath, [...nodeOptions, doomed, data, moment], {
+    stdio: ["ignore", "ignore", "inherit"],
+  });
   const [, signal] = await once(child, "exit");
   assert.equal(signal, "SIGKILL");
 }
@@ -155,8 +162,7 @@ for (const moment of ["before", "after"])
     const server = await start(t, data);
     const client = createRegisterClient({ url: server.url, token: server.token });
     const until = Date.now() + 60_000;
-    while ((await client.record("land", "4711")).version < 3 && Date.now() < until)
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    while ((await client.record("land", "4711")).version < 3 && Date.now() < until) await pause(50);
     const { steps, decidedBy } = await client.record("land", "4711");
     assert.deepEqual(
       steps.map(({ name }) => name),

@@ -97,7 +97,7 @@ test("filesystem: a power cut at any step loses nothing that was acknowledged", 
  * killed.
  */
 async function runChild(folder: string, attic: string, first: number, step: number, cut: "before" | "half") {
-  const args = [child.path, folder, attic, String(first), String(step), cut];
+  const args = [...child.args, folder, attic, String(first), String(step), cut];
   const running = spawn(process.execPath, args, { env: child.env, stdio: ["ignore", "pipe", "pipe"] });
   const [output, errors] = await Promise.all([text(running.stdout), text(running.stderr), once(running, "close")]);
   const isKilled = running.signalCode === "SIGKILL";
