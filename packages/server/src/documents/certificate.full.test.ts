@@ -380,9 +380,18 @@ test("certificates wait in a queue of limited length", async () => {
   const printer = createPrinter(2);
   const printed = [printer.print(options), printer.print({ ...options, trust: emptyTrust })];
   await assert.rejects(printer.print(options), refusal("PUSHBACK"));
+  const strangers = ["a", "a", "b", "c"].map((network) =>
+    printer.print({ ...options, trust: emptyTrust }, network).catch(({ code }) => code),
+  );
   assert.ok((await printed[0])?.length);
   await assert.rejects(printed[1] ?? Promise.resolve(), refusal("FATAL_CORRUPT"));
   const refused = assert.rejects(printer.print(options), refusal("UNAVAILABLE_STOPPING"));
   await printer.close();
+  const stopped = "UNAVAILABLE_STOPPING";
+  assert.deepEqual(
+    await Promise.all(strangers),
+    [stopped, "PUSHBACK", stopped, "PUSHBACK"],
+    "they have their own places",
+  );
   await refused;
 });

@@ -15,8 +15,12 @@ export type PrintOrder = CertificateOptions | ExtractOptions;
 export type PrinterAnswer = { readonly pdf: Uint8Array } | { readonly code: ErrorCode; readonly message: string };
 
 export interface Printer {
-  /** @throws as `createCertificate` and `createExtract`; PUSHBACK when too many wait; UNAVAILABLE_STOPPING after `close` */
-  print(order: PrintOrder): Promise<Uint8Array>;
+  /**
+   * @param stranger the network of a client who is not signed in. Strangers have places of their own in the queue, and
+   *   one network gets a quarter of them.
+   * @throws as `createCertificate` and `createExtract`; PUSHBACK when too many wait; UNAVAILABLE_STOPPING after `close`
+   */
+  print(order: PrintOrder, stranger?: string): Promise<Uint8Array>;
   /** Aborts running jobs. */
   close(): Promise<void>;
 }
@@ -24,7 +28,7 @@ export interface Printer {
 export function createPrinter(longestQueue = 16): Printer {
   let worker: Worker | undefined;
   const lock = createLock();
-  let waiting = 0;
+  const waiting: (string | undefined)[] = [];
   let closed = false;
 
   function printNow(workerData: PrintOrder): Promise<Uint8Array> {
@@ -41,13 +45,15 @@ export function createPrinter(longestQueue = 16): Printer {
   }
 
   return {
-    async print(order: PrintOrder): Promise<Uint8Array> {
-      if (waiting >= longestQueue) throw new AttestryError("PUSHBACK");
-      waiting += 1;
+    async print(order: PrintOrder, stranger?: string): Promise<Uint8Array> {
+      const alike = waiting.filter((other) => (other === undefined) === (stranger === undefined));
+      const own = stranger === undefined ? [] : alike.filter((other) => other === stranger);
+      if (alike.length >= longestQueue || own.length >= longestQueue / 4) throw new AttestryError("PUSHBACK");
+      waiting.push(stranger);
       return lock
         .run(() => printNow(order))
         .finally(() => {
-          waiting -= 1;
+          waiting.splice(waiting.indexOf(stranger), 1);
         });
     },
     async close(): Promise<void> {

@@ -226,9 +226,12 @@ async function compose(
     withRenewal: createRenewer(folder.folder, logger),
     find: (query) => findEntries(store, sequencer.head.size, query, search),
     entry: entries.read,
-    certificate: async (index, wanted) => {
+    certificate: async (index, wanted, stranger) => {
       const [proof, { registeredAt }] = await Promise.all([prover.proofFile(index), entries.read(index)]);
-      return printer.print({ ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now(), agency });
+      return printer.print(
+        { ...wanted, proof, registeredAt, trust: ownTrust(signer, options), now: now(), agency },
+        stranger,
+      );
     },
     extract: (order) => printer.print({ ...order, agency }),
     startAnchoring: anchoring.start,

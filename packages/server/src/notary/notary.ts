@@ -144,9 +144,14 @@ export interface Notary
   entry(index: number): Promise<FoundEntry>;
   /**
    * An entry's certificate, a PDF.
+   * @param stranger as for `Printer.print`
    * @throws NOT_FOUND, PUSHBACK when too many wait, FATAL_CORRUPT when the proof is not valid
    */
-  certificate(index: number, options: Pick<CertificateOptions, "language" | "base">): Promise<Uint8Array>;
+  certificate(
+    index: number,
+    options: Pick<CertificateOptions, "language" | "base">,
+    stranger?: string,
+  ): Promise<Uint8Array>;
   /** An extract from a register, a PDF. @throws PUSHBACK when too many wait */
   extract(options: ExtractOptions): Promise<Uint8Array>;
   /** Starts anchoring, in the background. */

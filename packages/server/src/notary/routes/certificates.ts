@@ -1,6 +1,7 @@
 /** An entry's certificate for people, as a PDF. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { networkOf } from "../../http/rate-limit.ts";
 import {
   type CertificateQuery,
   certificateQuery,
@@ -18,6 +19,7 @@ export async function certificateRoutes(
     notary,
     publicUrl,
     access,
+    registering,
   }: NotaryRouteContext & { readonly access: { readonly ownIssuer: CertificateIssuer } | undefined },
 ): Promise<void> {
   const seal = access && createCertificateSealer(notary, access.ownIssuer);
@@ -26,7 +28,8 @@ export async function certificateRoutes(
       tags: ["entries"],
       produces: ["application/pdf"],
       summary: "An entry's certificate, for printing",
-      description: "Describes what the proof file shows, as a sealed, tagged PDF with a QR code to the entry's page.",
+      description:
+        "Describes what the proof file shows, as a tagged PDF with a QR code to the entry's page. It is sealed for those who are signed in.",
       params: indexParams,
       querystring: certificateQuery,
       response: failures,
@@ -34,12 +37,16 @@ export async function certificateRoutes(
     async handler(request, reply) {
       const { index } = request.params;
       const base = publicUrl ?? addressOf(request);
-      const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base });
+      // Only a notary that others can reach limits registrations.
+      const stranger = registering !== undefined && request.principal === undefined ? networkOf(request.ip) : undefined;
+      const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base }, stranger);
       reply.type("application/pdf").header("cache-control", "no-cache");
       reply.header("content-disposition", `inline; filename="certificate-${index}.pdf"`);
       // The client chooses the Host header, and the notary must not sign a link to somebody else's site.
       const isOwnAddress = publicUrl !== undefined || isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
-      return seal !== undefined && isOwnAddress && request.method === "GET" ? seal(pdf, index) : pdf;
+      // A seal is an entry in the log, which a stranger must not be able to add.
+      const isSealed = isOwnAddress && stranger === undefined && request.method === "GET";
+      return seal !== undefined && isSealed ? seal(pdf, index) : pdf;
     },
   });
 }
