@@ -1,6 +1,7 @@
 /**
  * A witness's HTTP interface: C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), and a page for people.
  */
+import type { Readable } from "node:stream";
 import {
   AttestryError,
   decodeBase64,
@@ -14,28 +15,39 @@ import {
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { createIntake, takeBytes } from "../http/body.ts";
 import { createHttp, type HttpOptions } from "../http/fastify.ts";
+import { createMeter } from "../http/meter.ts";
 import type { RateLimit } from "../http/rate-limit.ts";
 import type { AddCheckpointAnswer, Witness } from "./witness.ts";
 
 export interface WitnessAppOptions extends HttpOptions {
   readonly witness: Witness;
+  /** Requests of each client. With it, their bytes are limited too. */
   readonly rateLimit?: RateLimit;
 }
 
 /** Room for 63 hashes and a checkpoint with 16 post-quantum signatures (C2SP signed-note). */
 const bodyLimit = 128 * 1024;
 
+/** What one client may send to a witness that others can reach (docs/limits.md). */
+export const witnessLimits: { readonly body: number; readonly requests: RateLimit; readonly bytes: RateLimit } = {
+  body: maxKeyChanges * 12 * 1024,
+  requests: { perSecond: 50, burst: 200 },
+  bytes: { perSecond: 1024 * 1024, burst: 4 * 1024 * 1024 },
+};
+
 export async function createWitnessApp(options: WitnessAppOptions): Promise<FastifyInstance> {
   const { witness } = options;
   const { app } = createHttp(options, { reading: options.rateLimit });
   await app.register(async (scope) => {
+    const meter = options.rateLimit && createMeter({ bytes: witnessLimits.bytes });
+    scope.addHook("preParsing", async (request, reply, body) => meter?.(request, reply, body as Readable) ?? body);
     takeBytes(scope, ["text/plain", "*"], createIntake(64 * bodyLimit)); // the specification requires no content type
     scope.post("/add-checkpoint", { bodyLimit }, async ({ body }, reply) => {
       const bytes = body instanceof Uint8Array ? body : new Uint8Array();
       return sendAnswer(reply, await witness.addCheckpoint(bytes));
     });
     // This route is Attestry's own extension (docs/format/key-changes.md).
-    scope.post("/key-changes", { bodyLimit: maxKeyChanges * 12 * 1024 }, async ({ body }, reply) => {
+    scope.post("/key-changes", { bodyLimit: witnessLimits.body }, async ({ body }, reply) => {
       const lines = body instanceof Uint8Array ? decodeUtf8(body).split("\n").filter(Boolean) : [];
       if (await witness.addKeyChanges(lines.map((line) => decodeBase64(line)))) return sendText(reply, "ok\n");
       return sendText(reply.code(403), "No key that the witness knows the log by has signed these changes.\n");
@@ -51,7 +63,7 @@ export async function createWitnessApp(options: WitnessAppOptions): Promise<Fast
   });
   const keys = `${witness.verifierKeys.map(({ text }) => text).join("\n")}\n`;
   app.get("/verifier-keys", async (_request, reply) => sendText(reply, keys));
-  app.get("/healthz", { config: { unlimited: true } }, async (_request, reply) => sendText(reply, "ok\n"));
+  app.get("/healthz", async (_request, reply) => sendText(reply, "ok\n"));
   app.get("/", async (_request, reply) => sendText(reply, describe(witness, byHash)));
   await app.ready();
   return app;

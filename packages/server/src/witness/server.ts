@@ -11,7 +11,7 @@ import { replaceTls, type Tls } from "../http/tls.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { checkFipsProvider } from "../keys/fips.ts";
 import { isLoopback } from "../system/loopback.ts";
-import { createWitnessApp } from "./http.ts";
+import { createWitnessApp, witnessLimits } from "./http.ts";
 import { openWitnessMark } from "./mark.ts";
 import { openWitnessState, type WitnessState } from "./state.ts";
 import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
@@ -80,7 +80,7 @@ async function startWith(
   const name = options.name ?? `witness.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
   const mark = await openWitnessMark(folder.folder, keys.ed25519, state, logger);
   const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state, mark });
-  const rateLimit = isLoopback(host) ? undefined : { perSecond: 50, burst: 200 };
+  const rateLimit = isLoopback(host) ? undefined : witnessLimits.requests;
   const app = await createWitnessApp({ ...options, witness, logger, ...(rateLimit && { rateLimit }) });
   const url = await listen(app, host, port);
   logger.info({ url, name }, "witness listening");
