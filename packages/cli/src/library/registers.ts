@@ -2,7 +2,7 @@
 import { AttestryError, decodeBase64Url } from "@attestry/core";
 import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
 import { parseStep, partyOf } from "@attestry/core/register";
-import { describeApplication, sign, submitApplication } from "../register/apply.ts";
+import { checkShown, describeApplication, sign, submitApplication } from "../register/apply.ts";
 import { tokenIfAny } from "../register/notary.ts";
 import { signPass } from "../register/pass.ts";
 import { wordsFor } from "../register/words.ts";
@@ -76,6 +76,7 @@ export async function approveStep(application: Application, options: ApproveOpti
   checkOptions(options, { ...readOptions, lift: "string[]" });
   // An application that was refused on submission loses its number, which another application may have by now.
   if (application.state === "refused") return application;
+  checkShown(application);
   const { register, changes } = application;
   const state = await sign(await connect(register, options), register, application, key, options.lift);
   return { ...state, register, changes };

@@ -140,12 +140,20 @@ export async function approveApplication(
 ): Promise<ExitCode> {
   const [, client] = await readApplication(register, number, options, output);
   const { application, step, words } = await describeApplication(client, register, number);
+  checkShown(application);
   if (application.state === "received" || application.state === "waiting") {
     output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);
     for (const line of words.changes) output.line(`  ${plain(line)}`);
   }
   const signer = await openSigner(options, output);
   return print(await sign(client, register, application, signer, options.lift), output, words);
+}
+
+/** @throws POLICY_FORBIDDEN if the notary has sent only a stand-in for the step */
+export function checkShown({ application, withheld }: ApplicationState): void {
+  if (withheld !== true) return;
+  const message = `What application ${application} would change is shown only to its parties. Read it with the key of one.`;
+  throw new AttestryError("POLICY_FORBIDDEN", message);
 }
 
 /** An application, with its step and what that changes. */

@@ -57,7 +57,8 @@ export async function readApplication(
 ): Promise<[ApplicationState, RegisterClient]> {
   const client = reader(options);
   try {
-    if (await isPublic(client, register)) return [await client.application(register, number), client];
+    const application = (await isPublic(client, register)) ? await client.application(register, number) : undefined;
+    if (application !== undefined && application.withheld !== true) return [application, client];
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
   }
@@ -70,8 +71,16 @@ async function isPublic(client: RegisterClient, register: string): Promise<boole
 }
 
 export async function readerWithPass(options: ReadingOptions, output: Output): Promise<RegisterClient> {
+  return (await openParty(options, output)).client;
+}
+
+/** The user's key, and a client that shows its pass. */
+export async function openParty(
+  options: ReadingOptions,
+  output: Output,
+): Promise<{ readonly signer: Signer; readonly client: RegisterClient }> {
   const { signer, origin } = await openKey(options, output);
-  return reader(options, () => signPass(signer, origin));
+  return { signer, client: reader(options, () => signPass(signer, origin)) };
 }
 
 /** A pass, with which the notary of that log recognizes the key's holder for a short time. */

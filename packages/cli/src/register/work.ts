@@ -11,14 +11,7 @@ import { type Output, plain } from "../terminal/output.ts";
 import { print } from "./apply.ts";
 import { partyFrom } from "./change.ts";
 import { addSigner, common } from "./notary.ts";
-import {
-  addReaderKey,
-  openSigner,
-  type ReadingOptions,
-  readApplication,
-  readerWithKey,
-  type SigningOptions,
-} from "./pass.ts";
+import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
 import { warnIfBehind } from "./show.ts";
 
 interface WorkOptions extends ReadingOptions {
@@ -73,9 +66,10 @@ export async function answer(
 ): Promise<ExitCode> {
   checkText("--reason", options.reason);
   const { reason } = options;
-  const [{ step }, client] = await readApplication(register, number, options, output);
+  const { signer, client } = await openParty(options, output);
+  const { step } = await client.application(register, number);
   const hash = answerHash({ kind, about: encodeHex(sha256(decodeBase64Url(step))), reason });
-  const approval = await signApproval(hash, await openSigner(options, output));
+  const approval = await signApproval(hash, signer);
   const send = {
     objection: () => client.object(register, number, { reason, approval }),
     withdrawal: () => client.withdraw(register, number, { reason, approval }),

@@ -140,6 +140,8 @@ export interface ApplicationState {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
+  readonly withheld?: boolean;
   /** What to check before approval; for registrars and auditors */
   readonly warnings?: readonly ApplicationWarning[];
   /** Why the notary may lack entries of its log; the answer may then be out of date */
@@ -174,6 +176,8 @@ export interface ApplicationSummary {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
+  readonly withheld?: boolean;
   /** What to check before approval; for registrars and auditors */
   readonly warnings?: readonly ApplicationWarning[];
 }

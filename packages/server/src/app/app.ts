@@ -145,7 +145,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
   addBehindHook(app, notary);
-  addRouteLimits(app, rateLimits !== undefined);
+  addRouteLimits(app, rateLimits !== undefined, options.registers);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);
   if (hasPortal(options.portal)) addPortal(app, options.portal, options.agency);

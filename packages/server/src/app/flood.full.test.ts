@@ -15,6 +15,7 @@ import { createRegisterClient, type RegisterClient } from "@attestry/core/client
 import { type Change, encodeStep, hashOfValue } from "@attestry/core/register";
 import { postJson } from "../../test-kit/notary.ts";
 import { answer, hashOf, person, startRegister } from "../../test-kit/register.ts";
+import { exchange } from "../../test-kit/registers/probes.ts";
 import { strangerLimits } from "../registers/state/allowance.ts";
 import { routeLimits } from "./routes/limits.ts";
 
@@ -67,6 +68,14 @@ async function repeat(count: number, act: (at: number) => Promise<unknown>): Pro
   return results;
 }
 
+/** Sends a body that is already encoded, since a client would encode it for every request. @throws the answer's code */
+async function post(url: string, body: Buffer, address: number): Promise<void> {
+  const headers = { "content-type": "application/json", "x-forwarded-for": `192.0.2.${address}` };
+  const answered = await exchange(url, { method: "POST", headers }, body);
+  const { code } = JSON.parse(answered.body.toString()) as { code?: string };
+  if (code !== undefined) throw code;
+}
+
 const sizeOf = (data: string, pattern: string): number =>
   globSync(join(data, pattern)).reduce((sum, path) => sum + statSync(path).size, 0);
 
@@ -110,8 +119,11 @@ test("during a flood the owner can still follow and object, within the bounds of
     "correct",
     values.map(({ field }) => ({ verb: "set", field, digest: hashOfValue(salt, field, value) })),
   );
+  const application = Buffer.from(JSON.stringify({ step: encodeBase64Url(large), values }));
   const unsigned = Promise.all(
-    Array.from({ length: 16 }, (_, at) => repeat(8, () => from(10 + at).apply("land", large, values))),
+    Array.from({ length: 16 }, (_, at) =>
+      repeat(8, () => post(`${url}/v1/registers/land/applications`, application, 10 + at)),
+    ),
   );
   const body = `{"records":[${"{},".repeat(2_600_000)}{}]}`;
   const imported = fetch(`${url}/v1/registers/land/import`, { ...postJson({}, token), body });

@@ -12,8 +12,12 @@ export interface MeterLimits {
   readonly underWay?: number | undefined;
 }
 
-/** Returns the stream to read the body from. @throws POLICY_RATE, PUSHBACK; so does that stream */
-export type Meter = (request: FastifyRequest, reply: FastifyReply, body: Readable) => Readable;
+/**
+ * Returns the stream to read the body from.
+ * @param payer who is charged; default: the request's IP address
+ * @throws POLICY_RATE, PUSHBACK; so does that stream
+ */
+export type Meter = (request: FastifyRequest, reply: FastifyReply, body: Readable, payer?: string) => Readable;
 
 const smallBody = 16 * 1024;
 
@@ -29,9 +33,9 @@ export function createMeter({ requests, bytes, underWay = Number.POSITIVE_INFINI
     heldByAll += length;
   }
 
-  return (request, reply, body) => {
-    const { ip, headers, routeOptions } = request;
-    requestLimiter?.take(ip, 1);
+  return (request, reply, body, payer = request.ip) => {
+    const { headers, routeOptions } = request;
+    requestLimiter?.take(payer, 1);
     const isChunked = headers["transfer-encoding"] !== undefined;
     const declared = Number(headers["content-length"] ?? 0);
     // A body beyond the route's size limit is not metered: it is refused later, unread and with a clearer message.
@@ -41,10 +45,10 @@ export function createMeter({ requests, bytes, underWay = Number.POSITIVE_INFINI
       (!isChunked && (declared === 0 || declared > routeOptions.bodyLimit))
     )
       return body;
-    const client = networkOf(ip);
+    const client = networkOf(payer);
     let own = 0;
     const charge = (length: number): void => {
-      byteLimiter?.take(ip, length);
+      byteLimiter?.take(payer, length);
       const isFull = heldByAll + length > underWay && own + length > smallBody;
       if (isFull || (held.get(client) ?? 0) + length > bytes.burst || reply.raw.closed)
         throw new AttestryError("PUSHBACK");

@@ -35,6 +35,7 @@ import type { Outcome } from "./applications/advance.ts";
 import { object, refuseAsParty, type SignedAnswer, setAside, withdraw } from "./applications/answers.ts";
 import { approve, lodge, refuse } from "./applications/applications.ts";
 import { signersOf } from "./applications/approvals.ts";
+import { findKnown } from "./applications/strangers.ts";
 import { confidentialityOf } from "./audience/confidential.ts";
 import { anybody, type Viewer, withParties } from "./audience/viewer.ts";
 import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./extracts/credentials.ts";
@@ -83,6 +84,8 @@ export interface Registers {
    * @throws POLICY_UNAUTHORISED
    */
   checkPass(register: string, pass: string): Promise<Party[]>;
+  /** The first of these parties that holds an office in the register, or a right in one of its records. */
+  findKnown(register: string, parties: readonly Party[]): Promise<Party | undefined>;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
   title(register: string): string;
   /** False also for an unknown register, and one whose rules are damaged. */
@@ -191,7 +194,7 @@ export function createRegisters(
 
   async function act(request: SignedRequest, operation: () => Promise<Outcome>): Answered {
     const [outcome, viewer] = await ifVisible(context, request, operation);
-    return view(request.register, viewer).outcome(outcome);
+    return view(request.register, viewer).outcome(outcome, request.hashFor === undefined ? "step" : "answer");
   }
 
   function answer(kind: AnswerKind, operation: typeof object): Answer {
@@ -225,6 +228,7 @@ export function createRegisters(
   return {
     checkPass: (register, pass) =>
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
+    findKnown: (register, parties) => findKnown(context, register, parties),
     list: (viewer) => Promise.all(book.registers.map((register) => view(register, viewer).summary())),
     title: (register) => book.current(register).rules.title,
     isPublic: (register) => book.registers.includes(register) && isPublicRegister(book.current(register).rules),
@@ -249,7 +253,7 @@ export function createRegisters(
 
     async lodge(register, draft, values, viewer = anybody, address) {
       const outcome = await lodge(context, register, draft, values, viewer, address);
-      return view(register, viewer).outcome(outcome);
+      return view(register, viewer).outcome(outcome, "step");
     },
     async application(register, number, viewer) {
       const own = view(register, viewer);

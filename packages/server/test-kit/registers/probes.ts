@@ -1,6 +1,8 @@
 /** Requests to every route of a notary's `/openapi.json`, made from its schemas, and their answers in comparable form. */
+import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOptions, request } from "node:http";
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
+import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
 interface Schema {
@@ -75,6 +77,19 @@ export function listProbes({ paths }: OpenApi, candidates: Candidates): Probe[] 
   );
 }
 
+/** @param valuesOf what to put in place of a route's parameters */
+export function listHiddenProbes(
+  routes: readonly HiddenRoute[],
+  valuesOf: (url: string) => readonly string[],
+): Probe[] {
+  return routes.flatMap(({ method, url }) =>
+    valuesOf(url).map((value) => {
+      const path = url.replace(/:\w+|\*/g, value);
+      return { route: `${method} ${url}`, method, path, params: {}, schema: undefined };
+    }),
+  );
+}
+
 function sample(schema: Schema): unknown {
   const { type, properties = {}, required = [], items, anyOf, pattern = "", minimum = 1 } = schema;
   if (schema.enum !== undefined) return schema.enum[0];
@@ -129,13 +144,33 @@ export function draftsOf(
   );
 }
 
+export interface Answer {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+/** One request. It costs far less than `fetch`, which counts at thousands of them. */
+export async function exchange(url: string, options: RequestOptions, body?: string | Buffer): Promise<Answer> {
+  const response = await new Promise<IncomingMessage>((resolve, reject) =>
+    request(url, { ...options, agent }, resolve)
+      .on("error", reject)
+      .end(body),
+  );
+  return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(await response.toArray()) };
+}
+
+const agent = new Agent({ keepAlive: true });
+
 /** Status, headers and body, without times and random values. Of a binary body only the length can be compared. */
-export function comparable({ status, headers }: Response, body: Buffer): string {
-  const isText = /json|text|xml/.test(headers.get("content-type") ?? "");
+export function comparable({ status, headers, body }: Answer): string {
+  const isText = /json|text|xml/.test(headers["content-type"] ?? "");
   const text = isText
     ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))
     : `${body.length} bytes`;
-  const lines = [...headers].filter(([name]) => name !== "date").map(([name, value]) => `${name}: ${value}`);
+  const lines = Object.entries(headers)
+    .filter(([name]) => name !== "date")
+    .map(([name, value]) => `${name}: ${value}`);
   return withoutRandom([status, ...lines, text].join("\n"));
 }
 
@@ -143,8 +178,11 @@ export function withoutRandom(text: string): string {
   return text
     .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b1[7-9]\d{8}(\d{3})?\b/g, "TIME")
     .replace(/127\.0\.0\.1:\d+/g, "HOST")
-    .replace(/[\w+/-]{32,}=*/g, (word) => (/\d/.test(word) && !word.includes("v1/") ? "RANDOM" : word));
+    .replace(/[\w+/-]{32,}=*/g, (word) => (isRandom(word) ? "RANDOM" : word));
 }
+
+/** Base64 may lack digits, and may have "v1/" in it, but it does not begin like the path of an address. */
+const isRandom = (word: string): boolean => /[\dA-Z]/.test(word) && !/^[a-z]*\/(v1|registers)\//.test(word);
 
 function readable(step: string): string {
   return JSON.stringify(parseStep(decodeBase64Url(step)));

@@ -155,7 +155,7 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     for (const one of await store.listDue(1, 9)) {
       await store.take(one, 2);
       await store.delay(one.id, 3);
-      await store.delivered(one.id);
+      await store.delivered(one, 0);
     }
     await store.removeFollow("f");
     await store.putKey(new Uint8Array(1));
@@ -386,8 +386,9 @@ export function testRegisterStore(
     assert.deepEqual([(await store.listDue(5, 9)).length, await store.nextDue()], [1, 0]);
     await store.delay(first.id, 60);
     assert.equal((await store.listDue(60, 9)).find(({ id }) => id === first.id)?.attempts, 1);
-    await store.delivered(first.id);
-    assert.equal((await store.listDue(60, 9)).find((one) => one.follow === first.follow)?.news, news[0]?.id);
+    await store.delivered(first, 60);
+    const [other, next] = await store.listDue(60, 9);
+    assert.deepEqual([other?.due, next?.due, next?.follow, next?.news], [0, 60, first.follow, news[0]?.id]);
     await store.putFollowed(["2", "4", "5"].map((record) => ({ register, record, follow: "f", seal: "new" })));
     await store.removeFollow("all");
     assert.deepEqual([await store.countFollows(), { ...(await store.readFollow("f")) }], [1, follow]);

@@ -191,7 +191,7 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
     nextDue: () => store.nextDue(),
     take: () => store.take(delivery, time),
     delay: () => store.delay(1, time),
-    delivered: () => store.delivered(1),
+    delivered: () => store.delivered({ id: 1, follow: "f", news: 1, due: 0, attempts: 0 }, 1),
     findPlaces: () => store.findPlaces(register, [bytes]),
     findAlike: () => store.findAlike(register, record, number),
   };

@@ -113,6 +113,10 @@ test("an objection gives a reason and blocks the application, and a registrar en
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
   assert.equal((await phone.locator(".own-passkey__code").innerText()).replaceAll(/\s/g, ""), owner.party);
   await phone.goto(`${site}/registers/land/applications/${application}`);
+  await phone.getByText("No holder or officer has signed this application").waitFor();
+  await phone.getByText("I object").waitFor();
+  await look(phone, "application-withheld-phone");
+  await phone.getByRole("button", { name: "Show with your passkey" }).click();
   await phone.getByRole("heading", { name: "Your approval is not needed" }).waitFor();
   await phone.getByRole("button", { name: "Somebody else approves on this device" }).click();
   await phone.getByText("This passkey does not belong to a required approver.").waitFor();

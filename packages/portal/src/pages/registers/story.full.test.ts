@@ -94,6 +94,8 @@ test("a title is sold using only phones, a court freezes it, and its extract sho
     ] as const) {
       // biome-ignore format: one line
       await officer.goto(owner.url());
+      // Nobody but the applicant has signed yet. Sam has no account, and the pass lasts for the second owner too.
+      if (officer === sam && owner === ana) await sam.getByRole("button", { name: "Show with your passkey" }).click();
       await approve(officer, becomes);
     }
     await olga.goto(`${site}/registers/land/records/KT4711`);

@@ -24,6 +24,8 @@ export const words = {
     refused: "Refused",
     refusedText: "Nothing was changed.",
   },
+  withheld:
+    "No holder or officer has signed this application, so only those whom it concerns see what it would change.",
   changes: "What changes",
   noChange: "Nothing in the record itself.",
   documents: {

@@ -26,6 +26,8 @@ export const words: typeof en = {
     refusedText: "No se cambió nada.",
   },
   changes: "Qué cambia",
+  withheld:
+    "Ningún titular ni funcionario ha firmado esta solicitud; solo quienes tienen parte en ella ven qué cambiaría.",
   noChange: "Nada en la inscripción misma.",
   documents: {
     heading: (count) => (count === 1 ? "El documento que lo respalda" : `Los ${count} documentos que lo respaldan`),

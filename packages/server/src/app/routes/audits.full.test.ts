@@ -5,6 +5,7 @@ import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { createRegisterClient } from "@attestry/core/client";
 import { type AskOptions, startVaultServer, type VaultServer } from "../../../test-kit/http/vault.ts";
 import { auditData } from "../audit/data-folder.ts";
 import type { AuditReport } from "../audit/report.ts";
@@ -88,6 +89,30 @@ test("tampering is reported with the messages of attestry audit", async (t) => {
   ]);
   assert.ok(named.some(({ at }) => at["subject"] === "deed 4711"));
   assert.ok(scope !== undefined && limits.length > 0);
+});
+
+test("a report names a damaged birth record to auditors alone, and a damaged title to administrators too", async (t) => {
+  const server = await startVaultServer(t);
+  const registrar = createRegisterClient({ url: server.url, token: server.token });
+  await registrar.importRecords("births", {
+    records: ["Birth-1", "Birth-2", "Birth-3"].map((number) => ({ number, holders: [] })),
+  });
+  await registrar.importRecords("land", { records: [{ number: "Title-1", holders: [{ name: "A", share: [1, 1] }] }] });
+  using database = new DatabaseSync(join(server.data, "registers.db"), { timeout: 10_000 });
+  database.exec(`
+    UPDATE records SET state = replace(state, '"version":', '"version":1') WHERE record LIKE '%-1';
+    DELETE FROM records WHERE record = 'Birth-2';
+    INSERT INTO also_about (register, record, number) VALUES ('births', 'Birth-3', 99)`);
+  const administrator = await server.tokenFor("an administrator", "administrator");
+  const hidden = await runAudit(server, administrator);
+  const read = async (token: string, path: string): Promise<string> =>
+    (await server.ask("GET", path, { token })).text();
+  const numbersIn = (text: string): string[] => [...new Set(text.match(/(Birth|Title)-\d/g))].sort();
+  assert.deepEqual(numbersIn(await read(administrator, "/v1/audit")), ["Title-1"]);
+  assert.doesNotMatch(await read(administrator, "/v1/status"), /Birth-/);
+  const whole = await read(await server.tokenFor("an auditor", "auditor"), "/v1/audit");
+  assert.deepEqual(numbersIn(whole), ["Birth-1", "Birth-2", "Birth-3", "Title-1"]);
+  assert.equal(hidden.named.length, (JSON.parse(whole) as AuditState).last?.named.length, "no finding is left out");
 });
 
 test("an incomplete audit does not count as passed", async (t) => {

@@ -4,11 +4,15 @@ import { readFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
+import { smallPortal } from "../../../test-kit/http/portal.ts";
+import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
 import { postJson, startTestServer, type TestServer } from "../../../test-kit/notary.ts";
 import { jsonLimits } from "../../http/json.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
 import { maxOutlineDepth } from "../../registers/fields/places.ts";
+import { maxImportBytes } from "../../registers/routes/duties.ts";
 import { strangerLimits } from "../../registers/state/allowance.ts";
+import { witnessLimits } from "../../witness/http.ts";
 import { limitOf, routeLimits } from "./limits.ts";
 
 interface Operation {
@@ -35,7 +39,9 @@ test("every open route refuses a large body, too many requests and too many byte
     if (limit.bytes) t.mock.property(limit, "bytes", { perSecond: 0.001, burst: 1500 });
   }
   const rateLimits = { register: routeLimits.batch.requests, read: routeLimits.read.requests };
-  const server = await startTestServer(t, { rateLimits, trustProxy: true });
+  const [server, hidden] = await withHiddenRoutes(() =>
+    startTestServer(t, { rateLimits, trustProxy: true, ...smallPortal(t) }),
+  );
   const routes = await listOpenRoutes(server);
   const named = Object.values(routeLimits).flatMap((limit) => limit.routes.filter((one) => !one.includes(" /auth/")));
   assert.deepEqual(routes.map(({ method, url }) => `${method} ${url}`).sort(), named.sort(), "routeLimits names each");
@@ -63,6 +69,17 @@ test("every open route refuses a large body, too many requests and too many byte
     assert.equal((await send([1000, 1000])).indexOf(429), 1, `${url}: bytes`);
     assert.equal((await send([1000, 1000], true)).indexOf(429), 1, `${url}: bytes without a declared length`);
     assert.equal(await statusOfAnnounced(server, url.replace(/:\w+/g, "1"), type, limit.body + 1, ++clients), 413, url);
+  }
+  assert.ok(hidden.some(({ url }) => url === "/seal"));
+  for (const { method, url } of hidden) {
+    const init = { method, headers: { "x-forwarded-for": `2001:db8:${++clients}::1` }, redirect: "manual" } as const;
+    let status = 0;
+    for (let count = 0; count <= routeLimits.read.requests.burst && status !== 429; count++) {
+      const response = await server.fetch(url.replace(/:\w+|\*/g, "1"), init);
+      await response.arrayBuffer();
+      status = response.status;
+    }
+    assert.equal(status, 429, `${url}, which is not in /openapi.json`);
   }
 });
 
@@ -108,7 +125,9 @@ test("the manual's table has exactly the limits of the code", () => {
       rate(requests, count),
       rate(bytes, size),
     ]),
+    ["a witness", size(witnessLimits.body), rate(witnessLimits.requests, count), rate(witnessLimits.bytes, size)],
     ...[
+      ["an import, which takes a registrar; the portal and the commands send a table in parts", size(maxImportBytes)],
       [
         "JSON",
         `${depth} levels; an object or list for each ${bytesPerContainer} bytes that the route allows, a value for each ${bytesPerValue}`,
@@ -123,7 +142,10 @@ test("the manual's table has exactly the limits of the code", () => {
         `${size(listedBytes)} a day, ${size(strangerLimits.listedBytesOfNetwork)} of it for one network; each signer counts ${size(changeBytes)} and its own size`,
       ],
       ["those waiting on one public record", count(waitingOnRecord)],
-      ["strangers' objections to one application", `${count(objections)}; then one for each further network`],
+      [
+        "strangers' objections to one application",
+        `${count(objections)}; then one for each further network, up to ${count(strangerLimits.objectionsInAll)}`,
+      ],
       ["webhooks", `${count(follows)}; ${count(followsOfRecord)} for one record`],
     ].map((row) => [...row, "", ""]),
   ];

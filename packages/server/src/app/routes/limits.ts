@@ -3,6 +3,8 @@ import type { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";
 import type { RateLimit } from "../../http/rate-limit.ts";
+import type { Registers } from "../../registers/registers.ts";
+import { findKnownSender } from "../../registers/routes/access.ts";
 
 export interface RouteLimit extends MeterLimits {
   /** A description for the manual. */
@@ -27,7 +29,7 @@ type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "
 
 export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
-    what: "reading; every other request counts here too, except statements, health checks and the portal's files",
+    what: "reading, such as records, maps and status proofs; every other request counts here too, except statements, health checks and the portal's files",
     routes: [
       ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session", "/tsa/certificates"),
       ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
@@ -51,7 +53,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(10, 200),
     applies: "always",
   },
-  // Each takes some fifty milliseconds, on one thread for all clients.
+  // Each takes some tenths of a second, on one thread for all clients.
   certificate: {
     what: "certificates of entries",
     routes: get("/v1/entries/:index/certificate.pdf"),
@@ -68,7 +70,12 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(200, 2000),
   },
   // The portal's files are served from memory, and one page needs many of them.
-  pages: { what: "the portal's files", routes: [], body: 0, requests: rate(1000, 10_000) },
+  pages: {
+    what: "the portal's files: pages, manual, fonts and the agency's seal",
+    routes: [],
+    body: 0,
+    requests: rate(1000, 10_000),
+  },
   batch: {
     what: "batches of statements",
     routes: post("/v1/entries"),
@@ -164,7 +171,7 @@ export function limitOf(method: string, url = ""): RouteLimit | undefined {
  * Register it after the access hook, and before the routes. `createHttp` counts the requests of `read`.
  * @param isShared Whether anybody but this machine's user can reach the notary
  */
-export function addRouteLimits(app: FastifyInstance, isShared: boolean): void {
+export function addRouteLimits(app: FastifyInstance, isShared: boolean, registers?: Registers): void {
   app.addHook("onRoute", (route) => {
     const body = limitOf(String(route.method), route.url)?.body;
     if (body) route.bodyLimit ??= body; // an option may have set it
@@ -178,6 +185,12 @@ export function addRouteLimits(app: FastifyInstance, isShared: boolean): void {
     const unnamed = config.unlimited === true ? routeLimits.pages : url === undefined ? routeLimits.small : undefined;
     const limit = limitOf(request.method, url) ?? unnamed;
     const meter = limit?.applies === "strangers" && request.principal !== undefined ? undefined : meters.get(limit);
-    done(null, meter?.(request, reply, body as Readable) ?? body);
+    const hasPass = limit?.applies === "strangers" && request.headers["x-attestry-pass"] !== undefined;
+    if (meter === undefined || !hasPass || registers === undefined)
+      return done(null, meter?.(request, reply, body as Readable) ?? body);
+    // A holder has buckets of their own, which a stranger at the same address cannot empty.
+    findKnownSender(registers, request)
+      .then((party) => meter(request, reply, body as Readable, party))
+      .then((metered) => done(null, metered), done);
   });
 }

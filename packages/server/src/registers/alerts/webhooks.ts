@@ -99,10 +99,10 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   async function deliver(delivery: Delivery): Promise<void> {
     const { id, follow, news, attempts } = delivery;
     const [to, item] = await Promise.all([readSubscription(store, issuer.state, follow), store.readNews(news)]);
-    if (to === undefined || item === undefined) return store.delivered(id);
+    if (to === undefined || item === undefined) return store.delivered(delivery, now());
     // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
     const shown = await viewFor(context, item.register, anybody).news(item, base());
-    if (shown === undefined) return store.delivered(id);
+    if (shown === undefined) return store.delivered(delivery, now());
     const { step } = (await reader.readApplication(item.register, item.application)) ?? {};
     // The delivery stays queued, so that the true subscriber gets it after a repair.
     if (!followsAny(to, item.register, ["", ...(step ? recordsOf(step) : [])])) return void mismatch();
@@ -116,7 +116,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     // If the subscription was removed meanwhile, this delivery's id may now belong to another delivery.
     if ((await store.readFollow(follow)) === undefined) return;
     const pause = pauses[attempts];
-    if (status >= 200 && status < 300) await store.delivered(id);
+    if (status >= 200 && status < 300) await store.delivered(delivery, now());
     else if (status === 410 || pause === undefined)
       await store.removeFollow(follow); // 410 Gone: the subscriber wants no more messages
     else await store.delay(id, now() + pause);

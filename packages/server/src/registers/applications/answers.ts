@@ -8,6 +8,7 @@ import {
   type AnswerKind,
   answerHash,
   checkApprovals,
+  type Hash,
   isByName,
   isPublicRegister,
   type Party,
@@ -16,6 +17,7 @@ import {
   readApproval,
 } from "@attestry/core/register";
 import { readRights } from "../audience/damage.ts";
+import { standInHash } from "../audience/stand-in.ts";
 import { type Application, hashOf } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
 import type { Objection, StoredApproval } from "../store.ts";
@@ -64,7 +66,7 @@ export function object(
     if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",
-        "Somebody in your network has objected already, and so have many others. The application waits until a registrar has decided. Ask the registrar to file yours.",
+        "Many have objected already. The application waits until a registrar has decided. Ask the registrar to file yours.",
       );
     const { reason, signed } = answer;
     await tx.putObjection({ register, application: number, party, reason, time: now(), signed, settled: undefined });
@@ -139,8 +141,8 @@ async function listStrangersObjections(
 }
 
 /**
- * Whether a stranger's objection is within the limit. Anybody can use up the limit with new keys, so beyond it each IP
- * network may still file one objection. Objections that a registrar files are exempt.
+ * Whether a stranger's objection is within the limits. Anybody can use them up with new keys, so an IP network's first
+ * objection is taken until the last limit. Objections that a registrar files are exempt.
  */
 function hasRoom(
   context: ReadContext,
@@ -150,16 +152,19 @@ function hasRoom(
 ): boolean {
   const { allowance } = context;
   if (isByRegistrar === true) return true;
-  const isFirst = address !== undefined && allowance.countObjection(application, address);
-  return isFirst || !isCrowded(context, strangers);
+  if (strangers.length >= allowance.limits.objectionsInAll) return false;
+  if (address !== undefined && allowance.countObjection(application, address)) return true;
+  return !isCrowded(context, strangers) || (strangers.length < allowance.limits.objections && allowance.spend(address));
 }
 
-function isCrowded({ allowance }: ReadContext, strangers: readonly Objection[] = []): boolean {
-  return strangers.length >= allowance.limits.objections;
+/** Whether a further objection may be refused. */
+function isCrowded({ allowance: { limits } }: ReadContext, strangers: readonly Objection[]): boolean {
+  const open = strangers.filter(({ settled }) => settled === undefined);
+  return strangers.length >= limits.objections || open.length >= limits.openObjections;
 }
 
 /**
- * Once strangers' objections have reached the limit and shut others out, their authors must not unblock the application
+ * Once strangers' objections are so many that they may shut others out, their authors must not unblock the application
  * by withdrawing.
  */
 async function checkMayWithdraw(
@@ -207,8 +212,10 @@ async function checkAnswer(
   { reason, signed }: SignedAnswer,
 ): Promise<Party> {
   const approval = readApproval(signed);
-  const hash = answerHash({ kind, about: hashOf(application), reason });
-  await checkApprovals(hash, [approval], rules.current(application.register).rules.page);
+  const { page } = rules.current(application.register).rules;
+  const check = (about: Hash): Promise<unknown> =>
+    checkApprovals(answerHash({ kind, about, reason }), [approval], page);
+  await check(hashOf(application)).catch(() => check(standInHash(application.step)));
   return partyOf(approval.key);
 }
 

@@ -17,7 +17,7 @@ import {
   type Step,
 } from "@attestry/core/register";
 import { readRights } from "../audience/damage.ts";
-import { mayExamine } from "../audience/grants.ts";
+import { isBackedBy, mayExamine } from "../audience/grants.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { parcelsOpenedBy } from "../store.ts";
@@ -88,17 +88,10 @@ export function createEvaluator(
     for (const one of found) for (const number of recordsOf(one.step)) waiting.get(number)?.push(one);
   }
 
-  /**
-   * Whether an office holder, or somebody with a right in its records, has signed it. A party that only gains from a
-   * step cannot block others.
-   */
+  /** A party that only gains from a step cannot block others. */
   function hasPriority({ step, approvals }: Application): boolean {
     const known = recordsOf(step).flatMap((number) => records.get(number) ?? []);
-    const concerned = new Set([
-      ...known.flatMap((one) => [...partiesOn(one)]),
-      ...Object.values(inForce.officials).flat(),
-    ]);
-    return signersOf(approvals).some((party) => concerned.has(party));
+    return isBackedBy(inForce, signersOf(approvals), step, known);
   }
 
   /** Earlier applications that have priority over the step. */

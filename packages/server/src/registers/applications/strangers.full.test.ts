@@ -84,14 +84,14 @@ test("a holder with a key can object, however many strangers have objected", asy
   assert.ok(objections?.some(({ party }) => party === owner.party));
 });
 
-test("however many networks object, an owner who is known only by name still can", async (t) => {
-  const limits = { ...strangerLimits, objections: 2 };
+test("each network can object once more, up to a total beyond which a registrar still can", async (t) => {
+  const limits = { ...strangerLimits, objections: 2, objectionsInAll: 6 };
   const stage = await startRegister(t, { strangerLimits: limits, trustProxy: ["127.0.0.1"] });
   const thief = person();
   const change = give(await importTitle(stage, "1"), thief);
   const theft = await stage.apply({ record: "1", name: "identify", change }, thief);
   const statuses = [];
-  for (const from of ["1::1", "1::2", "1::3", "2::1", "2:1::1", "3::1", "4::1", "5::1"]) {
+  for (const from of ["1::1", "1::2", "1::3", "2::1", "2:1::1", "3::1", "4::1", "5::1", "6::1"]) {
     const { reason, approval } = await answer(person(), "objection", hashOf(theft), "It is mine");
     const response = await fetch(`${stage.server.url}/v1/registers/land/applications/${theft.application}/objections`, {
       method: "POST",
@@ -101,7 +101,7 @@ test("however many networks object, an owner who is known only by name still can
     await response.arrayBuffer();
     statuses.push(response.status);
   }
-  assert.deepEqual(statuses, [200, 200, 413, 200, 413, 200, 200, 200]);
+  assert.deepEqual(statuses, [200, 200, 413, 200, 413, 200, 200, 200, 413]);
   const atCounter = await answer(person(), "objection", hashOf(theft), "At the counter");
   await stage.registrar.object("land", theft.application, atCounter);
   const { objections } = await stage.registrar.application("land", theft.application);

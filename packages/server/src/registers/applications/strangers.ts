@@ -16,6 +16,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import { readRights } from "../audience/damage.ts";
+import { isBackedBy, isOfficial } from "../audience/grants.ts";
 import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
 import { type Application, type Status, transition } from "../state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
@@ -30,10 +31,23 @@ export async function knownParties(context: ReadContext, step: Step): Promise<Se
   return knownPartiesOf(rules, await readRights(context, rules, step));
 }
 
+/** The first of these parties that is no stranger to the register. */
+export async function findKnown(
+  { rules, reader }: ReadContext,
+  register: string,
+  parties: readonly Party[],
+): Promise<Party | undefined> {
+  for (const party of parties) {
+    if (isOfficial(rules.current(register).rules, { parties: [party] })) return party;
+    if ((await reader.findRecords(register, [`party:${party}`], 1)).length > 0) return party;
+  }
+  return undefined;
+}
+
 /** Whether an official or a holder has signed it. */
 export async function isBacked(context: ReadContext, { step, approvals }: Application): Promise<boolean> {
-  const known = await knownParties(context, step);
-  return signersOf(approvals).some((party) => known.has(party));
+  const { rules } = context.rules.current(step.register);
+  return isBackedBy(rules, signersOf(approvals), step, await readRights(context, rules, step));
 }
 
 /**

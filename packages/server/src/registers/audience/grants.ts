@@ -33,6 +33,34 @@ export function isRecordParty({ parties }: Pick<Viewer, "parties">, records: rea
 }
 
 /**
+ * Whether these parties have a right in the step's own record, and in each other that it closes. A right in just one of
+ * them proves nothing, since anybody can name their own record in a step on somebody else's.
+ */
+export function holdsAll(viewer: Pick<Viewer, "parties">, step: Step, records: readonly RecordState[]): boolean {
+  const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
+  return [step.record, ...closed].every((wanted) =>
+    isRecordParty(
+      viewer,
+      records.filter(({ number }) => number === wanted),
+    ),
+  );
+}
+
+export function isOfficial({ officials }: Rules, { parties }: Pick<Viewer, "parties">): boolean {
+  return Object.values(officials).some((office) => parties.some((party) => office.includes(party)));
+}
+
+/** Whether the signers include an official, or holders of all of the step's records. Otherwise it is a stranger's step. */
+export function isBackedBy(
+  rules: Rules,
+  parties: readonly Party[],
+  step: Step,
+  records: readonly RecordState[],
+): boolean {
+  return isOfficial(rules, { parties }) || holdsAll({ parties }, step, records);
+}
+
+/**
  * The applicant, those whom the change names, and those who are asked to approve it. A signature alone makes nobody a
  * party, since anybody can sign.
  * @param records that the step touches
@@ -62,5 +90,6 @@ function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly Rec
  */
 export function mayExamine(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   if (isPublicRegister(rules) || holdsOffice(rules, viewer, "keeper")) return true;
-  return coversDecisions(ownGrants(rules, viewer, records)) || isAsked(rules, viewer, step, records);
+  const held = holdsAll(viewer, step, records) ? records : [];
+  return coversDecisions(ownGrants(rules, viewer, held)) || isAsked(rules, viewer, step, held);
 }

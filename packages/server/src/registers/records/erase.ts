@@ -5,7 +5,7 @@
 
 import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
-import { encodeErasure, type Hash, hashesIn, isNameField, valuesIn } from "@attestry/core/register";
+import { encodeErasure, type Hash, hashesIn, isNameField, isPublicRegister, valuesIn } from "@attestry/core/register";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import type { CheckedSecrets } from "../state/values.ts";
 
@@ -19,10 +19,12 @@ export async function eraseValues(
   number: string,
   request: Erase,
 ): Promise<ErasureAnswer> {
-  context.rules.current(register);
+  const { rules } = context.rules.current(register);
   return context.transact(async (tx) => {
     const digests = await findDigests(tx, await tx.secrets(), [register, number], request);
     // A custodian reads no records, so an unknown record and an unknown value get the same answer.
+    if (digests.length === 0 && !isPublicRegister(rules) && isDamaged(tx, register))
+      throw new AttestryError("UNAVAILABLE_MISMATCH");
     if (digests.length === 0)
       throw new AttestryError(
         "NOT_FOUND",
@@ -33,6 +35,14 @@ export async function eraseValues(
     const entryIndex = await tx.erase(body);
     return { erased: digests.length, entryIndex };
   });
+}
+
+/**
+ * An erasure of a damaged record is still owed, and must not be answered like one that was done. So that this answer
+ * tells of no hidden record, all erasures that find nothing get it until the register is repaired.
+ */
+function isDamaged({ issuer }: ReadContext, register: string): boolean {
+  return issuer.state.log.mismatches.list().some(({ what }) => what.endsWith(` of the register "${register}"`));
 }
 
 /**

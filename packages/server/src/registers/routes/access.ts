@@ -1,5 +1,7 @@
 /** What the routes of registers share. */
 
+import { isAttestryError } from "@attestry/core";
+import type { Party } from "@attestry/core/register";
 import type { FastifyRequest } from "fastify";
 import type { Access } from "../../access/access.ts";
 import type { ActionName, Facts } from "../../access/action-event.ts";
@@ -31,6 +33,17 @@ export async function viewerOf(registers: Registers, request: FastifyRequest): P
   const pass = request.headers["x-attestry-pass"];
   if (typeof pass !== "string") return accountOf(request);
   return withParties(accountOf(request), await registers.checkPass((request.params as RegisterParams).register, pass));
+}
+
+/** The official or holder whom the request's pass shows. A pass that is not valid is refused later, by the route. */
+export async function findKnownSender(registers: Registers, request: FastifyRequest): Promise<Party | undefined> {
+  try {
+    const { parties } = await viewerOf(registers, request);
+    return await registers.findKnown((request.params as RegisterParams).register, parties);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
 }
 
 /** Records what the request's principal is about to do. */

@@ -113,6 +113,12 @@ const summary = {
   ),
   until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: time,
+  withheld: Type.Optional(
+    Type.Boolean({
+      description:
+        "No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved",
+    }),
+  ),
   warnings: Type.Optional(
     Type.Array(
       resource("ApplicationWarning", "Something to check before approval", {

@@ -22,9 +22,11 @@ import type { RegisterRouteContext } from "./context.ts";
 import { type ImportBody, importAnswer, importBody } from "./schemas.ts";
 import { type RegisterParams, registerParams } from "./values.ts";
 
+export const maxImportBytes: number = 8 * 1024 * 1024;
+
 export function addRegisterDuties(app: FastifyInstance, registers: Registers, { access }: RegisterRouteContext): void {
   app.post<{ Params: RegisterParams; Body: ImportBody }>("/v1/registers/:register/import", {
-    bodyLimit: 8 * 1024 * 1024,
+    bodyLimit: maxImportBytes,
     config: { permission: "register:decide" },
     schema: {
       tags,

@@ -28,6 +28,10 @@ export interface StrangerLimits {
    * send one.
    */
   readonly objections: number;
+  /** The most with those. */
+  readonly objectionsInAll: number;
+  /** While that many are open, each further one is charged to its network's daily share. */
+  readonly openObjections: number;
   /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;
   readonly followsOfRecord: number;
@@ -41,6 +45,8 @@ export const strangerLimits: StrangerLimits = {
   changeBytes: 8 * KiB,
   waitingOnRecord: 16,
   objections: 128,
+  objectionsInAll: 1024,
+  openObjections: 8,
   follows: 100_000,
   followsOfRecord: 1000,
 };
@@ -77,6 +83,9 @@ interface Counted extends Unlisted {
 
 /** A row and its indexes. */
 const rowBytes = KiB;
+
+/** Pairs of an application and a network that are remembered. A forgotten network can object once more. */
+const mostObjectors = 100_000;
 
 /** An IPv4 address, or an IPv6 /48, which is what one site can get for free. */
 const siteOf = (address: string): string =>
@@ -145,6 +154,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     spend: (address = "") => charge(siteOf(address), limits.changeBytes),
     countObjection(application, address) {
       const key = `${keyOf(application)} ${siteOf(address)}`;
+      if (objectors.size >= mostObjectors) objectors.delete(objectors.values().next().value as string);
       return objectors.size < objectors.add(key).size;
     },
   };

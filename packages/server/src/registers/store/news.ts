@@ -87,9 +87,10 @@ export function removeFollow({ writeAnytime }: StoreContext, id: string): Promis
   });
 }
 
-/** The oldest undelivered event of each subscriber, if it is due. */
+/** The oldest undelivered event of each subscriber, if it is due. Subscribers without a backlog come first. */
 export function listDue(on: RegisterSql, now: number, limit: number): Promise<Delivery[]> {
-  return first(on.dialect, oldestOfEach(on).selectAll().where("due", "<=", now).orderBy("id"), limit).execute();
+  const due = oldestOfEach(on).selectAll().where("due", "<=", now);
+  return first(on.dialect, due.orderBy("due").orderBy("id"), limit).execute();
 }
 
 /** When the next delivery is due: seconds of Unix time. */
@@ -119,8 +120,18 @@ export function delay({ writeAnytime }: StoreContext, delivery: number, until: n
   });
 }
 
-export async function delivered({ writeAnytime }: StoreContext, delivery: number): Promise<void> {
-  await writeAnytime(({ db }) => db.deleteFrom("deliveries").where("id", "=", delivery).execute());
+/** The subscriber's next event then waits behind those of others, so that slow subscribers cannot hold up the rest. */
+export function delivered({ writeAnytime }: StoreContext, { id, follow }: Delivery, now: number): Promise<void> {
+  return writeAnytime(async ({ db }) => {
+    await db.deleteFrom("deliveries").where("id", "=", id).execute();
+    const next = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
+    await db
+      .updateTable("deliveries")
+      .set({ due: now })
+      .where("id", "in", next.where("follow", "=", follow))
+      .where("due", "=", 0)
+      .execute();
+  });
 }
 
 /** When an application had each of its events. */

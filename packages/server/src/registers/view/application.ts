@@ -7,15 +7,17 @@ import {
   hashesIn,
   isGranted,
   isNameField,
-  type RecordState,
+  isPublicRegister,
+  type Party,
   type Rules,
   valuesIn,
 } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { isBacked } from "../applications/strangers.ts";
 import { readRights } from "../audience/damage.ts";
-import { isApplicationParty, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { holdsAll, isApplicationParty, isBackedBy, isOfficial, isRecordParty, ownGrants } from "../audience/grants.ts";
 import { hasOwnWords, knownPartiesOf } from "../audience/own-words.ts";
+import { encodeStandIn, unnamedParty } from "../audience/stand-in.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { isOutline, isOutlineField } from "../fields/places.ts";
 import type { Application, ReasonCode } from "../state/application.ts";
@@ -29,44 +31,42 @@ export interface Relation {
   readonly isParty: boolean;
   /** Reasons and objections in people's own words are for parties and officers, whatever the rule file says. */
   readonly readsFreeText: boolean;
+  /** The officials and the records' parties, whose keys the viewer is shown. Undefined: strangers' keys too. */
+  readonly known?: ReadonlySet<Party>;
+  /** Only strangers have signed it, and the viewer gets nothing that they chose. */
+  readonly isWithheld?: boolean;
 }
 
-/** Undefined if the viewer may not know that the application exists. @param isSender they have just lodged it */
+/** What the viewer has just sent, and the notary accepted: the step or an approval of it, or an objection or the like. */
+export type Sent = "step" | "answer";
+
+/** Undefined if the viewer may not know that the application exists, which is never the case once they have `sent`. */
 export async function relationTo(
   context: ReadContext,
   rules: Rules,
   viewer: Viewer,
   application: Application,
-  isSender = false,
+  sent?: Sent,
 ): Promise<Relation | undefined> {
-  const { step } = application;
+  const { step, state, approvals } = application;
   const records = viewer.parties.length === 0 ? [] : await readRights(context, rules, step);
   // If records can be made confidential, no application is public: any one may be a request for confidentiality.
   const open = rules.visibility.confidentialBy === undefined ? rules.visibility.public : [];
-  const grants = [...open, ...ownGrants(rules, viewer, records)];
+  const grants = [...open, ...ownGrants(rules, viewer, holdsAll(viewer, step, records) ? records : [])];
   const isParty = isApplicationParty(rules, viewer, step, records);
   const readsFreeText = isParty || isRecordParty(viewer, records) || viewer.roles.includes("officers");
-  const relation: Relation = { viewer, grants, isParty, readsFreeText };
-  if (isParty || isSender) return relation;
-  if (!isGranted(grants, "application", step.name)) return undefined;
-  return readsFreeText || !(await isStrangersText(context, rules, viewer, application)) ? relation : undefined;
-}
-
-/**
- * Whether the application has text that a stranger chose. It is then hidden from the public, even if it is requested by
- * number or an earlier version of Attestry listed it.
- */
-async function isStrangersText(
-  context: ReadContext,
-  rules: Rules,
-  viewer: Viewer,
-  { step, state, approvals }: Application,
-): Promise<boolean> {
-  const parties = [...viewer.parties, ...signersOf(approvals)];
-  const isSo = (records: readonly RecordState[]): boolean =>
-    knownPartiesOf(rules, records).isDisjointFrom(new Set(parties)) && hasOwnWords(rules, step, records);
-  // The first test avoids reading the records for most applications.
-  return state !== "registered" && isSo([]) && isSo(await readRights(context, rules, step).catch(skipMismatch([])));
+  const isVisible = isParty || isGranted([...open, ...ownGrants(rules, viewer, records)], "application", step.name);
+  if (!isVisible && sent === undefined) return undefined;
+  if (readsFreeText) return { viewer, grants, isParty, readsFreeText };
+  const touched = await readRights(context, rules, step).catch(skipMismatch([]));
+  const known = knownPartiesOf(rules, touched);
+  const relation: Relation = { viewer, grants, isParty, readsFreeText, known };
+  const isStrangers = state !== "registered" && !isBackedBy(rules, signersOf(approvals), step, touched);
+  if (!isStrangers || sent === "step" || isOfficial(rules, viewer)) return relation;
+  // Even the stand-in has the record's number. This also hides what an earlier version of Attestry has listed.
+  const isAuditor = viewer.roles.length > 0;
+  const isHidden = hasOwnWords(rules, step, touched) || !(isAuditor || isPublicRegister(rules));
+  return isHidden && sent === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };
 }
 
 /** What is shown in place of free text. */
@@ -84,6 +84,8 @@ const aboutTheStep: ReadonlySet<string> = new Set<ReasonCode>([
   ...(["APPROVALS", "NOTICE", "OBJECTION"] as const),
 ]);
 
+const aboutTheRecord: ReadonlySet<string> = new Set<ReasonCode>(["EARLIER", "RESERVED", "RESTRICTED"]);
+
 /** @param described The application's full description. */
 export function showApplication(
   application: Application,
@@ -91,10 +93,13 @@ export function showApplication(
   relation: Relation,
 ): ApplicationState {
   const { application: number, record, name, state, lodgedAt, step, missing, until, objections, warnings } = described;
-  const { viewer, grants, readsFreeText } = relation;
-  const known = [application.step.applicant, ...viewer.parties];
+  const { viewer, grants, readsFreeText, known, isWithheld } = relation;
+  const own = [application.step.applicant, ...viewer.parties];
   const isHarmless = ({ party, entry }: NonNullable<typeof missing>[number]): boolean =>
-    entry === undefined && (party === undefined || known.includes(party));
+    entry === undefined && (party === undefined || own.includes(party));
+  const shownMissing = missing
+    ?.filter((one) => coversDecisions(grants) || isHarmless(one))
+    .filter(({ party }) => isWithheld !== true || party === undefined || known?.has(party));
   return {
     application: number,
     record,
@@ -102,12 +107,15 @@ export function showApplication(
     state,
     lodgedAt,
     step,
+    ...(isWithheld && { step: encodeBase64Url(encodeStandIn(application.step)), withheld: true }),
     ...showReason(application, described, relation),
-    ...(missing && { missing: coversDecisions(grants) ? missing : missing.filter(isHarmless) }),
+    ...(shownMissing && { missing: shownMissing }),
     ...(until && { until }),
     ...(objections && {
       objections: objections.map((one) =>
-        readsFreeText || viewer.parties.includes(one.party) ? one : { ...one, reason: "" },
+        readsFreeText || viewer.parties.includes(one.party)
+          ? one
+          : { ...one, party: known?.has(one.party) ? one.party : unnamedParty, reason: "" },
       ),
     }),
     ...(warnings && { warnings }),
@@ -117,12 +125,14 @@ export function showApplication(
 export function showReason(
   application: Application,
   { reason, message }: Pick<ApplicationState, "reason" | "message">,
-  { grants, readsFreeText }: Relation,
+  { grants, readsFreeText, isWithheld }: Relation,
 ): Pick<ApplicationState, "reason" | "message"> {
   const plain = application.state === "refused" ? plainReasons[application.code] : undefined;
   if (plain !== undefined) return { message: readsFreeText ? message : plain };
-  if (coversDecisions(grants) || aboutTheStep.has(reason ?? application.code))
-    return { message, ...(reason && { reason }) };
+  const code = reason ?? application.code;
+  // The rules' other messages may quote the step's shares, amounts or dates.
+  const isTold = coversDecisions(grants) && (isWithheld !== true || aboutTheRecord.has(code));
+  if (isTold || aboutTheStep.has(code)) return { message, ...(reason && { reason }) };
   if (application.state === "registered") return { message: "" };
   const what = application.state === "refused" ? "The rules do not allow it." : "It cannot be registered yet.";
   return { message: `${what} The registrar can tell you why.` };
@@ -133,8 +143,9 @@ export async function showValues(
   context: ReadContext,
   { visibility }: Rules,
   application: Application,
-  { grants, isParty, readsFreeText }: Relation,
+  { grants, isParty, readsFreeText, isWithheld }: Relation,
 ): Promise<RegisterValue[]> {
+  if (isWithheld === true) return [];
   const { change } = application.step;
   const fields = new Set(valuesIn(change).flatMap(({ of, digest }) => (of === "field" ? [digest] : [])));
   const isOutlined = valuesIn(change).some(({ name }) => isOutlineField(name));

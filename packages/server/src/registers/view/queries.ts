@@ -4,7 +4,7 @@ import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/co
 import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
-import { holdsOffice, ownGrants } from "../audience/grants.ts";
+import { isOfficial, ownGrants } from "../audience/grants.ts";
 import { searchRecords } from "../records/search.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -37,8 +37,8 @@ export async function listApplications(
 ): Promise<ShownPage> {
   const { rules, viewer, grants } = view;
   const found: Shown<ApplicationSummary>[] = [];
-  const isInOffice = Object.keys(rules.officials).some((office) => holdsOffice(rules, viewer, office));
-  if (state === "received" && !isInOffice && !viewer.roles.includes("officers")) return { applications: [] };
+  if (state === "received" && !isOfficial(rules, viewer) && !viewer.roles.includes("officers"))
+    return { applications: [] };
   const seesOthers = isPartlyGranted(grants, "application");
   if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
   // Anybody can make a key, so a key alone does not allow a search through a whole register's history.

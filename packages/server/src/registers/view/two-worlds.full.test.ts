@@ -1,176 +1,32 @@
 // Two notaries that differ only in secrets give the same answers, on every route, to everybody who may not know them.
 import assert from "node:assert/strict";
-import { EventEmitter, once } from "node:events";
-import { cpSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
-import { text } from "node:stream/consumers";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
-import { type Change, orderHash, recordSubject, writeApproval } from "@attestry/core/register";
-import { startMailServer } from "../../../test-kit/mail.ts";
-import { startTestServer, type TestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { answer, hashOf, type Person, passOf, tokenWith } from "../../../test-kit/register.ts";
-import { adoption, countyAt, createPeople, opening, populate } from "../../../test-kit/registers/county.ts";
+import type { ApplicationState } from "@attestry/core/client";
+import { type Change, encodePass, passHash, passSeconds, recordSubject, writeApproval } from "@attestry/core/register";
+import { smallPortal } from "../../../test-kit/http/portal.ts";
+import { withHiddenRoutes } from "../../../test-kit/http/routes.ts";
+import { now, startTestServer } from "../../../test-kit/notary.ts";
+import { hashOf, type Person, tokenWith } from "../../../test-kit/register.ts";
+import { countyAt, opening, populate } from "../../../test-kit/registers/county.ts";
 import {
   bodiesFor,
   type Candidates,
   comparable,
   draftsOf,
+  exchange,
+  listHiddenProbes,
   listProbes,
   type OpenApi,
   withoutRandom,
 } from "../../../test-kit/registers/probes.ts";
+import { diverge, drawSecrets, people, type World } from "../../../test-kit/registers/worlds.ts";
 import { can, roles } from "../../access/roles.ts";
+import { leastAge } from "../../log/status/roots.ts";
 
-const people = createPeople();
-const { officer, senior, clerk, judge, mother, neighbour, owner, buyer, stranger } = people;
-const publicUrl = "https://registers.example.gov";
-
-const secrets = [
-  { isAdopted: true, name: "Tim Roe", reason: "the report is missing", field: "commitment", order: "JV-17" },
-  {
-    isAdopted: false,
-    name: "Bernadette Lindqvist",
-    reason: "her father was never served",
-    field: "custody",
-    order: "JV-99",
-  },
-] as const;
-
-interface World {
-  readonly server: TestServer;
-  /** What is signed, by register and number of the application or order. */
-  readonly hashes: Map<string, string>;
-  /** What was sent to the followers of land and to the people on duty, once all of it has arrived. */
-  sent(): Promise<string[]>;
-}
-
-/** A subscriber's web server. */
-async function startFollower(t: TestContext) {
-  const bodies: string[] = [];
-  const arrivals = new EventEmitter();
-  const server = createServer(async (request, response) => {
-    const body = await text(request);
-    if (!body.includes('"challenge"')) bodies.push(`${Object.keys(request.headers)} ${body}`);
-    response.end(body);
-    arrivals.emit("body");
-  }).listen(0, "127.0.0.1");
-  t.after(() => void server.close().closeAllConnections());
-  await once(server, "listening");
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
-    async all(count: number): Promise<string[]> {
-      while (bodies.length < count) await once(arrivals, "body");
-      return bodies;
-    },
-  };
-}
-
-/** Both notaries ("worlds") get the same amount of casework, because the log's size reveals that much anyway. */
-async function diverge(t: TestContext, base: string, secret: (typeof secrets)[number]): Promise<World> {
-  const { isAdopted, name, reason, field, order } = secret;
-  const data = temporaryFolder(t);
-  cpSync(base, data, { recursive: true });
-  const [smtp, follower] = [await startMailServer(t), await startFollower(t)];
-  smtp.configure(data);
-  const noticeTimes = { gather: 1, quiet: 1, retry: 1 };
-  const server = await startTestServer(t, { data, publicUrl, noticeTimes, alertNetworks: ["127.0.0.0/8"] });
-  const county = countyAt(server);
-  const { admin, anybody } = county;
-  await anybody.follow("land", follower.url);
-  for (const register of ["births", "court-orders"])
-    await assert.rejects(anybody.follow(register, follower.url), { code: "POLICY_FORBIDDEN" });
-  const hashes = new Map<string, string>();
-  const apply: typeof county.apply = async (request, ...signers) => {
-    const state = await county.apply(request, ...signers);
-    hashes.set(`${request.about[0]} ${state.application}`, hashOf(state));
-    return state;
-  };
-  const expect = (state: ApplicationState["state"], application: ApplicationState): ApplicationState => {
-    assert.equal(application.state, state, application.message);
-    return application;
-  };
-
-  const changed = isAdopted
-    ? ({ about: ["births", "B1", "replace"], change: adoption } as const)
-    : ({ about: ["births", "B1", "correct"], set: { note: name } } as const);
-  expect("registered", await apply(changed, judge, senior, officer));
-  const entitled: Change = { verb: "add", kind: "entitled", party: mother.party };
-  const born = isAdopted ? "B3" : "B4";
-  expect(
-    "registered",
-    await apply({ about: ["births", born, "declare"], change: [opening, entitled], set: { name } }, mother, clerk),
-  );
-  const refused = expect("waiting", await apply({ about: ["births", born, "register"] }, clerk));
-  await admin.refuse("births", refused.application, reason);
-  expect("registered", await apply({ about: ["births", born, "register"] }, clerk, officer));
-  const [step, set] = isAdopted ? ["correct-identity", { sex: "F" }] : ["correct", { note: name }];
-  expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
-
-  // All orders are about the same land, so that the map of a public one would show the others.
-  const outline = '{"type":"Polygon","coordinates":[[[7,46],[7.001,46],[7,46.001],[7,46]]]}';
-  const make = (number: string, confidential: string, ...change: Change[]): Promise<ApplicationState> =>
-    apply(
-      {
-        about: ["court-orders", number, "make"],
-        change: [opening, ...change],
-        set: { [field]: name, confidential, outline },
-      },
-      judge,
-    );
-  expect("registered", await make(order, "existence"));
-  expect("registered", await make("C-1", "no"));
-  expect("registered", await make("C-2", "content", { verb: "link", kind: "appeal", record: order }));
-  const sealing = expect("waiting", await apply({ about: ["court-orders", "C-1", "seal"] }, judge));
-  await admin.refuse("court-orders", sealing.application, reason);
-  for (const [register, record] of [
-    ["births", "B1"],
-    ["land", "1"],
-  ] as const) {
-    const about = { number: order, register, records: [record], changes: [], lifts: [] };
-    await anybody.order(register, { order: about, approvals: [await judge.sign(orderHash(about))], steps: [] });
-    hashes.set(`${register} ${order}`, orderHash(about));
-  }
-
-  await admin.importRecords("land", {
-    records: [{ number: "2", holders: [{ name, share: [1, 1] }], fields: { address: name, outline } }],
-  });
-  const move: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
-  const sell = async (): Promise<ApplicationState> =>
-    expect("waiting", await apply({ about: ["land", "1", "transfer"], change: move, set: { price: name } }, owner));
-  await admin.refuse("land", (await sell()).application, reason);
-  const withdrawn = await sell();
-  await anybody.withdraw("land", withdrawn.application, await answer(owner, "withdrawal", hashOf(withdrawn), reason));
-  const opposed = await sell();
-  await anybody.object("land", opposed.application, await answer(owner, "objection", hashOf(opposed), reason));
-  await createRegisterDataClient({ url: server.url, token: server.token }).erase("births", born, {
-    order: "5".repeat(64),
-    reason,
-    fields: ["name"],
-  });
-
-  // Errors about damage must not reveal the damaged data either.
-  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
-  const damage = database.prepare(
-    "UPDATE records SET state = replace(state, '\"version\":', '\"version\":1') WHERE record = ?",
-  );
-  const mails: string[] = [];
-  for (const [register, number] of [
-    ["births", isAdopted ? "B5" : "B6"],
-    ["court-orders", `${order}a`],
-  ] as const) {
-    if (register === "births") await admin.importRecords(register, { records: [{ number, holders: [] }] });
-    else await make(number, "existence");
-    damage.run(number);
-    await assert.rejects(admin.record(register, number), { code: "UNAVAILABLE_MISMATCH" });
-    mails.push((await smtp.mail(mails.length + 1)).body);
-  }
-  return { server, hashes, sent: async () => [...(await follower.all(5)), ...mails] };
-}
+const { senior, hospital, neighbour, stranger } = people;
+const seed = process.env["ATTESTRY_TEST_SEED"] || "1";
+const secrets = drawSecrets(seed);
 
 const records: Readonly<Record<string, readonly string[]>> = {
   births: ["B1", "B3", "B5"],
@@ -182,6 +38,7 @@ const steps: Readonly<Record<string, Parameters<typeof draftsOf>[2]>> = {
   births: [
     ["correct", 2, [note]],
     ["declare", 0, [opening]],
+    ["certify", 1, [{ verb: "close", record: "B2", version: 1 }]], // B2 is the neighbour's own
   ],
   "court-orders": [
     ["seal", 1, []],
@@ -195,18 +52,26 @@ const upTo = (last: number, first = 1): string[] =>
 interface Audience {
   readonly name: string;
   readonly who: Person;
-  readonly hasPass?: boolean;
+  /** The keys of their pass. */
+  readonly keys?: readonly Person[];
   readonly token?: string;
 }
 
 test("adoptions, confidential orders, names and reasons change no answer to those who may not know them", async (t) => {
-  const first = await startTestServer(t, { publicUrl });
+  t.diagnostic(`ATTESTRY_TEST_SEED=${seed}`);
+  // The clock stands still, so that nothing expires or falls into another interval in just one of the worlds.
+  let time = Date.now();
+  const options = { publicUrl: "https://registers.example.gov", clock: () => time, ...smallPortal(t) };
+  const [first, hidden] = await withHiddenRoutes(() => startTestServer(t, options));
   await populate(countyAt(first), people);
   const extract = encodeHex(sha256((await countyAt(first).admin.extract("births", "B1")).pdf));
   const token = await tokenWith(first, ...roles.filter((role) => !can({ roles: new Set([role]) }, "register:read")));
   await first.fetch("/tsa/certificates"); // made on first use, with random serial numbers
   await first.close();
-  const worlds = [await diverge(t, first.data, secrets[0]), await diverge(t, first.data, secrets[1])] as const;
+  const worlds = await Promise.all([
+    diverge(t, first.data, options, secrets[0]),
+    diverge(t, first.data, options, secrets[1]),
+  ]);
 
   const { server } = worlds[0];
   const last = server.notary.status.head.size - 1;
@@ -228,7 +93,11 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       subject: [...subjects, "register:*"],
       index: upTo(last, template.endsWith("{index}") ? 0 : last),
     })[name];
-  const probes = listProbes((await (await server.fetch("/openapi.json")).json()) as OpenApi, candidates);
+  const pages = Object.entries(records).flatMap(([register, some]) => some.map((one) => `${register}/records/${one}`));
+  const probes = [
+    ...listProbes((await (await server.fetch("/openapi.json")).json()) as OpenApi, candidates),
+    ...listHiddenProbes(hidden, (url) => (url === "/registers/*" ? pages : [String(last)])),
+  ];
   const hashes = new Map(
     await Promise.all(
       Object.keys(records).map(async (name) => [name, (await countyAt(server).anybody.rules(name)).hash] as const),
@@ -237,16 +106,24 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
 
   const audiences: Audience[] = [
     { name: "a stranger", who: stranger },
-    { name: "another record's party, with every role that reads no registers", who: neighbour, hasPass: true, token },
+    {
+      name: "another record's party and a hospital, with every role that reads no registers",
+      who: neighbour,
+      keys: [neighbour, hospital],
+      token,
+    },
   ];
   const words = secrets.flatMap(({ name, reason, field }) => [name, reason, `"${field}"`]);
   const differences: string[] = [];
   const [toOne = "", toOther = ""] = await Promise.all(worlds.map(async (world) => (await world.sent()).join("\n")));
   assert.equal(withoutRandom(toOne), withoutRandom(toOther), "webhooks and mail");
   const reached = new Set<string>();
-  for (const { name, who, hasPass, token: bearer } of audiences) {
+  for (const { name, who, keys, token: bearer } of audiences) {
+    time += leastAge * 1000; // both worlds make new status proofs
+    const until = now() + passSeconds;
+    const signed = keys && (await Promise.all(keys.map(({ sign }) => sign(passHash(server.notary.origin, until)))));
     const headers = {
-      ...(hasPass && { "x-attestry-pass": await passOf(server, who) }),
+      ...(signed && { "x-attestry-pass": encodePass(until, signed) }),
       ...(bearer && { authorization: `Bearer ${bearer}` }),
     };
     /** Returns the response. If the request lodged an application, signs it and appends that response too. */
@@ -257,20 +134,16 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       body?: string,
     ): Promise<string> => {
       const type = body === undefined ? {} : { "content-type": "application/json" };
-      const response = await to.fetch(path, {
-        method,
-        headers: { ...headers, ...type },
-        redirect: "manual",
-        ...(body && { body }),
-      });
-      const bytes = Buffer.from(await response.arrayBuffer());
+      const length = { "content-length": Buffer.byteLength(body ?? "") };
+      const response = await exchange(to.url + path, { method, headers: { ...headers, ...type, ...length } }, body);
+      const { body: bytes } = response;
       // A search page may repeat its own query.
       const leaked = words.filter(
         (word) => bytes.includes(word) && !decodeURIComponent(path.replaceAll("+", " ")).includes(word),
       );
       if (leaked.length > 0) differences.push(`${name} reads ${leaked} at ${method} ${path}`);
-      const said = comparable(response, bytes);
-      if (method !== "POST" || !path.endsWith("/applications") || !response.ok) return said;
+      const said = comparable(response);
+      if (method !== "POST" || !path.endsWith("/applications") || response.status !== 200) return said;
       const lodged = JSON.parse(bytes.toString()) as ApplicationState;
       const approval = JSON.stringify(writeApproval(await who.sign(hashOf(lodged))));
       return `${said}\n${await send({ server: to }, "POST", `${path}/${lodged.application}/approvals`, approval)}`;
@@ -280,8 +153,6 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
       const { register = "", application, number } = params;
       // With a role's token, writes outside the registers would change the notary's configuration.
       if (bearer !== undefined && method !== "GET" && register === "") continue;
-      // A custodian must be told that an erasure is still owed.
-      if (bearer !== undefined && /(B5|17a)\/erasures/.test(path)) continue;
       const drafts =
         register === ""
           ? []
@@ -309,7 +180,12 @@ test("adoptions, confidential orders, names and reasons change no answer to thos
     }
   }
   assert.deepEqual(differences, []);
-  for (const route of ["GET /v1/entries", "POST /v1/registers/{register}/applications/{application}/approvals"])
+  for (const route of [
+    "GET /v1/entries",
+    "GET /seal",
+    "GET /manual/*",
+    "POST /v1/registers/{register}/applications/{application}/approvals",
+  ])
     assert.ok(reached.has(route), `${route} was never answered, so the probes are not well-formed`);
 });
 

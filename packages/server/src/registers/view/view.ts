@@ -32,7 +32,7 @@ import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
 import type { NewsItem } from "../store.ts";
-import { type Relation, relationTo, showApplication, showReason, showValues } from "./application.ts";
+import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
 
 declare const isShown: unique symbol;
 
@@ -64,7 +64,7 @@ export interface View {
   /** As `application`, for lists. */
   applicationSummary(application: Application): Promise<Shown<ApplicationSummary> | undefined>;
   /** The answer to a request of the viewer's that was accepted. */
-  outcome(outcome: Outcome): Promise<Shown<ApplicationState>>;
+  outcome(outcome: Outcome, sent: Sent): Promise<Shown<ApplicationState>>;
   news(item: NewsItem, base: string): Promise<Shown<RegisterNews> | undefined>;
   /** @param outcomes of the applications that came with it */
   order(order: CourtOrder, outcomes?: readonly Outcome[]): Promise<Shown<CourtOrder> | undefined>;
@@ -105,8 +105,12 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     return summary;
   }
 
-  async function showOutcome(outcome: Outcome, described: ApplicationState): Promise<ApplicationState> {
-    const relation = (await relationTo(context, rules, viewer, outcome.application, true)) as Relation;
+  async function showOutcome(
+    outcome: Outcome,
+    described: ApplicationState,
+    sent: Sent = "step",
+  ): Promise<ApplicationState> {
+    const relation = (await relationTo(context, rules, viewer, outcome.application, sent)) as Relation;
     return showApplication(outcome.application, described, relation);
   }
 
@@ -192,7 +196,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const summary = await summarize(application, getsWarnings);
       return summary && shown(summary);
     },
-    outcome: async (outcome) => shown(await showOutcome(outcome, describeOutcome(outcome))),
+    outcome: async (outcome, sent) => shown(await showOutcome(outcome, describeOutcome(outcome), sent)),
     async news(row, base) {
       const application = await reader.readApplication(register, row.application);
       const item = newsOf(row, application);

@@ -47,6 +47,7 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
     if (newer !== undefined) heading.current?.focus(); // screen readers announce the change first
   }, [newer]);
   const shown = newer ?? value;
+  const Body = shown?.application.withheld === true ? Withheld : Shown;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));
   return (
     <div class="registers">
@@ -71,10 +72,10 @@ function Application({ words, route }: PageProps<ApplicationWords>): VNode {
             <br />
             {words.application(shown.application.application)}, {words.lodged} <Time at={shown.application.lodgedAt} />
           </p>
-          <Shown words={words} shown={shown} heading={heading} onChanged={again} />
+          <Body words={words} shown={shown} heading={heading} onChanged={again} />
         </>
       )}
-      {(problem || shown) && (
+      {(problem || (shown && Body === Shown)) && (
         <Identify
           terms={words.terms}
           register={register}
@@ -96,6 +97,23 @@ interface ShownProps {
   readonly heading: { current: HTMLHeadingElement | null };
   /** Reloads from the notary. */
   onChanged(): Promise<void>;
+}
+
+/** An application that only strangers have signed, for those who have not shown that it concerns them. */
+function Withheld({ words, shown, heading, onChanged }: ShownProps): VNode {
+  const { application, step, record, joined } = shown;
+  const { terms } = words;
+  const people = createPeople({ record, joined, step, values: [], own: ownPasskeys().map(({ party }) => party) });
+  const common = { words, session: undefined, onDone: onChanged };
+  return (
+    <>
+      <Progress words={words} application={application} isYours={false} heading={heading} />
+      <p>{words.withheld}</p>
+      <Identify terms={terms} register={step.register} always />
+      <Objections {...common} terms={terms} people={people} register={step.register} application={application} />
+      {application.state === "waiting" && <SayingNo {...common} shown={shown} concerned={new Set()} isAsked={false} />}
+    </>
+  );
 }
 
 function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {

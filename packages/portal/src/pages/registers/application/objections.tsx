@@ -18,6 +18,9 @@ export interface ObjectionsProps extends DisplayContext {
   onDone(): Promise<void>;
 }
 
+/** The public gets zeros in place of a stranger's key. */
+const isNamed = (party: string): boolean => /[^0]/.test(party);
+
 export function Objections({
   words,
   register,
@@ -35,13 +38,18 @@ export function Objections({
       <h2 id="objections">{objected.heading}</h2>
       {error && <Failure words={words} error={error} />}
       <ul class="changes">
-        {objections.map(({ party, reason, lodgedAt }) => (
-          <li key={party} class="changes__one">
+        {objections.map(({ party, reason, lodgedAt }, at) => (
+          <li key={`${party} ${at}`} class="changes__one">
             <strong>
               <bdi>{reason === "" ? objected.closed : reason}</bdi>
             </strong>
             <br />
-            <Who {...telling} party={party} />, <Time at={lodgedAt} day />
+            {isNamed(party) && (
+              <>
+                <Who {...telling} party={party} />,{" "}
+              </>
+            )}
+            <Time at={lodgedAt} day />
             {session !== undefined && may(session, "register:decide") && (
               <details>
                 <summary>{objected.setAside}</summary>

@@ -32,7 +32,8 @@ export function SayingNo({ words, shown, session, concerned, isAsked, onDone }: 
   const own = ownPasskeys().map(({ party }) => party);
   const isRegistrar = session !== undefined && may(session, "register:decide");
   // A visitor without a known passkey was sent the link, and is most likely a required approver.
-  const mayBeAsked = isAsked || (own.length === 0 && application.missing?.some(({ party }) => party !== undefined));
+  const asksSomebody = application.withheld !== true && application.missing?.some(({ party }) => party !== undefined);
+  const mayBeAsked = isAsked || (own.length === 0 && asksSomebody);
   const isApplicant = own.includes(step.applicant);
   const hasObjected = !isApplicant && application.objections?.some(({ party }) => own.includes(party)) === true;
   const kind: AnswerKind =

@@ -3,12 +3,12 @@ import { registers } from "../api.ts";
 import { signPass } from "../pass.ts";
 
 /**
- * Signs a pass if the new application is hidden. An application with free text is shown only to its parties, even in a
+ * Signs a pass if the new application is hidden. One that no official or holder has signed is shown only to its parties, even in a
  * public register. Never throws: the application is already submitted, and its page asks for the passkey again.
  */
 export async function showPassIfNeeded(register: string, application: number): Promise<void> {
   const isHidden = await registers.application(register, application).then(
-    () => false,
+    ({ withheld }) => withheld === true,
     (error: unknown) => isAttestryError(error) && error.code === "NOT_FOUND",
   );
   if (isHidden) await signPass().catch(() => undefined);

@@ -1,0 +1,22 @@
+/**
+ * What the public gets in place of a step that only strangers have signed. Its keys, hashes and amounts are theirs to
+ * choose, and so can spell a message.
+ */
+import { encodeStep, type Hash, type Party, type Step, stepHash } from "@attestry/core/register";
+
+/** Shown in place of a stranger's key. */
+export const unnamedParty: Party = "0".repeat(64);
+
+/** A well-formed step that says only what is applied for, on which record, and when. It can never be registered. */
+export function encodeStandIn(step: Step): Uint8Array {
+  return encodeStep(standInFor(step));
+}
+
+/** An objection may be signed over this hash, so that anybody can object without seeing the step. */
+export function standInHash(step: Step): Hash {
+  return stepHash(standInFor(step));
+}
+
+function standInFor({ register, rules, record, name, at }: Step): Step {
+  return { register, rules, record, name, at, version: 0, change: [], instruments: [], applicant: unnamedParty };
+}

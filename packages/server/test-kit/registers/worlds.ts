@@ -1,0 +1,190 @@
+/** Two notaries with the same past, which then differ only in secrets. */
+import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
+import { cpSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { text } from "node:stream/consumers";
+import type { TestContext } from "node:test";
+import { encodeUtf8, sha256 } from "@attestry/core";
+import { type ApplicationState, createRegisterDataClient } from "@attestry/core/client";
+import { type Change, orderHash } from "@attestry/core/register";
+import type { ServerOptions } from "../../src/app/server.ts";
+import { startMailServer } from "../mail.ts";
+import { startTestServer, type TestServer, temporaryFolder } from "../notary.ts";
+import { answer, hashOf } from "../register.ts";
+import { adoption, countyAt, createPeople, opening, type People } from "./county.ts";
+
+export const people: People = createPeople();
+const { officer, senior, clerk, judge, mother, owner, buyer } = people;
+
+/** What the two worlds differ in. */
+export interface Secret {
+  readonly isAdopted: boolean;
+  readonly name: string;
+  readonly reason: string;
+  /** The name of a field of the court's orders. */
+  readonly field: string;
+  /** The number of a confidential order. */
+  readonly order: string;
+}
+
+/** Two secrets that differ in everything, with words of other lengths for each seed. */
+export function drawSecrets(seed: string): [Secret, Secret] {
+  const word = (label: string): string => {
+    const [length = 0, ...letters] = sha256(encodeUtf8(`${seed} ${label}`));
+    return String.fromCharCode(...letters.slice(0, 8 + (length % 12)).map((byte) => 97 + (byte % 26)));
+  };
+  const draw = (order: string, isAdopted: boolean): Secret => ({
+    isAdopted,
+    name: `${word(`${order} given`)} ${word(`${order} family`)}`,
+    reason: `because ${word(`${order} reason`)}`,
+    field: word(`${order} field`),
+    order,
+  });
+  return [draw("JV-17", true), draw("JV-99", false)];
+}
+
+export interface World {
+  readonly server: TestServer;
+  /** What is signed, by register and number of the application or order. */
+  readonly hashes: Map<string, string>;
+  /** What was sent to the followers of land and to the people on duty, once all of it has arrived. */
+  sent(): Promise<string[]>;
+}
+
+/** A subscriber's web server. */
+async function startFollower(t: TestContext) {
+  const bodies: string[] = [];
+  const arrivals = new EventEmitter();
+  const server = createServer(async (request, response) => {
+    const body = await text(request);
+    if (!body.includes('"challenge"')) bodies.push(`${Object.keys(request.headers)} ${body}`);
+    response.end(body);
+    arrivals.emit("body");
+  }).listen(0, "127.0.0.1");
+  t.after(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    async all(count: number): Promise<string[]> {
+      while (bodies.length < count) await once(arrivals, "body");
+      return bodies;
+    },
+  };
+}
+
+/** Both notaries ("worlds") get the same amount of casework, because the log's size reveals that much anyway. */
+export async function diverge(
+  t: TestContext,
+  base: string,
+  options: Partial<ServerOptions>,
+  secret: Secret,
+): Promise<World> {
+  const { isAdopted, name, reason, field, order } = secret;
+  const data = temporaryFolder(t);
+  cpSync(base, data, { recursive: true });
+  const [smtp, follower] = [await startMailServer(t), await startFollower(t)];
+  smtp.configure(data);
+  const noticeTimes = { gather: 1, quiet: 1, retry: 1 };
+  const server = await startTestServer(t, { ...options, data, noticeTimes, alertNetworks: ["127.0.0.0/8"] });
+  // Rendering is slow, and does not depend on who asks.
+  const [print, printed] = [server.notary.certificate, new Map<string, Promise<Uint8Array>>()];
+  t.mock.method(server.notary, "certificate", (...order: Parameters<typeof print>) => {
+    const key = JSON.stringify(order);
+    return printed.get(key) ?? printed.set(key, print(...order)).get(key);
+  });
+  const county = countyAt(server);
+  const { admin, anybody } = county;
+  await anybody.follow("land", follower.url);
+  for (const register of ["births", "court-orders"])
+    await assert.rejects(anybody.follow(register, follower.url), { code: "POLICY_FORBIDDEN" });
+  const hashes = new Map<string, string>();
+  const apply: typeof county.apply = async (request, ...signers) => {
+    const state = await county.apply(request, ...signers);
+    hashes.set(`${request.about[0]} ${state.application}`, hashOf(state));
+    return state;
+  };
+  const expect = (state: ApplicationState["state"], application: ApplicationState): ApplicationState => {
+    assert.equal(application.state, state, application.message);
+    return application;
+  };
+
+  const changed = isAdopted
+    ? ({ about: ["births", "B1", "replace"], change: adoption } as const)
+    : ({ about: ["births", "B1", "correct"], set: { note: name } } as const);
+  expect("registered", await apply(changed, judge, senior, officer));
+  const entitled: Change = { verb: "add", kind: "entitled", party: mother.party };
+  const born = isAdopted ? "B3" : "B4";
+  expect(
+    "registered",
+    await apply({ about: ["births", born, "declare"], change: [opening, entitled], set: { name } }, mother, clerk),
+  );
+  const refused = expect("waiting", await apply({ about: ["births", born, "register"] }, clerk));
+  await admin.refuse("births", refused.application, reason);
+  expect("registered", await apply({ about: ["births", born, "register"] }, clerk, officer));
+  const [step, set] = isAdopted ? ["correct-identity", { sex: "F" }] : ["correct", { note: name }];
+  expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
+
+  // All orders are about the same land, so that the map of a public one would show the others.
+  const outline = '{"type":"Polygon","coordinates":[[[7,46],[7.001,46],[7,46.001],[7,46]]]}';
+  const make = (number: string, confidential: string, ...change: Change[]): Promise<ApplicationState> =>
+    apply(
+      {
+        about: ["court-orders", number, "make"],
+        change: [opening, ...change],
+        set: { [field]: name, confidential, outline },
+      },
+      judge,
+    );
+  expect("registered", await make(order, "existence"));
+  expect("registered", await make("C-1", "no"));
+  expect("registered", await make("C-2", "content", { verb: "link", kind: "appeal", record: order }));
+  const sealing = expect("waiting", await apply({ about: ["court-orders", "C-1", "seal"] }, judge));
+  await admin.refuse("court-orders", sealing.application, reason);
+  for (const [register, record] of [
+    ["births", "B1"],
+    ["land", "1"],
+  ] as const) {
+    const about = { number: order, register, records: [record], changes: [], lifts: [] };
+    await anybody.order(register, { order: about, approvals: [await judge.sign(orderHash(about))], steps: [] });
+    hashes.set(`${register} ${order}`, orderHash(about));
+  }
+
+  await admin.importRecords("land", {
+    records: [{ number: "2", holders: [{ name, share: [1, 1] }], fields: { address: name, outline } }],
+  });
+  const move: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
+  const sell = async (): Promise<ApplicationState> =>
+    expect("waiting", await apply({ about: ["land", "1", "transfer"], change: move, set: { price: name } }, owner));
+  await admin.refuse("land", (await sell()).application, reason);
+  const withdrawn = await sell();
+  await anybody.withdraw("land", withdrawn.application, await answer(owner, "withdrawal", hashOf(withdrawn), reason));
+  const opposed = await sell();
+  await anybody.object("land", opposed.application, await answer(owner, "objection", hashOf(opposed), reason));
+  await createRegisterDataClient({ url: server.url, token: server.token }).erase("births", born, {
+    order: "5".repeat(64),
+    reason,
+    fields: ["name"],
+  });
+
+  // Errors about damage must not reveal the damaged data either.
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  const damage = database.prepare(
+    "UPDATE records SET state = replace(state, '\"version\":', '\"version\":1') WHERE record = ?",
+  );
+  const mails: string[] = [];
+  for (const [register, number] of [
+    ["births", isAdopted ? "B5" : "B6"],
+    ["court-orders", `${order}a`],
+  ] as const) {
+    if (register === "births") await admin.importRecords(register, { records: [{ number, holders: [] }] });
+    else await make(number, "existence");
+    damage.run(number);
+    await assert.rejects(admin.record(register, number), { code: "UNAVAILABLE_MISMATCH" });
+    mails.push((await smtp.mail(mails.length + 1)).body);
+  }
+  return { server, hashes, sent: async () => [...(await follower.all(5)), ...mails] };
+}
