@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { chmodSync, chownSync, statSync, writeFileSync } from "node:fs";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
@@ -145,4 +147,34 @@ test("a transaction is atomic, and a closed connection cannot be used", skip, as
   assert.deepEqual(await handle.read("SELECT n FROM public.kept"), [[1]]);
   await handle.query("INSERT INTO public.kept VALUES (9223372036854775807)");
   await assert.rejects(handle.read("SELECT n FROM public.kept"), refusal("FATAL_CORRUPT"));
+});
+
+test("a connection that the server ends as soon as it is made fails one query, not the process", skip, async (t) => {
+  const server = await postgres.server();
+  const url = await server.createDatabase();
+  const readyForQuery = Buffer.from("Z\0\0\0\x05I");
+  const fields = "SFATAL\0C57P01\0Mterminating connection due to administrator command\0\0";
+  const farewell = Buffer.from(`E\0\0\0${String.fromCharCode(fields.length + 4)}${fields}`);
+  let isEnding = false;
+  const proxy = createServer((client) => {
+    const upstream = connect(server.port, "127.0.0.1").on("error", () => {});
+    const endsAtOnce = isEnding;
+    client
+      .on("error", () => {})
+      .on("close", () => upstream.destroy())
+      .pipe(upstream);
+    upstream.on("data", (data: Buffer) => {
+      if (endsAtOnce && data.includes(readyForQuery)) client.end(Buffer.concat([data, farewell]));
+      else client.write(data);
+    });
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  t.after(() => proxy.close());
+  const database = await openDatabase(url.replace(`:${server.port}/`, `:${(proxy.address() as AddressInfo).port}/`));
+  t.after(() => database.close());
+  const idle = await database.lend(); // so that the next query needs a new connection
+  isEnding = true;
+  await assert.rejects(database.query("SELECT 1"), { code: "UNAVAILABLE_STORAGE" }).finally(() => idle.release(false));
+  isEnding = false;
+  assert.deepEqual(await database.query("SELECT 1"), [[1]]);
 });

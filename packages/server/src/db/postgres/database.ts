@@ -3,7 +3,7 @@
  * Everything is in the schema `attestry`. Rows are arrays; numbers are numbers, bytes are bytes.
  */
 import { AttestryError } from "@attestry/core";
-import type { ClientBase, Pool, PoolClient, PoolConfig, QueryArrayConfig } from "pg";
+import type { ClientBase, Pool, PoolConfig, QueryArrayConfig } from "pg";
 import { loadAddOn } from "../../system/add-ons.ts";
 import {
   type Answer,
@@ -31,8 +31,10 @@ export async function openDatabase(url: string): Promise<Database> {
   const settings = parseDatabaseUrl(url);
   const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
   const pool = new pg.Pool(poolConfig(settings));
-  pool.on("error", () => {}); // a connection that breaks while idle is replaced; the next query reports the error
-  pool.on("connect", (client) => void client.on("notice", noteWarning));
+  pool.on("error", ignore); // a connection that breaks while idle is replaced; the next query reports the error
+  // Without a listener, a connection that breaks between two queries would end the process. It is added this early
+  // because the server can end a connection in the same packet that accepts it, before `pool.connect` has resolved.
+  pool.on("connect", (client) => void client.on("error", ignore).on("notice", noteWarning));
   const database = share(pool, { hands: 0 });
   try {
     await checkServer(pool);
@@ -99,16 +101,8 @@ function share(pool: Pool, count: { hands: number }): Database {
     }
   }
 
-  async function connect(): Promise<PoolClient> {
-    const client = await pool.connect();
-    // Without a listener, a connection that breaks between two queries would end the process. One listener is reused
-    // for every checkout.
-    client.off("error", ignore).on("error", ignore);
-    return client;
-  }
-
   async function withClient<T>(use: (querier: Querier) => Promise<T>): Promise<T> {
-    const client = await connect();
+    const client = await pool.connect();
     try {
       const result = await use({ query: (text, values) => ask(client, text, values) });
       client.release();
@@ -127,7 +121,7 @@ function share(pool: Pool, count: { hands: number }): Database {
     errors,
     async lend(timeout = timeouts.query): Promise<Connection> {
       if (!open) throw closedDatabase();
-      const client = await connect();
+      const client = await pool.connect();
       const run = (text: string, values: readonly unknown[]): Promise<Answer> =>
         send(client, { text, values: [...values], rowMode: "array", query_timeout: timeout });
       return {
