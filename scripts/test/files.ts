@@ -10,7 +10,7 @@ export type Tier = "quick" | "full";
 export const testOptions: readonly string[] = [
   ...nodeOptions,
   ...["--require", join(import.meta.dirname, "untracked.cjs")],
-  "--test-timeout=1200000", // ends a case that hangs; the longest take eight minutes on a very busy machine
+  "--test-timeout=780000", // ends a case that hangs; the longest take eight minutes on a very busy machine
 ];
 
 /** Files that take much longer than their size suggests. */

@@ -44,3 +44,13 @@ test("a file that never ends is stopped, and fails", async () => {
   assert.equal(result.failed, 1);
   assert.match(output, /did not end/);
 });
+
+test("a file that hangs after a failed case is stopped, and shows the cause", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), "attestry-runner-"));
+  const file = join(folder.path, "open.mjs");
+  const body = 'setInterval(() => {}, 1000); throw new Error("the cause")';
+  writeFileSync(file, `import { test } from "node:test"; test("a", () => { ${body} })`);
+  const { result, output } = await runFile(file, { env: { PATH: process.env["PATH"] }, silenceAfterFailure: 1000 });
+  assert.equal(result.failed, 1);
+  assert.match(output, /Error: the cause.*hung after a failed case/s);
+});

@@ -25,18 +25,25 @@ export interface RunFileOptions {
   readonly env: NodeJS.ProcessEnv;
   /** Milliseconds until the file is ended, with all that it started. */
   readonly timeout?: number;
+  /** Milliseconds without output until a file with a failed case is ended: such a case often leaves a server open. */
+  readonly silenceAfterFailure?: number;
   readonly onOutput?: (text: string) => void;
 }
+
+const reporters = ["spec", new URL("causes.ts", import.meta.url).href].flatMap((reporter) => [
+  `--test-reporter=${reporter}`,
+  "--test-reporter-destination=stdout",
+]);
 
 /** The process groups of the running files. */
 const groups = new Set<number>();
 
 export async function runFile(
   file: string,
-  { nodeOptions = [], env, timeout = 3_600_000, onOutput }: RunFileOptions,
+  { nodeOptions = [], env, timeout = 900_000, silenceAfterFailure = 120_000, onOutput }: RunFileOptions,
 ): Promise<{ result: FileResult; output: string }> {
   const began = performance.now();
-  const node = [process.execPath, ...testOptions, "--test-reporter=spec", ...nodeOptions, file];
+  const node = [process.execPath, ...testOptions, ...reporters, ...nodeOptions, file];
   // Node cannot report the processor time of its children, but a shell can.
   const script = '"$@" 2>&1 3>&-; code=$?; times >&3; exit $code';
   const child = spawn("sh", ["-c", script, "sh", ...node], {
@@ -52,15 +59,21 @@ export async function runFile(
     output += piece;
     onOutput?.(piece);
   };
-  const stdout = child.stdout as Readable;
-  stdout.setEncoding("utf8").on("data", add);
-  const timer = setTimeout(() => {
-    add(`\nThe file did not end within ${timeout / 1000} s.\n`);
+  const end = (reason: string): void => {
+    add(`\n${reason}\n`);
     stop(group);
-  }, timeout);
+  };
+  const timer = setTimeout(end, timeout, `The file did not end within ${timeout / 1000} s.`);
+  let silence: NodeJS.Timeout | undefined;
+  (child.stdout as Readable).setEncoding("utf8").on("data", (piece: string) => {
+    add(piece);
+    if (piece.includes("✖")) silence ??= setTimeout(end, silenceAfterFailure, "The file hung after a failed case.");
+    silence?.refresh();
+  });
   child.once("exit", () => stop(group)); // a process that a test left behind would keep the output open
   const [times] = await Promise.all([text(child.stdio[3] as Readable), once(child, "close")]);
   clearTimeout(timer);
+  clearTimeout(silence);
   const count = (name: string): number => lastCount(stripVTControlCharacters(output), name) ?? 0;
   const hasFailed = child.exitCode !== 0 || lastCount(stripVTControlCharacters(output), "tests") === undefined;
   const result: FileResult = {
