@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import {
   compareRecording,
   createFrontier,
@@ -17,16 +16,11 @@ import {
   startOf,
 } from "@attestry/core";
 import { contentOf, noise } from "../../core/test-kit/recording.ts";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { logTime, piecesOf, type TestDevice, testDevice } from "../test-kit/device.ts";
 import { killRecorders } from "../test-kit/kill-recorders.ts";
 
 const running = new AbortController().signal;
-
-function temporaryFolder(t: TestContext): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-agent-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
 
 /** The one recording in a folder, compared with its proof. */
 async function readRecording(folder: string): Promise<{ content: Buffer; proof: ProofFile; segments: SegmentsReport }> {

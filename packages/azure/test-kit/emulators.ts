@@ -1,13 +1,13 @@
 /** What the tests of this package share: the emulators, in processes of their own, and why they cannot run. */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { engineOptions } from "../../../scripts/test/node-options.ts";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import type { BlobStoreOptions } from "../src/blob-store.ts";
 import type { CosmosStoreOptions } from "../src/cosmos-store.ts";
 import { hasSdk } from "../src/sdk.ts";
@@ -17,13 +17,7 @@ export const missing: string | undefined = hasSdk("@azure/storage-blob")
   ? undefined
   : "the libraries of Azure and the emulators are not installed: npm run setup:azure";
 
-type Context = { after(clean: () => void | Promise<void>): void };
-
-export function temporaryFolder(t: Context): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-azure-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+export { temporaryFolder };
 
 export interface Emulator {
   readonly port: number;

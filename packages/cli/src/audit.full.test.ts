@@ -10,7 +10,7 @@ import { firstLine, type Json, run, runJson, start, startNotary, temporaryHome }
 
 /** What a storage administrator does to one of the notary's databases. */
 function edit(data: string, file: string, sql: string): void {
-  const database = new DatabaseSync(join(data, file));
+  const database = new DatabaseSync(join(data, file), { timeout: 10_000 });
   const { changes } = database.prepare(sql).run();
   database.close();
   assert.ok(changes > 0, `this changes nothing: ${sql}`);

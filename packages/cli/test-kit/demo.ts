@@ -1,4 +1,5 @@
 /** `attestry demo` as a process of its own, and the tour's shortcuts as its page uses them. */
+import "../../demo/build.ts"; // a fresh clone has no page of the tour yet
 import assert from "node:assert/strict";
 import { type Json, launch, nextLine, type RunOptions, type Scope } from "./program.ts";
 

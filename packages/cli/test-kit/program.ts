@@ -1,9 +1,10 @@
 /** What the tests of the commands share: the program, a real notary, and a home of their own for each test. */
+
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { homedir, tmpdir } from "node:os";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { collect, endMark, type Ran, type RunningCommand, runInHost } from "./hosts.ts";
 
 export type { Ran };
@@ -27,11 +28,7 @@ export interface Scope {
 }
 
 /** A folder that is gone when the test ends; it serves as the commands' home and working folder. */
-export function temporaryHome(t: Scope): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-cli-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+export const temporaryHome: (t: Scope) => string = temporaryFolder;
 
 /** Starts the real binary, for tests of signals and streams. */
 export function start(args: readonly string[], options: RunOptions): ChildProcess {

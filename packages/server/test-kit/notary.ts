@@ -1,7 +1,7 @@
 /** What the tests of this package share: folders, servers, issuers and statements of their own. */
+
 import { generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import {
@@ -22,15 +22,12 @@ import {
   type Trust,
   thumbprintUri,
 } from "@attestry/core";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { type RunningServer, type ServerOptions, startServer } from "../src/app/server.ts";
 import { publicKeyOf } from "../src/keys/pkcs8.ts";
 import type { Notary } from "../src/notary/notary.ts";
 
-export function temporaryFolder(t: TestContext): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-server-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+export { temporaryFolder };
 
 /** For `assert.throws` and `assert.rejects`. */
 export function refusal(code: ErrorCode): (error: unknown) => boolean {

@@ -33,7 +33,7 @@ export function ofFile(file: string, table: string): Tampering[] {
 }
 
 export function edit(path: string, sql: string, ...values: Uint8Array[]): void {
-  using database = new DatabaseSync(path);
+  using database = new DatabaseSync(path, { timeout: 10_000 });
   if (values.length === 0) database.exec(sql);
   else database.prepare(sql).run(...values);
 }

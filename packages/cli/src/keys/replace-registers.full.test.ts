@@ -67,7 +67,7 @@ async function follower(t: TestContext): Promise<string> {
 }
 
 function ciphertexts(data: string): Buffer[] {
-  using database = new DatabaseSync(join(data, "registers.db"));
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
   const sql = `SELECT sealed FROM secrets UNION SELECT look_up FROM secrets WHERE look_up NOT NULL
     UNION SELECT sealed FROM applied_secrets UNION SELECT wrapped FROM secrets_key`;
   const rows = database.prepare(sql).all();

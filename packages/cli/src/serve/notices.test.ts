@@ -22,7 +22,7 @@ test("an operator tests the mail; after a failed audit the status says so, and a
   const backUp = () => run(["backup", "--data", data, "--to", join(home, "backup"), "--keep", "1"], { home });
   assert.equal((await ask("token", "add", "clerk", "--role", "reader")).code, 0);
   assert.equal((await backUp()).code, 0);
-  using log = new DatabaseSync(join(data, "log.db"));
+  using log = new DatabaseSync(join(data, "log.db"), { timeout: 10_000 });
   log.exec("DELETE FROM seen WHERE idx = 0");
   assert.equal((await run(["audit", "--data", data], { home })).code, 1);
   const { code, stdout } = await backUp();

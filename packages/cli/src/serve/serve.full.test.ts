@@ -239,7 +239,7 @@ describe("up, witness, audit and key", () => {
     assert.deepEqual({ ok, treeSize, findings }, { ok: true, treeSize: 5, findings: [] });
     await notary.stop();
     assert.match((await run(audit, { home })).stdout, /✓ No inconsistencies: 5 entries/);
-    const db = new DatabaseSync(join(notary.data, "log.db"));
+    const db = new DatabaseSync(join(notary.data, "log.db"), { timeout: 10_000 });
     const { entry } = db.prepare("SELECT entry FROM entry WHERE idx = 3").get() as { entry: Uint8Array };
     entry[entry.length - 1] = (entry.at(-1) ?? 0) ^ 1;
     db.prepare("UPDATE entry SET entry = ? WHERE idx = 3").run(entry);

@@ -89,7 +89,7 @@ test("during a flood the owner can still follow and object, within the bounds of
   const holder = (await stage.registrar.record("land", "1")).holders[0]?.party ?? "";
   const { hash: rules } = await stage.anybody.rules("land");
   await stage.server.close();
-  using database = new DatabaseSync(join(data, "registers.db"));
+  using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
   // Simulates a day of requests from many addresses: a table of webhooks that is nearly full.
   database.exec(`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${strangerLimits.follows - 10})

@@ -332,7 +332,7 @@ test("the audit runs beside the server, and names changes in its files", async (
   assert.equal(await findings(server.data), 0);
   await server.close();
   const { DatabaseSync } = await import("node:sqlite");
-  const database = new DatabaseSync(join(server.data, "log.db"));
+  const database = new DatabaseSync(join(server.data, "log.db"), { timeout: 10_000 });
   database.exec("UPDATE entry SET entry = (SELECT entry FROM entry WHERE idx = 3) WHERE idx = 4");
   database.close();
   const audit = auditData({ data: server.data });

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
-import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { chmod, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import { type ErrorCode, encodeUtf8, equalBytes, isAttestryError, verifySignature } from "@attestry/core";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import {
   createFileSigner,
   createKeyFile,
@@ -17,18 +17,12 @@ import {
   threadKey,
 } from "./file-signer.ts";
 
-async function temporaryFolder(t: TestContext): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "attestry-keys-"));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  return folder;
-}
-
 const refused = (code: ErrorCode) => (error: unknown) => isAttestryError(error) && error.code === code;
 
 for (const algorithm of ["ES256", "ES384", "EdDSA", "ML-DSA-44"] as const) {
   for (const passphrase of [undefined, "schlüssel 🔑"]) {
     test(`an ${algorithm} key ${passphrase ? "with" : "without"} a passphrase is written for its owner alone and signs`, async (t) => {
-      const path = join(await temporaryFolder(t), "keys", "a.pem");
+      const path = join(temporaryFolder(t), "keys", "a.pem");
       const publicKey = await createKeyFile(path, { algorithm, passphrase });
       assert.equal((await stat(path)).mode & 0o777, 0o600);
       const text = await readFile(path, "utf8");
@@ -48,7 +42,7 @@ for (const algorithm of ["ES256", "ES384", "EdDSA", "ML-DSA-44"] as const) {
 }
 
 test("openssl opens our encrypted keys", { skip: noOpenssl }, async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   await createKeyFile(path, { passphrase: "secret" });
   const found = execFileSync("openssl", ["pkey", "-in", path, "-passin", "pass:secret", "-pubout"], {
     encoding: "utf8",
@@ -57,7 +51,7 @@ test("openssl opens our encrypted keys", { skip: noOpenssl }, async (t) => {
 });
 
 test("a wrong and a missing passphrase are refused", async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   await createKeyFile(path, { passphrase: "secret" });
   await assert.rejects(createFileSigner(path), refused("USAGE_PASSPHRASE"));
   await assert.rejects(createFileSigner(path, { passphrase: "Secret" }), refused("USAGE_PASSPHRASE"));
@@ -69,13 +63,13 @@ test("a wrong and a missing passphrase are refused", async (t) => {
 });
 
 test("an empty passphrase is refused", async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   await assert.rejects(createKeyFile(path, { passphrase: "" }), refused("USAGE_PASSPHRASE"));
   await assert.rejects(stat(path));
 });
 
 test("a key is never overwritten, and no temporary file remains", async (t) => {
-  const folder = await temporaryFolder(t);
+  const folder = temporaryFolder(t);
   const path = join(folder, "a.pem");
   const first = await createKeyFile(path);
   await assert.rejects(createKeyFile(path), refused("CONFLICT_EXISTS"));
@@ -84,7 +78,7 @@ test("a key is never overwritten, and no temporary file remains", async (t) => {
 });
 
 test("of two simultaneous attempts to create a key one succeeds", async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   const results = await Promise.allSettled([createKeyFile(path), createKeyFile(path)]);
   assert.deepEqual(results.map(({ status }) => status).sort(), ["fulfilled", "rejected"]);
 });
@@ -92,7 +86,7 @@ test("of two simultaneous attempts to create a key one succeeds", async (t) => {
 test("a key that others can read or change is refused, as ssh does", {
   skip: process.platform === "win32",
 }, async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   await createKeyFile(path);
   for (const mode of [0o640, 0o604, 0o620, 0o610]) {
     await chmod(path, mode);
@@ -101,7 +95,7 @@ test("a key that others can read or change is refused, as ssh does", {
 });
 
 test("keys of other types and files without a key are refused", async (t) => {
-  const folder = await temporaryFolder(t);
+  const folder = temporaryFolder(t);
   const others = [
     generateKeyPairSync("ec", { namedCurve: "P-521" }),
     generateKeyPairSync("ec", { namedCurve: "secp256k1" }),
@@ -130,7 +124,7 @@ test("keys of other types and files without a key are refused", async (t) => {
 });
 
 test("a missing file, a folder and a damaged key have their own errors", async (t) => {
-  const folder = await temporaryFolder(t);
+  const folder = temporaryFolder(t);
   await assert.rejects(createFileSigner(join(folder, "none.pem")), refused("NOT_FOUND"));
   await chmod(folder, 0o700);
   await assert.rejects(createFileSigner(folder), refused("USAGE_FILE"));
@@ -142,7 +136,7 @@ test("a missing file, a folder and a damaged key have their own errors", async (
 });
 
 test("SEC 1 keys and openssl's encrypted keys are imported", async (t) => {
-  const folder = await temporaryFolder(t);
+  const folder = temporaryFolder(t);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const sec1 = privateKey.export({ type: "sec1", format: "pem" }) as string;
   const a = await importKeyFile(join(folder, "a.pem"), sec1, { passphrase: "ours" });
@@ -159,7 +153,7 @@ test("SEC 1 keys and openssl's encrypted keys are imported", async (t) => {
 });
 
 test("a folder's keys are listed without their passphrase", async (t) => {
-  const folder = await temporaryFolder(t);
+  const folder = temporaryFolder(t);
   const a = await createKeyFile(join(folder, "a.pem"), { passphrase: "x" });
   const b = await createKeyFile(join(folder, "b.pem"), { algorithm: "EdDSA" });
   await writeFile(join(folder, "c.pem"), "not a key");
@@ -173,7 +167,7 @@ test("a folder's keys are listed without their passphrase", async (t) => {
 });
 
 test("a signer is opened if its file exists, and created otherwise", async (t) => {
-  const path = join(await temporaryFolder(t), "a.pem");
+  const path = join(temporaryFolder(t), "a.pem");
   const first = await openOrCreateSigner(path, { algorithm: "EdDSA", passphrase: "x" });
   const second = await openOrCreateSigner(path, { passphrase: "x" });
   assert.deepEqual(second.publicKey, first.publicKey);

@@ -107,7 +107,7 @@ test("a map is not built from an entry that was changed in the database", async 
   await notary.close();
   rmSync(join(data, "map.db"));
   {
-    using database = new DatabaseSync(join(data, "log.db"));
+    using database = new DatabaseSync(join(data, "log.db"), { timeout: 10_000 });
     const table = database.prepare("SELECT name FROM pragma_table_info('entry')").all();
     const [index, bytes] = table.map(({ name }) => `"${name}"`);
     database.exec(`UPDATE entry SET ${bytes} = (SELECT ${bytes} FROM entry WHERE ${index} = 0) WHERE ${index} = 1`);

@@ -67,7 +67,7 @@ test("neither an earlier nor a new key can replace an old event", async (t) => {
   renameSync(join(data, "keys/custody.pem"), stolen);
   const server = await startVaultServer(t, { data });
   await readOnce(server, id, "x");
-  const database = new DatabaseSync(join(data, "vault.db"));
+  const database = new DatabaseSync(join(data, "vault.db"), { timeout: 10_000 });
   t.after(() => database.close());
   const row = database.prepare("SELECT * FROM vault_custody WHERE sequence = 0").get() as Record<string, unknown>;
   const forged = encodeCustodyEvent({ ...parseCustodyEvent(row["event"] as Uint8Array), who: "somebody else" });

@@ -1,9 +1,8 @@
 /** A log for tests: small entries, real keys and signatures, and the checks that an audit takes from its caller. */
+
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { AttestryError, concatBytes, decodeUtf8, encodeHex, encodeUtf8, leafHash, sha256 } from "@attestry/core";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { type AuditSummary, auditLog } from "../../src/log/audit/audit.ts";
 import type { AuditOptions } from "../../src/log/audit/context.ts";
 import type { Finding } from "../../src/log/audit/finding.ts";
@@ -97,9 +96,4 @@ export async function collectAudit(
   }
 }
 
-/** An empty folder that is gone when the test ends. */
-export function temporaryFolder(t: { after(remove: () => void): void }): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-log-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+export { temporaryFolder };

@@ -1,11 +1,10 @@
 /** A vault for tests: a real notary and log, the embedded storages unless others are given, keys in memory. */
 
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AttestryError, sha256 } from "@attestry/core";
 import { pino } from "pino";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "../../src/access/notary-issuer.ts";
 import { createNotary } from "../../src/notary/create-notary.ts";
 import type { Notary } from "../../src/notary/notary.ts";
@@ -54,11 +53,7 @@ export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "
 
 type TestContext = { after(clean: () => void | Promise<void>): void };
 
-export function temporaryFolder(t: TestContext): string {
-  const folder = mkdtempSync(join(tmpdir(), "attestry-vault-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+export { temporaryFolder };
 
 /** The embedded storages in a folder. */
 export function localLocation(folder: string): VaultLocation {

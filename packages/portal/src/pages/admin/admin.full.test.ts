@@ -359,13 +359,13 @@ test("an audit run from the page passes, and names tampering with log and vault"
   const next = await page.getByText("The next scheduled audit starts on").locator("time").getAttribute("datetime");
   assert.ok(Date.parse(next ?? "") - Date.parse(first ?? "") > 80_000_000, "a day after the end of this one");
   await look(page, "admin-audit-holds");
-  const log = new DatabaseSync(join(server.data, "log.db"));
+  const log = new DatabaseSync(join(server.data, "log.db"), { timeout: 10_000 });
   log.exec("DELETE FROM seen WHERE idx = 0");
   log.close();
-  const vault = new DatabaseSync(join(server.data, "vault.db"));
+  const vault = new DatabaseSync(join(server.data, "vault.db"), { timeout: 10_000 });
   vault.exec("UPDATE vault_object SET record_class = 'other'");
   vault.close();
-  const issuers = new DatabaseSync(join(server.data, "issuers.db"));
+  const issuers = new DatabaseSync(join(server.data, "issuers.db"), { timeout: 10_000 });
   issuers.exec(
     "INSERT INTO issuers (id, kind, issuer, material, added_at) VALUES ('AAAA', 'root', 'https://fraud.example', x'00', 1)",
   );

@@ -277,7 +277,7 @@ test("a token that was not stored because of a crash is dropped at the next star
   const server = await startTestServer(t);
   const { id } = await makeToken(server, { name: "first", roles: ["reader"] });
   await server.close();
-  const database = new DatabaseSync(join(server.data, "access.db"));
+  const database = new DatabaseSync(join(server.data, "access.db"), { timeout: 10_000 });
   database.exec("UPDATE actions SET entry_index = NULL; DELETE FROM credentials");
   database.close();
   const again = await startTestServer(t, { data: server.data });
@@ -300,7 +300,7 @@ test("after a crash, only actions whose event is in the log are listed", async (
   const server = await startTestServer(t);
   await makeToken(server, { name: "first", roles: ["reader"] });
   await server.close();
-  const database = new DatabaseSync(join(server.data, "access.db"));
+  const database = new DatabaseSync(join(server.data, "access.db"), { timeout: 10_000 });
   database.exec("UPDATE actions SET entry_index = NULL");
   database.prepare("INSERT INTO actions (event) VALUES (?)").run(Uint8Array.of(0xa0));
   database.close();

@@ -102,7 +102,7 @@ test("after a failed audit the people on duty are alerted and no snapshot is rem
   noteAuditResult(data, false);
   assert.equal((await statusOf(server)).repairNeeded, undefined);
 
-  using log = new DatabaseSync(join(data, "log.db"));
+  using log = new DatabaseSync(join(data, "log.db"), { timeout: 10_000 });
   log.exec("CREATE TEMP TABLE kept AS SELECT * FROM seen WHERE idx = 0; DELETE FROM seen WHERE idx = 0");
   await audit(server);
   assert.match((await smtp.mail(2)).body, /An audit found inconsistencies: 1\. The first: /);

@@ -103,7 +103,7 @@ test("a failed or incomplete audit is logged as an error and shown in the metric
   assert.match(await registry.metrics(), /^attestry_audit_findings\{result="stopped"\} 0$/m);
   assert.ok(told.some(({ level, msg }) => level === 50 && msg === "the audit did not finish"));
   writeFileSync(join(data, "vault.json"), "{}");
-  const log = new DatabaseSync(join(data, "log.db"));
+  const log = new DatabaseSync(join(data, "log.db"), { timeout: 10_000 });
   log.exec("DELETE FROM seen WHERE idx = 0");
   log.close();
   pass(day);

@@ -142,7 +142,7 @@ test("the backups of one notary", async (t) => {
     await server.close();
     flipBit(join(data, "objects", changed.id.slice(0, 2), changed.id));
     rmSync(join(data, "objects", lost.id.slice(0, 2), lost.id));
-    using db = new DatabaseSync(join(data, "log.db"));
+    using db = new DatabaseSync(join(data, "log.db"), { timeout: 10_000 });
     db.exec("UPDATE entry SET entry = x'00' WHERE idx = 1");
     const { problems } = (await backUp({ data, location, keep: 1 })).snapshot;
     for (const part of [`${changed.id} is damaged`, `${lost.id} is missing`, "entries do not match"])

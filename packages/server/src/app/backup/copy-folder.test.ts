@@ -18,7 +18,7 @@ for (const [statement, nth, changesSetting, rows] of [
     const [data, copy] = [temporaryFolder(t), join(temporaryFolder(t), "copy")];
     using opened = new DisposableStack();
     const names = ["a.db", "b.db"];
-    const writers = names.map((name) => opened.use(new DatabaseSync(join(data, name))));
+    const writers = names.map((name) => opened.use(new DatabaseSync(join(data, name), { timeout: 10_000 })));
     for (const db of writers) db.exec("PRAGMA journal_mode = WAL; CREATE TABLE step (id)");
     writeFileSync(join(data, "vault.json"), "");
     const { exec } = DatabaseSync.prototype;

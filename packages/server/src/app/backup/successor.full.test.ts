@@ -116,6 +116,6 @@ test("a successor of an earlier version's snapshot is not migrated, so that vers
   const options = { location: join(home, "backup"), data: join(home, "new") };
   await backUp({ ...options, data });
   await restore({ ...options, successor: "log.example/2" });
-  using anchors = new DatabaseSync(join(options.data, "anchors.db"));
+  using anchors = new DatabaseSync(join(options.data, "anchors.db"), { timeout: 10_000 });
   assert.equal(anchors.prepare("PRAGMA user_version").get()?.["user_version"], 1);
 });

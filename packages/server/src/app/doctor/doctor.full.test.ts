@@ -29,7 +29,7 @@ test("the doctor names each thing that is wrong, and nothing else", async (t) =>
       JSON.stringify({ startedAt: endedAt, endedAt, by: "a", findings, named: [], limits: [] }),
     );
   const dropIndex = (): void => {
-    using database = new DatabaseSync(join(data, "vault.db"));
+    using database = new DatabaseSync(join(data, "vault.db"), { timeout: 10_000 });
     database.exec("DROP INDEX vault_object_by_state");
   };
   const blockSecurityLog = (): void => {

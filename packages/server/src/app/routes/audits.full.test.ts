@@ -67,10 +67,10 @@ test("tampering is reported with the messages of attestry audit", async (t) => {
   const server = await startVaultServer(t);
   const { id } = await server.store(content, { subject: "deed 4711" });
   await server.batch([await server.issuer.statement()]);
-  const vault = new DatabaseSync(join(server.data, "vault.db"));
+  const vault = new DatabaseSync(join(server.data, "vault.db"), { timeout: 10_000 });
   vault.exec("UPDATE vault_object SET record_class = 'other'");
   vault.close();
-  const log = new DatabaseSync(join(server.data, "log.db"));
+  const log = new DatabaseSync(join(server.data, "log.db"), { timeout: 10_000 });
   log.exec("DELETE FROM seen WHERE idx = 0");
   log.close();
   const object = join(server.data, "objects", id.slice(0, 2), id);

@@ -392,7 +392,7 @@ test("the OpenAPI document names every route, and its pages have no scripts or e
 
 test("a notary that cannot write its log is not ready, even before a statement fails", async (t) => {
   const server = await startTestServer(t);
-  const other = new DatabaseSync(join(server.data, "log.db"));
+  const other = new DatabaseSync(join(server.data, "log.db"), { timeout: 10_000 });
   t.after(() => other.close());
   const ask = (): Promise<Response> => server.fetch("/readyz");
   assert.equal((await ask()).status, 200);

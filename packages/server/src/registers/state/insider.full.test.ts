@@ -291,7 +291,7 @@ test("an upgrade does not legitimize an edit that was made before it", { skip },
   const data = join(folder, "notary");
   edit(data, "UPDATE records SET state = json_set(state, '$.entries', json('[]')) WHERE record = '4712'");
   {
-    using database = new DatabaseSync(join(data, "registers.db"));
+    using database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
     const stored = database.prepare("SELECT step FROM applications WHERE register = 'land' AND number = 7").get();
     const step = parseStep(stored?.["step"] as Uint8Array);
     const forged = encodeStep({ ...step, change: step.change.map((one) => ({ ...one, party: person().party })) });

@@ -75,7 +75,7 @@ test("the audit names what was edited, removed or added in registers.db", async 
   await clientOf(server).importRecords("land", { records: ["1", "2", "3"].map((number) => title(number)) });
   await server.close();
   const edit = async (sql: string, back: string): Promise<string[]> => {
-    const database = new DatabaseSync(join(data, "registers.db"));
+    const database = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
     database.exec(sql);
     const found = await auditOf(data);
     database.exec(back);

@@ -9,7 +9,7 @@ import { openRegisterStore } from "../store.ts";
 test("an application that was on its way to the ledger at the upgrade becomes submitted, and keeps its priority", async (t) => {
   const data = temporaryFolder(t);
   await (await openRegisterStore(filesIn(data), { version: 2 })).close();
-  const old = new DatabaseSync(join(data, "registers.db"));
+  const old = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
   const insert = old.prepare("INSERT INTO applications VALUES ('land', ?, '1', 0, x'00', '[]', ?, ?)");
   const sentence = "The ledger has not taken the step yet.";
   insert.run(1, "waiting", sentence);

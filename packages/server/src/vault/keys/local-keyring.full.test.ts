@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
-import fs, { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import fs, { chmod, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { encodeCbor, isAttestryError } from "@attestry/core";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { testKeyWrapper } from "../../../test-kit/vault/key-wrapper.contract.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { writePrivateFile } from "../../system/private-file.ts";
@@ -17,12 +17,6 @@ import { newLock, parseKeyring, sealKeyring, unlock } from "./keyring-file.ts";
 import { createKeyring, type Keyring, openKeyring } from "./local-keyring.ts";
 import { openOrCreatePassphrase } from "./passphrase-file.ts";
 
-async function temporaryFolder(t: { after(clean: () => Promise<void>): void }): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "attestry-keyring-"));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  return folder;
-}
-
 /** Writes a keyring with one key, at a fifth of the usual derivation cost to keep the tests fast. */
 async function writeKeyring(path: string, passphrase: string): Promise<void> {
   const lock = { ...newLock(), cost: { N: 16_384, r: 8, p: 1 } };
@@ -31,13 +25,13 @@ async function writeKeyring(path: string, passphrase: string): Promise<void> {
 }
 
 async function newKeyring(t: TestContext): Promise<{ path: string; keyring: Keyring }> {
-  const path = join(await temporaryFolder(t), "vault.keyring");
+  const path = join(temporaryFolder(t), "vault.keyring");
   await writeKeyring(path, "secret");
   return { path, keyring: await openKeyring(path, "secret") };
 }
 
 testKeyWrapper("local keyring", async (t) => {
-  const path = join(await temporaryFolder(t), "keys", "vault.keyring");
+  const path = join(temporaryFolder(t), "keys", "vault.keyring");
   await writeKeyring(path, "schlüssel 🔑");
   return {
     open: () => openKeyring(path, "schlüssel 🔑"),
@@ -48,7 +42,7 @@ testKeyWrapper("local keyring", async (t) => {
 });
 
 test("a keyring's file is private and names its keys, and no temporary file remains", async (t) => {
-  const path = join(await temporaryFolder(t), "vault.keyring");
+  const path = join(temporaryFolder(t), "vault.keyring");
   const keyring = await createKeyring(path, "secret");
   await keyring.addKey();
   const text = await readFile(path, "utf8");
@@ -284,7 +278,7 @@ test("bytes that are not a wrapped key are reported as damage", () => {
 });
 
 test("a generated passphrase is created once, and is private", async (t) => {
-  const path = join(await temporaryFolder(t), "keys", "vault.passphrase");
+  const path = join(temporaryFolder(t), "keys", "vault.passphrase");
   const all = await Promise.all([openOrCreatePassphrase(path), openOrCreatePassphrase(path)]);
   assert.match(all[0], /^[\w-]{32}$/);
   assert.deepEqual(all, [all[0], await openOrCreatePassphrase(path)]);
@@ -297,7 +291,7 @@ test("a generated passphrase is created once, and is private", async (t) => {
 
 test("only a passphrase that the notary has just generated gets a lower scrypt cost", async (t) => {
   const costWith = async (given: string | undefined, inFile?: string): Promise<unknown> => {
-    const folder = dataFolder(await temporaryFolder(t));
+    const folder = dataFolder(temporaryFolder(t));
     if (inFile !== undefined) await writePrivateFile(folder.vaultPassphrase, inFile);
     await openLocalKeyring(folder, given);
     return parseKeyring(await readFile(folder.vaultKeyring, "utf8"), folder.vaultKeyring).lock.cost;

@@ -32,7 +32,7 @@ test("only the uploader labels an upload; a label is private, set once, and eras
   for (const path of globSync(join(server.data, "*.db{,-wal}")))
     assert.ok(!readFileSync(path).includes("Jane Roe"), path);
 
-  using db = new DatabaseSync(join(server.data, "vault.db"));
+  using db = new DatabaseSync(join(server.data, "vault.db"), { timeout: 10_000 });
   db.prepare("update vault_label set object_id = ? where part = 'preview'").run(unlabelled.id);
   await assert.rejects(reader.label(unlabelled.id), { code: "UNAVAILABLE_MISMATCH" });
 
