@@ -67,7 +67,7 @@ export const benchCounty: Bench = async ({ folder, quick }) => {
 
 const numberOf = (at: number): string => `T${String(at).padStart(6, "0")}`;
 
-/** A lot of 80 by 120 feet with eight corners, askew as streets are. */
+/** A lot of 80 by 120 feet with eight outline points, rotated against the grid as real streets are. */
 function featureOf(at: number): object {
   const corners = [[0, 0], [0.5, 0], [1, 0], [1, 0.5], [1, 1], [0.5, 1], [0, 1], [0, 0.5], [0, 0]] as const; // biome-ignore format: one line
   const ring = corners.map(([x, y]) => {

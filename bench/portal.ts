@@ -130,7 +130,7 @@ interface Alone {
   close(): Promise<void>;
 }
 
-/** The physical limit of the path: hash-wasm in a worker, fed from memory. */
+/** The upper limit for hashing in a browser: hash-wasm alone in a worker, fed from memory. */
 async function startAlone(browser: Browser): Promise<Alone> {
   const library = readFileSync(createRequire(import.meta.url).resolve("hash-wasm/dist/sha256.umd.min.js"));
   const script = `importScripts("/sha256.js");

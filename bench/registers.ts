@@ -229,7 +229,8 @@ async function benchEngine(
 
 /**
  * Submits all steps at once. Returns the notary's time only, without the parties' signing.
- * @param signers an official or a holder first: so many applications by strangers alone would not be listed
+ * @param signers an official or a holder must come first, since the notary lists only a limited number of applications
+ * that only strangers have signed
  */
 async function takeSteps(
   registers: Registers,

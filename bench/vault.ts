@@ -161,7 +161,7 @@ async function readRanges(
   return { segments, milliseconds };
 }
 
-/** MiB per second of one thread, in chunks that fit the cache; all three are measured this way. */
+/** MiB per second of one thread, in chunks that fit the cache. The cipher and the disk are measured the same way. */
 function hashRate(mebibytes: number): number {
   const hash = createHash("sha256");
   return rateOf(mebibytes, (block) => hash.update(block));

@@ -47,8 +47,8 @@ export interface Cutter {
 }
 
 /**
- * The most bytes in a timed segment: about one second of the fastest cameras. This keeps the span that an altered
- * segment affects short.
+ * The most bytes in a timed segment: about one second of the fastest cameras. With this limit, one altered segment
+ * casts doubt on only a short time span.
  */
 const longest = 4 * 1024 * 1024;
 const fingerprinted = 1024;

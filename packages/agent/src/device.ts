@@ -176,13 +176,18 @@ export function openDevice(options: DeviceOptions): Device {
     });
   }
 
-  /** Root hash of the previous recording, as last signed: an interrupted one may still be in the process of ending. */
+  /**
+   * The last signed root hash of the previous recording. If that recording was interrupted, it may not be closed yet.
+   */
   function previous(): Uint8Array | undefined {
     const signed = spool.list().findLast(({ statement }) => statement !== undefined)?.statement;
     return signed === undefined ? spool.previous() : parseStatement(signed).recording?.rootHash;
   }
 
-  /** A file that is recorded again replaces its first recording in the chain. */
+  /**
+   * The newest recording and its predecessor, so that a file that is recorded again takes its first recording's
+   * position in the chain.
+   */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
   const left: readonly Spooled[] = spool.list(); // recordings that earlier runs left open

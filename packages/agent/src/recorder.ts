@@ -102,7 +102,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
     prefix = running.copy();
     signing ??= signAll();
   };
-  /** A file of any length fits one recording: its segments get longer towards the end. */
+  /** The factor for the segment length. It grows for a long file, so that a file of any length fits one recording. */
   const scale = (): number => {
     if (options.writesContent) return 1;
     return maxMarks - frontier.size < fullAt ? Number.POSITIVE_INFINITY : 2 ** Math.floor(frontier.size / 10_000);
@@ -235,8 +235,8 @@ export function endOf(mark: Mark | undefined): { readonly offset: number; readon
 }
 
 /**
- * Returns false when the disk is full. A partial write is truncated at once, so that a power cut cannot leave it behind
- * the signed content.
+ * Returns false when the disk is full. A partial write is truncated at once, so that a power cut cannot leave unsigned
+ * bytes at the end of the file.
  */
 async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<boolean> {
   try {

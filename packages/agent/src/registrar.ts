@@ -133,7 +133,7 @@ export function createRegistrar(
       if (open.size === 0) return undefined;
       emptied = Promise.withResolvers();
       hurry.abort();
-      nudge.abort(); // it may be in the middle of a long wait
+      nudge.abort(); // ends the delay before the next retry, which may be long
       [nudge, failures] = [new AbortController(), 0];
       const enough = new AbortController();
       await Promise.race([emptied.promise, pause(patience, { signal: enough.signal })]);

@@ -35,7 +35,7 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   const start = "kind" in resumeFrom ? resumeFrom : (resumeFrom.marks[0] as StartMark);
   const after = statement === undefined ? undefined : parseStatement(statement).after;
   const { offset, from } = "kind" in resumeFrom ? endOf(undefined) : endOf(resumeFrom.marks.at(-1));
-  // What is left is less than one segment, or the rest of a file.
+  // The unsigned content is less than one segment of a stream, or the whole rest of an existing file.
   const segment = { unit: start.unit, size: start.unit === "bytes" ? 1024 * 1024 : 2000 };
   const recording = { id, path, subject, contentType };
   const makeRoom = async (): Promise<boolean> => false;

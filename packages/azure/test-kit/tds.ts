@@ -13,7 +13,7 @@ export interface Asked {
   readonly text: string;
   /** Names and types of the parameters, as `sp_executesql` has them; undefined for a batch. */
   readonly declared: string | undefined;
-  /** Ends the connection, as a server that dies. */
+  /** Ends the connection, as if the server had crashed. */
   hangUp(): void;
 }
 

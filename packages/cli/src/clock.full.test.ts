@@ -32,7 +32,7 @@ async function checkpointAhead(url: string): Promise<number> {
 }
 
 describe("a clock that is ahead", () => {
-  test("jumps while the notary runs: nothing is signed until it is right again", async (t) => {
+  test("after a jump while the notary runs, nothing is signed until the clock is right again", async (t) => {
     const home = temporaryHome(t);
     const notary = await startNotary(t, home, ["--no-ledger"], { ...ahead, CLOCK_LEAPS: "1" });
     assert.equal((await notarize(home, notary, "a.txt")).code, 0);

@@ -26,7 +26,7 @@ export interface RunningCommand {
 export const endMark = "\0end of the command\0";
 
 const idle: ChildProcess[] = [];
-/** Hosts that have loaded the server, which takes longest. */
+/** Hosts that have already loaded the server's code, which is the slowest to load. */
 const servers = new WeakSet<ChildProcess>();
 const mostIdle = 4;
 

@@ -30,7 +30,10 @@ function readExports(root: string): Interfaces {
   return Object.fromEntries(entries);
 }
 
-/** From the text, since types are gone at run time. The type checker sees to it that each name exists. */
+/**
+ * Reads the exported names from the source text, since types do not exist at run time. The type checker ensures that
+ * each name exists.
+ */
 export function exportsOf(file: string): string[] {
   const text = readFileSync(file, "utf8");
   const found = (pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, first = ""]) => first);

@@ -73,7 +73,8 @@ function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: Er
     const bytes = hasNativeCodecs
       ? Uint8Array.fromBase64(text, { alphabet })
       : Uint8Array.from(atob(toStandard(text, alphabet)), (byte) => byte.charCodeAt(0));
-    // Both decoders forgive white space, missing padding and stray bits. The length and the last group reveal them.
+    // Both decoders tolerate white space, missing padding and stray bits. Checking the length and re-encoding the last
+    // group detects all three.
     const whole = Math.floor(bytes.length / 3);
     const last = (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes.subarray(3 * whole));
     if (text.length === 4 * whole + last.length && text.endsWith(last)) return bytes;

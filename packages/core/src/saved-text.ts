@@ -29,7 +29,7 @@ export function isInCodePage(bytes: Uint8Array): boolean {
   return !isMarked && encodingOf(bytes) === "utf-8" && !isValid(bytes, "utf-8");
 }
 
-/** Without a mark, UTF-16 shows by the zero byte that every ASCII character has there. */
+/** Without a byte order mark, UTF-16 is recognized by the zero byte that each ASCII character has in that encoding. */
 function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== undefined && second !== 0)) return "utf-16be";

@@ -35,7 +35,7 @@ export interface CollateralOptions {
   readonly info?: Readonly<Record<string, unknown>>;
   /** Members of the quoting enclave's identity that replace the correct ones. */
   readonly identity?: Readonly<Record<string, unknown>>;
-  /** Whom the root's list names: the authority that certifies machines, or the TCB signing key. */
+  /** What the root's revocation list revokes: the authority that certifies machines, or the TCB signing key. */
   readonly rootRevokes?: "ca" | "tcb";
 }
 

@@ -137,7 +137,7 @@ function makeEvent(stage: Stage, move: Move, day: number): HistoryStep {
   // Closed titles are tried as well, now and then.
   const tried = [...stage.records.values()].filter(({ state }) => state === "open" || move.who[0] % 7 === 0);
   const record = tried[move.record % tried.length] as RecordState;
-  // Most useful for a merge: another title of the same people.
+  // Prefer another title with the same holders, which is the most useful for a merge.
   const other = tried.find((one) => one !== record && heldBy(one) === heldBy(record)) ?? tried.at(-1) ?? record;
   const possible = ideas(record, other, move, stage.position);
   const idea = possible[move.what % possible.length] as Idea;

@@ -42,7 +42,7 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   const shell = { folder: folder.path, server: `http://127.0.0.1:${front.port}`, program: options.program };
   enterFolder(shell);
   writeScripts(shell);
-  // Passkeys work at a name, not at an IP address.
+  // Passkeys need a host name; they do not work with an IP address.
   const url = `http://localhost:${front.port}`;
   if (!folder.isFilled) options.onFilling();
   // The server takes seconds to load, so the user first hears that the folder and the port are fine.

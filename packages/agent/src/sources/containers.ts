@@ -20,8 +20,8 @@ function containerOf(head: Uint8Array): Container | undefined {
 }
 
 /**
- * Whether its writer only appends, so that it can be signed while it grows. Other formats write their index or length
- * at the end.
+ * Whether files of this format are only appended to, so that they can be signed while they grow. Other formats write
+ * their index or length at the end.
  */
 export function isAppendOnly(head: Uint8Array): boolean {
   const container = containerOf(head);

@@ -10,8 +10,8 @@ const maxHeaderLength = 1024 * 1024;
 const fragmentBoxes = new Set(["moof", "styp", "sidx", "emsg", "prft"]);
 
 /**
- * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless they
- * arrive faster than they play
+ * @param isTimed use the fragments' timestamps, for an existing file. Otherwise the arrival time counts, unless the
+ * fragments arrive faster than they play
  * @param isApart whether tracks with separate fragments are signed separately, as channels
  * @param onTogether called once when that was requested but the tracks cannot be separated
  */
@@ -71,7 +71,7 @@ export async function* splitFragments(
           if (isApart) channel = channelOf(fragment, [...tracks.keys()]);
           if (channel === undefined && tracks.size > 1) tellTogether();
           const time = startOf(fragment, tracks);
-          first ??= time; // a camera's next file continues the same timestamps
+          first ??= time; // timestamps need not start at 0: they may continue from the camera's previous file
           const at = Math.max(last, (time ?? 0) - (first ?? 0));
           [duration, last] = [at - last || duration, at];
           end = at + (isTimed && channel === undefined ? 0 : lengthOf(fragment, tracks));

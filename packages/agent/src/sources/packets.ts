@@ -7,9 +7,12 @@ import { klv } from "./klv.ts";
 import { mavlink } from "./mavlink.ts";
 import type { PacketFormat } from "./packet-format.ts";
 
-/** Milliseconds. Limits time jumps, so that setting the clock does not result in a recording of fifty years. */
+/**
+ * The longest time jump between packets, in milliseconds. Without a limit, a logger whose clock is set during the
+ * flight could produce a recording of fifty years.
+ */
 const longestStep = 24 * 3600 * 1000;
-/** Milliseconds of packets that are yielded together. */
+/** Packets within this many milliseconds are yielded together. */
 const together = 100;
 
 /** Detects the format from the file's name or its first two packets. @param name of the file */

@@ -36,7 +36,7 @@ test("when moving a notary, the keys are transferred separately and only the new
   await notary.register(statements);
   assert.deepEqual([notary.verifierKeys, notary.status.head.size], [old.notary.verifierKeys, 2]);
 
-  await run([...backup, ...passphrase], { home }); // the old machine's timer was left on
+  await run([...backup, ...passphrase], { home }); // as if the old machine's scheduled backup were still enabled
   const stale = await run([...restore.with(-1, "stale"), ...passphrase], { home });
   assert.match(stale.stdout, /registers nothing/);
   await assert.rejects((await startCopy(t, { data: join(home, "stale") })).notary.register(statements), /was moved/);

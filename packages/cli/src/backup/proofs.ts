@@ -24,7 +24,7 @@ export function findProofs(given: readonly string[]): string[] {
   });
 }
 
-/** Each proof, then the revocations and replacements that it carries. A damaged file does not stop the others. */
+/** Yields each proof, then the revocations and replacements inside it. A damaged file is reported and skipped. */
 export function* readProofs(
   paths: readonly string[],
   onProblem: (path: string, error: AttestryError) => void,

@@ -88,7 +88,7 @@ interface Report {
   end(summary: DataAuditSummary, found: number): void;
 }
 
-/** One object, written as it is found: a badly damaged log has more findings than fit in memory. */
+/** Streams one JSON object, finding by finding: a badly damaged log has more findings than fit in memory. */
 function jsonReport(): Report {
   let separator = "";
   writeOut('{"findings":[');

@@ -126,7 +126,10 @@ async function enrolDevice(options: Options, code: string, output: Output): Prom
   return 0;
 }
 
-/** Revokes the token first: a device that can sign but not authenticate does no harm. */
+/**
+ * Revokes the token before the key: if the second step fails, the device can still sign but not authenticate, which
+ * does no harm.
+ */
 async function revokeDevice(options: Options, name: string, output: Output): Promise<ExitCode> {
   const { reason = "" } = options;
   const since = pastTime(options.since);

@@ -29,20 +29,20 @@ export function pdfReader(path: string): ReadPdf {
   };
 }
 
-/** Undefined for every other file. @throws USAGE_FILE */
+/** The original and the proof of a sealed PDF; undefined for any other file. @throws USAGE_FILE */
 export function readSealedPdf(path: string): ReturnType<typeof openSealedPdf> {
   const pdf = readPdf(path);
   return pdf && openSealedPdf(pdf);
 }
 
 /**
- * Puts a newer proof into a sealed PDF. False when the file is none.
+ * Puts a newer proof into a sealed PDF. Returns false if the file is not a sealed PDF.
  * @throws as `writeFileWhole`; VERIFY_DIGEST when the document is not the one that the proof is of
  */
 export function replaceSealedProof(path: string, proof: Uint8Array): boolean {
   const sealed = readSealedPdf(path);
   if (sealed === undefined) return false;
-  const mode = statSync(path).mode & 0o777; // a confidential document stays so
+  const mode = statSync(path).mode & 0o777; // keep the permissions: the document may be confidential
   writeFileWhole(realpathSync(path), sealPdf(sealed.original, proof), { durable: true, mode });
   return true;
 }

@@ -28,7 +28,7 @@ export function createSettling(quiet: number): Settling {
   };
 }
 
-/** Equal if the file was not changed in between. */
+/** The file's metadata as one string, which stays the same until the file is changed. */
 export function lookKey(look: FileStamp): string {
   return `${look.dev} ${look.ino} ${look.size} ${look.mtimeMs} ${look.ctimeMs}`;
 }

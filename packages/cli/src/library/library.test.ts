@@ -77,7 +77,8 @@ test("in a closed register, parties apply, read and approve with their keys alon
   await assert.rejects(readApplication("births", applied.application, { ...user, key: stranger }));
   await assert.rejects(readRecord("births", "B1", user), { code: "NOT_FOUND" });
   const shown = await readApplication("births", applied.application, { ...user, key: officer });
-  // The signature is for the step that was shown, whatever the number names now.
+  // The signature covers the step that the caller passes in, so it fails if the application with that number has
+  // another step.
   await assert.rejects(approveStep({ ...shown, step: declared.step }, { ...user, key: officer }));
   assert.equal((await approveStep(shown, { ...user, key: officer })).state, "registered");
   assert.equal((await readRecord("births", "B1", { ...user, key: mother })).version, 2);

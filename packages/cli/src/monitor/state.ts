@@ -38,7 +38,7 @@ export function writeState(path: string, saved: Saved): void {
   writeFileWhole(path, encodeUtf8(`${text}\n`), { durable: true });
 }
 
-/** A damaged checkpoint would look like a fork of the log. */
+/** Detects damage to the state file. Without the checksum, a damaged checkpoint would look like a fork of the log. */
 function checksumOf(saved: Saved): string {
   return encodeHex(sha256(encodeUtf8(JSON.stringify(saved))));
 }

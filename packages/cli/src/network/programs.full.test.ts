@@ -18,7 +18,7 @@ test("network up names the command that installs its program, and then uses that
   const up = async (): Promise<string> => (await run(["network", "up", "n"], options)).stderr;
   assert.match(await up(), /run attestry install besu/);
 
-  // Java has a checksum in the source, so a folder's own checksum does not count.
+  // Attestry has a built-in checksum for Java, so a checksum file beside the Java archive is ignored.
   const archive = (name: string, file: string, text: string): void => {
     mkdirSync(join(home, "content", file, ".."), { recursive: true });
     writeFileSync(join(home, "content", file), text, { mode: 0o755 });

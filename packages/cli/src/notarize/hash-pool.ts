@@ -56,7 +56,7 @@ export async function* hashFiles(
     for (let group = first; group.length > 0; group = await take(iterator, pool.groupSize())) {
       pending.push(pool.hash(group));
       if (pending.length < pool.appetite) continue;
-      await signing; // an error of the caller, not of the threads
+      await signing; // if `signing` rejects, throw its error instead of an error from the threads
       yield await wait(pending.shift() as Promise<readonly HashOutcome[]>);
     }
     await signing;
@@ -184,7 +184,7 @@ function createPool(onBytes: (count: number) => void, signing?: Promise<SigningC
       for (let i = 0; i < more; i++) startNext();
     },
     close() {
-      queue.length = 0; // otherwise a thread that finishes now would start again
+      queue.length = 0; // otherwise a thread that finishes now would take the next job
       return Promise.all(all.map((worker) => (idle.includes(worker) ? endThread(worker) : worker.terminate())));
     },
   };

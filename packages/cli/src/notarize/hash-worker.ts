@@ -50,7 +50,7 @@ export type WorkerMessage =
 type State = (file: FoundFile, digest: Uint8Array) => ReturnType<typeof stateFile>;
 
 const { states } = workerData as WorkerData;
-/** Loaded on demand, while the first files are read: it takes longer than the rest of the thread. */
+/** The signing code loads while the first files are read, since it takes longer to load than the rest of the thread. */
 const modules = states ? Promise.all([import("@attestry/server/keys"), import("./thumbprint.ts")]) : undefined;
 /** Hashing starts before the signing key has arrived. */
 const stating = Promise.withResolvers<State | undefined>();

@@ -92,8 +92,8 @@ function readColumns(
 }
 
 /**
- * Finds the usual column names in the first line that has both, as spelt there. That line is the header; lines above it
- * are titles.
+ * Returns the names of the file column and the record number column, as spelt in the first line that has a usual name
+ * for both. That line is the header; lines above it are titles.
  */
 function namesIn(bytes: Uint8Array): string[] {
   for (const line of decodeSavedText(bytes.subarray(0, 65_536), "replace").split(/[\r\n]/)) {

@@ -168,7 +168,7 @@ test("statements are the same whether signed in threads or not", async (t) => {
   }
 });
 
-test("a connection that fails while threads wait for it ends them", async (t) => {
+test("threads that wait for the connection are ended when it fails", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-pipeline-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const path = join(folder, "file");

@@ -46,7 +46,7 @@ test("storing hundreds of small files does not increase the notary's memory", as
   assert.ok(grown < 150 * mebibyte, `the notary took ${Math.round(grown / mebibyte)} MiB more`);
 });
 
-test("hundreds of simultaneous uploads do not either", async (t) => {
+test("hundreds of simultaneous uploads keep the notary's memory within a bound", async (t) => {
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
   const token = readFileSync(join(notary.data, "admin.token"), "utf8").trim();

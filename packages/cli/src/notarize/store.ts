@@ -44,7 +44,9 @@ export interface StoreOptions extends Omit<NotarizeOptions, "connection"> {
 
 /** Concurrent uploads: small files wait for the server's disk, not for the network. */
 const filesAtOnce = 3;
-/** Seconds before each retry: longer than a server's start, and than the lock of a dead writer. */
+/**
+ * Seconds before each retry. Their sum exceeds both a server's start-up time and the lifetime of a dead writer's lock.
+ */
 const patience = [0.25, 0.75, 2, 4, 8, 15, 15, 15, 15] as const;
 
 /** As `notarizeFiles`: every file gets one result; resolves with the error that stopped the run early, if any. */

@@ -96,7 +96,8 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
   const isNew = (file: FoundFile, look: FileStamp): boolean => {
     const key = lookKey(look);
     looks.set(file.path, key);
-    // only at the first search: later, the proof of a file that is changing may be newer than the change
+    // Rely on the proof's time only for a file that has no result yet. Afterwards, a proof may have been signed after a
+    // change that it does not cover.
     if (!finished.has(file.path) && isProvenSince(proofPathFor(file, out), look)) finished.set(file.path, key);
     return finished.get(file.path) !== key;
   };

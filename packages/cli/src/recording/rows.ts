@@ -58,8 +58,8 @@ export function createRows(): Rows {
 }
 
 /**
- * The root hashes by which the next recording may name this one. After an interruption that can be the root after any
- * mark, since the next recording names whichever was signed last at its start.
+ * The root hashes by which the next recording may name this one. If this one was interrupted, the root after any of its
+ * marks is possible, since the next recording names the last root that was signed before it started.
  */
 function rootsOf({ marks }: Recording): readonly string[] {
   const frontier = createFrontier();

@@ -72,7 +72,8 @@ async function run(context: Context, options: Options, register: string, record?
   }
   const seconds = wholeNumber(options.every, "--every", 1, 86_400);
   const which = record === undefined ? {} : { record };
-  // A mistyped number is refused. A party may follow an application whose record does not exist yet.
+  // Read the record to catch a mistyped number, but not with --key: a party may follow an application whose record does
+  // not exist yet.
   if (record !== undefined && options.key === undefined) await client.record(register, record);
   let last = printNews(await client.news(register, which), output);
   if (options.once === true) return 0;

@@ -150,7 +150,7 @@ function printWarnings(warnings: readonly ImportWarning[], output: Output): void
 const maxShown = 50;
 
 function print({ imported, unchanged, refused }: Outcome, isDry: boolean, output: Output): void {
-  // One cause must not crowd out the others.
+  // Show at most ten rows for each cause, so that a frequent cause does not hide the others.
   const causes = Map.groupBy(refused, ({ why }) => why.replace(/"[^"]*"|\S*\d\S*/g, ""));
   const shown = [...causes.values()].flatMap((rows) => rows.slice(0, 10)).slice(0, maxShown);
   for (const { row, number, why } of shown.sort((a, b) => a.row - b.row))

@@ -38,7 +38,10 @@ export async function readerWithKey(options: ReadingOptions, output: Output): Pr
   return options.key === undefined ? reader(options) : readerWithPass(options, output);
 }
 
-/** For commands that go on to sign. A public register needs no pass, so there the key is opened only for the signature. */
+/**
+ * For commands that read and then sign. A public register needs no pass, so there the key is opened only for the
+ * signature.
+ */
 export async function readerForSigner(
   register: string,
   options: ReadingOptions,
@@ -48,7 +51,10 @@ export async function readerForSigner(
   return (await isPublic(client, register)) ? client : readerWithPass(options, output);
 }
 
-/** An application that the user goes on to sign, and the client that may see it. Some are shown to their parties alone. */
+/**
+ * Reads an application that the user is about to sign, with a client that may see it. Some applications are shown only
+ * to their parties.
+ */
 export async function readApplication(
   register: string,
   number: number,

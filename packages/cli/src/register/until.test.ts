@@ -4,7 +4,7 @@ import { endOfEntry, endOfOrder } from "./until.ts";
 
 const seconds = (iso: string): number => Date.parse(iso) / 1000;
 
-test("an order lasts through its last day, an entry until the day begins; a time is taken as it is", () => {
+test("with a date alone, an order ends at the end of that day and an entry at its start; a time is exact", () => {
   assert.equal(endOfOrder("2030-12-31"), seconds("2030-12-31T23:59:59Z"));
   assert.equal(endOfEntry("2030-12-31"), seconds("2030-12-31T00:00:00Z"));
   for (const end of [endOfOrder, endOfEntry])

@@ -23,7 +23,7 @@ export function reloadOnHangUp<Server extends { replaceTls(tls: Tls): void }>(
     logger.warn(tls === undefined ? "there is no TLS certificate to reload" : "the TLS certificate was reloaded");
   };
   process.on("SIGHUP", () => {
-    // Windows sends it only when the console is closed.
+    // Windows sends SIGHUP only when the console is closed.
     if (process.platform === "win32" || terminals.some((descriptor) => !isatty(descriptor)))
       return interrupt("SIGTERM");
     reload().catch(({ message }: Error) =>

@@ -1,6 +1,6 @@
 /** Sends requests through the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY name, with Node's own support. */
 
-/** Only this machine can reach these: itself, and its cloud's identity service. */
+/** Hosts that bypass the proxy, since it cannot reach them: this machine, and its cloud's identity service. */
 const direct = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]", "::1", "169.254.169.254"];
 
 /**

@@ -64,7 +64,7 @@ export function goneReport(proof: string): FileReport {
   return reportOf("not_found", "fail", summary, proof);
 }
 
-/** The folder may have the proofs of more files than were verified. */
+/** An undecided report for a proof without a file: the folder may also hold proofs of files that were not named. */
 function openReport(proof: string): FileReport {
   const summary = `${proof} belongs to none of these files. Either its file is missing, or it is in a folder that was not named.`;
   return reportOf("incomplete", "unknown", summary, proof);

@@ -21,7 +21,7 @@ export function withOwnProof(report: FileReport, file: string, proof: string, di
   return { ...report, summary: `${report.summary} Get its proof: attestry find ${quoted(file)} --save FILE` };
 }
 
-/** Searches the earlier proofs that were saved beside that one. */
+/** Searches the saved earlier proofs (PROOF.1, PROOF.2, …) for one of this content. */
 function findOwnProof(proof: string, digest: Uint8Array): string | undefined {
   for (let number = 1; existsSync(`${proof}.${number}`); number++) {
     if (isOf(`${proof}.${number}`, digest)) return `${proof}.${number}`;

@@ -37,7 +37,10 @@ export async function withSameName(
   return { ...report, summary: [report.summary, ...notes].join(" ") };
 }
 
-/** `doubt` says why nothing may have been found although an entry exists. There is none if no notary was to be asked. */
+/**
+ * Searches the notary for an entry. `doubt` says why the search may have missed one; it is undefined if the user wanted
+ * no notary to be asked.
+ */
 async function search(
   reached: Reached | undefined,
   query: { readonly subject: string; readonly issuer: string },

@@ -64,7 +64,7 @@ function reader(file: FileHandle): Content["read"] {
     const bytes = new Uint8Array(to - from);
     for (let at = 0; at < bytes.length; ) {
       const { bytesRead } = await file.read(bytes, at, bytes.length - at, from + at);
-      if (bytesRead === 0) break; // it was cut short meanwhile: zeros are not what was signed
+      if (bytesRead === 0) break; // truncated meanwhile: the rest stays zero, and fails the comparison
       at += bytesRead;
     }
     return bytes;

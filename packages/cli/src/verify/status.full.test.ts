@@ -54,7 +54,7 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
   rmSync(join(home, "state.json.map")); // as after an upgrade from a version without the map
   assert.deepEqual((await monitor()).map, first.map);
 
-  // The root of an empty map hides the revocation.
+  // Register a false root, that of an empty map, which would hide the revocation.
   const { notary } = server;
   await notary.issuers.addKey(notary.receiptKey);
   const { size, rootHash, time } = notary.status.head;

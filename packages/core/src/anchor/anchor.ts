@@ -16,8 +16,8 @@ type Kind = LedgerKind<AnchoredCheckpoint, TrustedLedger>;
 const kinds: Readonly<Record<TrustedLedger["kind"] | "corda-2", Kind>> = { corda, "corda-2": corda, evm, fabric };
 
 /**
- * The kind of an anchor that this version does not know and a later one may check; it does not make a proof invalid.
- * Undefined for all others.
+ * Returns the anchor's kind if this version does not know it; otherwise undefined. A later version may be able to check
+ * such an anchor, so it does not make a proof invalid.
  * @throws MALFORMED_ANCHOR
  */
 export function laterAnchorKind(bytes: Uint8Array): string | undefined {

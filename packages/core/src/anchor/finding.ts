@@ -2,7 +2,10 @@
 
 /** What a good anchor shows. */
 export interface Finding<Ledger> {
-  /** The block's time, whole seconds since 1970: the checkpoint existed by then, as far as `finality` goes. */
+  /**
+   * The block's time, whole seconds since 1970: the checkpoint existed by then, provided that the block is on the chain
+   * (see `finality`).
+   */
   readonly time: number;
   readonly blockNumber: number;
   /** As the chain's own nodes give it: 32 bytes. */

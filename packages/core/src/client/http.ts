@@ -174,7 +174,8 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   if (problem !== undefined)
     return new AttestryError(problem.code, problem.detail, { data: { ...problem.data, ...data } });
   if (status === 404) {
-    if (isProblem && bytes.length === 0) return new AttestryError("NOT_FOUND", undefined, { data }); // to HEAD
+    // an answer to HEAD has no body
+    if (isProblem && bytes.length === 0) return new AttestryError("NOT_FOUND", undefined, { data });
     const message =
       "No notary answers at this address, or a proxy in front of it does not forward this path. Check the address.";
     return new AttestryError("UNAVAILABLE_SERVER", message, { data });

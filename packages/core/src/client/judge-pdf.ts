@@ -89,7 +89,10 @@ function hashRevisions(pdf: Uint8Array): Beginning[] {
   return revisionLengths(pdf).map((length) => ({ length, digest: sha256(pdf.subarray(0, length)) }));
 }
 
-/** A renewal covers the original. If the file changed since it was read, the empty hash fits no renewal. */
+/**
+ * Hashes only the original part of a sealed PDF, which is what a renewal covers. If the file changed since it was read,
+ * gives an empty hash, which matches no renewal.
+ */
 function rehashOriginal(read: ReadPdf, { length, digest }: Beginning): VerifyOptions["rehash"] {
   return async (hash) => {
     const { hashFunctions } = await import("../renewal/index.ts");

@@ -50,7 +50,7 @@ export function createKeyring(fetch: () => Promise<ShownKeys>, check?: (status: 
     return asked;
   }
 
-  /** Shared by the answers that are read at the same time. */
+  /** Fetches the keys again. Calls within `pause` of the last fetch share its result. */
   function renew(origin: string): Promise<ShownKeys> {
     if (renewal !== undefined && performance.now() - renewal.at < pause) return renewal.shown;
     const shown = fetchChecked(origin);

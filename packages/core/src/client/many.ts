@@ -15,11 +15,11 @@ import { getJson, type NotaryClientOptions } from "./notary-client.ts";
 export interface EntryState {
   readonly index: number;
   readonly leafHash: string;
-  /** Whether a later statement, by anybody, may be about it. Its proof file has them. */
+  /** Whether a later statement, by anybody, may be about the entry. Such statements are in the entry's proof file. */
   readonly hasLater: boolean;
 }
 
-/** The most entries in one request. Its address stays below the 2 kB that some proxies allow. */
+/** The most entries in one request, so that the URL stays below the 2 kB that some proxies allow. */
 export const maxEntryStates = 128;
 
 const requestsAtOnce = 16;
@@ -68,7 +68,7 @@ function gatherStates(send: Send): (index: number) => Promise<EntryState | undef
   };
 }
 
-/** None when the notary does not answer this question, as an older version does not. */
+/** Returns an empty list if the request fails, as it does with an older notary that lacks this route. */
 async function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
   try {
     const path = `/v1/entry-states?indexes=${indexes.join(",")}`;

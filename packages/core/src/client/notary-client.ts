@@ -136,13 +136,14 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
     },
     compareCheckpoint: compare,
     async register(statements) {
-      await keyring.keys(); // nothing is registered without them
+      await keyring.keys(); // fetch the log's keys first: receipts cannot be checked without them
       const quoted = shown;
       const body = encodeCbor([...statements]);
       const answer = await send({ path: "/v1/entries", method: "POST", body, contentType: "application/cbor" });
       const registrations = await keyring.read((keys) => readAnswer(answer, statements, keys, quoted));
       if (quoted !== undefined && registrations.some((one) => isSecondAt(one, quoted))) {
-        await compare(quoted.note).catch(() => {}); // it may have lost entries without knowing; an older version has no such route
+        // Tell the notary, which may not know that it lost entries. An older version has no such route.
+        await compare(quoted.note).catch(() => {});
         throw new AttestryError("UNAVAILABLE_LOG");
       }
       return registrations;

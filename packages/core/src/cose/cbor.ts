@@ -12,7 +12,10 @@ export * from "./cbor-value.ts";
 export * from "./cbor-writer.ts";
 
 const maxDepth = 16;
-/** An item of one byte takes two hundred in memory. The largest thing that is sent, a batch's answer, has 90,000 items. */
+/**
+ * Limits memory, since a one-byte item takes 200 bytes once decoded. The largest real message, the answer to a batch,
+ * has 90,000 items.
+ */
 const maxItems = 131_072;
 /** Arrays up to this length are allocated at once: most are short, and a long length may be false. */
 const plainLength = 16;
@@ -26,8 +29,8 @@ export interface DecodeOptions {
    */
   readonly keyOrder?: "sorted" | "any";
   /**
-   * `any` accepts numbers in longer forms than need be, and arrays and maps that end with a mark instead of having a length (RFC 8949
-   * §3.2.2), for what others write. Default `shortest` (§4.2.1).
+   * `any` accepts numbers in longer forms than necessary, and indefinite-length arrays and maps (RFC 8949 §3.2.2), for
+   * data from other programs. Default `shortest` (§4.2.1).
    */
   readonly lengths?: "shortest" | "any";
   /** Accepts floats, for headers that others signed. Default false. */
@@ -182,7 +185,10 @@ class Decoder {
     return isEnd;
   }
 
-  /** Whether the key that starts at `a` comes before the one at `b`. They differ, and no key's encoding begins another's. */
+  /**
+   * Whether the key that starts at `a` comes before the one at `b`. The loop ends, because the keys differ and no key's
+   * encoding is a prefix of another's.
+   */
   isBefore(a: number, b: number): boolean {
     let at = 0;
     while (this.bytes[a + at] === this.bytes[b + at]) at++;

@@ -1,4 +1,7 @@
-/** Short ASCII texts, such as the keys of maps, recur endlessly. Finding one again is much faster than decoding and hashing it. */
+/**
+ * A cache of short ASCII texts, such as map keys, which recur often. A look-up is much faster than decoding and hashing
+ * the text again.
+ */
 
 const longest = 16;
 const recent: string[] = new Array<string>(1024).fill("");

@@ -17,7 +17,7 @@ function verifyEd25519(publicKey: Uint8Array, data: Uint8Array, signature: Uint8
   const { Point } = ed25519;
   const r = signature.subarray(0, 32);
   const s = bytesToNumberLE(signature.subarray(32));
-  if (s >= Point.Fn.ORDER) return false; // or S + L would be a second signature
+  if (s >= Point.Fn.ORDER) return false; // otherwise S + L would be a second valid signature
   const k = Point.Fn.create(bytesToNumberLE(sha512(concatBytes(r, publicKey, data))));
   const kA = Point.fromBytes(publicKey).multiplyUnsafe(k);
   return equalBytes(Point.BASE.multiplyUnsafe(s).subtract(kA).toBytes(), r);

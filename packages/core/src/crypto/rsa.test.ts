@@ -25,7 +25,7 @@ function signAs(algorithm: RsaAlgorithm, bytes: Uint8Array, saltLength = 32): Ui
   return Uint8Array.from(sign("sha256", bytes, { key: privateKey, padding, saltLength }));
 }
 
-test("all providers accept OpenSSL's RSA signatures, and nothing near them", async () => {
+test("all providers accept OpenSSL's RSA signatures, and refuse slightly wrong ones", async () => {
   for (const algorithm of algorithms) {
     const key = publicKey(algorithm, modulus);
     const good = signAs(algorithm, data);

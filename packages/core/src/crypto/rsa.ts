@@ -13,7 +13,7 @@ type Sha256 = (data: Uint8Array) => Uint8Array;
 /** @param signature as long as the modulus */
 export function verifyRsa(key: PublicKey, data: Uint8Array, signature: Uint8Array, sha256: Sha256): boolean {
   const [modulus, signed] = [key.bytes, signature].map((bytes) => BigInt(`0x${encodeHex(bytes)}`)) as [bigint, bigint];
-  if (signed >= modulus) return false; // §5.2.2: or s + n would be a second signature
+  if (signed >= modulus) return false; // §5.2.2: otherwise s + n would be a second valid signature
   let power = signed;
   for (let squarings = 0; squarings < 16; squarings++) power = (power * power) % modulus;
   const encoded = decodeHex(((power * signed) % modulus).toString(16).padStart(2 * key.bytes.length, "0"));

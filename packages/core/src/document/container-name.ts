@@ -1,9 +1,9 @@
-/** Apart from `container.ts`, which is loaded only for such a file. */
+/** Recognizes mails and ZIP archives by name. Separate from `container.ts`, which is loaded only for such files. */
 
 /** The most bytes of a mail or archive that is looked into, and of all its files together: 256 MiB. */
 export const maxContainerLength: number = 256 * 1024 * 1024;
 
-/** By its name: an office document is a ZIP archive too, and its parts are no records. */
+/** Decides by name, not by content: an office document is a ZIP archive too, but its parts are not records. */
 export function isContainerName(name: string): boolean {
   return /\.(zip|eml)$/i.test(name);
 }

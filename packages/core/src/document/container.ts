@@ -7,7 +7,10 @@ import { containerRefusal, parseZip, type ZipEntry } from "./zip.ts";
 export type { ContainerRefusal } from "./zip.ts";
 
 export interface Contained {
-  /** Its path below the outermost container: `scans.zip/deed.pdf`. It is the sender's text, and no safe file name. */
+  /**
+   * Its path below the outermost container: `scans.zip/deed.pdf`. The sender chose it, so it is not safe as a file
+   * name.
+   */
   readonly name: string;
   /** Undefined when only its proof is there. */
   readonly bytes: Uint8Array | undefined;
@@ -27,7 +30,7 @@ export function listContents(name: string, bytes: Uint8Array): Promise<Contained
   return open(name, bytes, 1, { files: 1000, bytes: maxContainerLength });
 }
 
-/** @param left what may still be unpacked, at all depths together */
+/** @param left the remaining budget of files and bytes to unpack, shared by all nesting levels */
 async function open(
   name: string,
   bytes: Uint8Array,
@@ -72,7 +75,7 @@ async function parseMail(bytes: Uint8Array): Promise<ZipEntry[]> {
   return attachments
     .filter((one) => !isInText(one))
     .map(({ filename, mimeType, content }, at) => {
-      const data = new Uint8Array(content as ArrayBuffer); // text only with another `attachmentEncoding`
+      const data = new Uint8Array(content as ArrayBuffer); // never a string with the default `attachmentEncoding`
       const name = filename || `attachment ${at + 1}`;
       const isUnnamedMail = mimeType === "message/rfc822" && !/\.eml$/i.test(name);
       return { name: isUnnamedMail ? `${name}.eml` : name, length: data.length, read: async () => data };

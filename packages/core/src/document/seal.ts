@@ -7,9 +7,9 @@ import { beginsLikePdf, findBackwards, textAt } from "./search.ts";
 import { parseTrailer, type Trailer } from "./trailer.ts";
 import { encodeUpdate, type ParsedUpdate, parseUpdate, sealKeyword } from "./update.ts";
 
-/** The largest PDF that is sealed: 500 MiB. It is held in memory, there and wherever it is verified. */
+/** The largest PDF that is sealed: 500 MiB. The whole file is held in memory, both to seal and to verify it. */
 const maxPdfLength = 500 * 1024 * 1024;
-/** The same with room for the largest proof. */
+/** The largest sealed PDF: `maxPdfLength` plus room for the largest proof. */
 export const maxSealedPdfLength: number = 512 * 1024 * 1024;
 
 /** Why a file is not sealed: `data.reason` of the error. */

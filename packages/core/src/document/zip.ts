@@ -58,7 +58,7 @@ export function parseZip(zip: Uint8Array): ZipEntry[] {
     if (length > 0 || !entry.name.endsWith("/")) entries.push(entry);
     at += 46 + name.length + u16(at + 30) + u16(at + 32);
   }
-  if (at !== end) throw containerRefusal("damaged"); // or the directory has files beyond its count
+  if (at !== end) throw containerRefusal("damaged"); // the directory's length does not match its count of files
   if (new Set(entries.map(({ name }) => name)).size < entries.length) throw containerRefusal("damaged");
   return entries;
 }

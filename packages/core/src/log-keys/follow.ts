@@ -73,7 +73,7 @@ export function namesKeys(log: TrustedLog, { verifierKeys, receiptKey }: Generat
   );
 }
 
-/** The trusted keys with that generation's limits, where those are stricter. */
+/** Applies a generation's `lastSize` and `stolenSince` to the trusted log, where they are stricter than its own. */
 export function withEnd(log: TrustedLog, { lastSize, stolenSince }: Partial<Generation> = {}): TrustedLog {
   const since = stolenSince === undefined ? undefined : Date.parse(stolenSince) / 1000;
   return {

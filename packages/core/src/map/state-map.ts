@@ -116,7 +116,7 @@ interface Top {
   readonly isUsed: Uint8Array;
 }
 
-/** Undefined without leaves. */
+/** The node's hash; undefined if its subtree has no leaves. */
 function nodeOf({ hashes, isUsed }: Top, node: number): Uint8Array | undefined {
   return isUsed[node] ? hashes.subarray(node * keyLength, (node + 1) * keyLength) : undefined;
 }

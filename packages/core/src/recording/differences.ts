@@ -132,7 +132,7 @@ function runsOf(numbers: readonly number[]): [number, number][] {
 
 /** The longest increasing subsequence of distinct numbers (patience sorting). */
 function longestRise(numbers: readonly number[]): number[] {
-  const ends: number[] = []; // ends[n]: the position of the smallest number that a rise of n + 1 can end with
+  const ends: number[] = []; // ends[n]: position of the smallest number that ends a subsequence of length n + 1
   const before: number[] = [];
   for (const [at, one] of numbers.entries()) {
     let [low, high] = [0, ends.length];

@@ -104,7 +104,10 @@ export function recordingFromCbor(value: CborValue | undefined, head: RecordingH
   return recording;
 }
 
-/** One start, first; an end, if any, last; and each mark where the one before it ends. */
+/**
+ * Checks that the only start mark is first, that an end mark is last, and that each mark begins where the previous one
+ * ends.
+ */
 function checkOrder(size: number, marks: readonly PlacedMark[]): void {
   let position = 0;
   for (const [at, { index, mark }] of marks.entries()) {
@@ -142,7 +145,7 @@ function walk(
   const kept = indexes.filter((index) => chosen.has(index));
   const others: Uint8Array[] = [];
   let [next, used] = [0, 0];
-  // A subtree is hashed from left to right, so that the next mark and the next hash are always the ones that are needed.
+  // Subtrees are hashed from left to right, so marks and given hashes are consumed in their stored order.
   const hash = (start: number, end: number, isStoodFor: boolean): Uint8Array => {
     const holds = hasBetween(kept, start, end);
     const value = ((): Uint8Array => {

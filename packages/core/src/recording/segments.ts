@@ -141,8 +141,8 @@ export async function isAt(segment: SegmentMark, at: number, content: Content, e
 type Search = (from: number, next: number, effort: WorkBudget) => Promise<{ at: number; segment: number } | undefined>;
 
 /**
- * Finds the first position from `from` on at which any segment begins. If several match, takes the first from `next`
- * on.
+ * Finds the first position from `from` on at which any segment begins. If several segments match there, prefers the
+ * first whose number is at least `next`.
  */
 function createSearch(segments: readonly SegmentMark[], content: Content): Search {
   const trackers = ([64, 1024] as const).flatMap((window) => {

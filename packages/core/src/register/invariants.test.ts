@@ -14,7 +14,7 @@ import type { RegisterEngine } from "./port.ts";
 import { charges, type Party, type RecordState } from "./record.ts";
 import { landRules } from "./rules/land.ts";
 
-/** Signatures are the concern of other tests, and would take most of the time here. */
+/** An engine that does not check signatures. Other tests cover them, and they would take most of the time here. */
 const trusting: RegisterEngine = {
   name: "embedded",
   async decide({ approvals, orders = [], ...question }) {
@@ -28,7 +28,9 @@ const engines: readonly RegisterEngine[] = [trusting];
 
 const grounds = JSON.parse(landRules) as { steps: Record<string, { ground?: string }> };
 
-/** The share as a number of parts of one; the shares of these histories have small denominators. */
+/**
+ * The person's share as a floating-point number, which is precise enough for the small denominators in these histories.
+ */
 function partOf(record: RecordState, name: string): number {
   return record.holders
     .filter(({ party }) => nameOf(party) === name)

@@ -5,7 +5,7 @@
 import { fieldDigest } from "./field.ts";
 import { type Hash, type Party, partyByName } from "./record.ts";
 
-/** The field name used when hashing a name into a party id. */
+/** Marks a value as the name of a party without a key, so that `hashOfValue` gives that party's id. */
 export const partyField = "(party)";
 
 /** The field with the name of a party that has a key. */

@@ -26,7 +26,7 @@ export function findStops(signing: Signing): Missing[] {
   );
 }
 
-/** The reservation of somebody else that keeps this step waiting. */
+/** Another party's reservation that makes this step wait, if there is one. */
 export function findReservation(signing: Signing): Entry | undefined {
   if (signing.rule.urgent) return undefined;
   return reservations(signing).find((entry) => !isFor(signing, entry));
@@ -44,13 +44,15 @@ function reservations({ rules, outcome }: Signing): Entry[] {
   return entries.filter(({ kind }) => rules.entries[kind]?.reserves !== undefined);
 }
 
-/** An application that came first and is still open, unless a reservation puts this one before it. */
+/**
+ * An earlier application that is still open and delays this step. A reservation can give this step priority over it.
+ */
 export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | undefined {
   const { rules, step, rule, outcome } = signing;
   if (rule.urgent) return undefined;
   const reserved = reservations(signing).filter((entry) => isFor(signing, entry));
   const position = Math.min(step.at.number, ...reserved.map(arrivalOf));
-  // An earlier application does not delay the step that ends the entry which blocks that application.
+  // If this step ends an entry that blocks an earlier application, it does not wait for that application.
   const isFreed = ({ name }: Step): boolean =>
     outcome.ended.some(({ kind }) => {
       const { stops = [] } = rules.entries[kind] ?? {};

@@ -53,7 +53,7 @@ export interface Rules {
 export interface EntryRule {
   /** It has a rank, and is paid in that order. */
   readonly ranked: boolean;
-  /** It is a duty of the holders: they must agree to a new one. */
+  /** The entry imposes a duty on the holders, so they must approve a new entry of this kind. */
   readonly burdens: boolean;
   /** Steps that the entry blocks; "all" for every step. */
   readonly stops: readonly string[] | "all";
@@ -65,7 +65,10 @@ export interface EntryRule {
   readonly reserves: number | undefined;
 }
 
-/** Words of `needs` that the engine works out from the change; all others are offices, and kinds of entries whose party must approve. */
+/**
+ * Words in `needs` that stand for parties which the engine derives from the change. Any other word names an office, or
+ * a kind of entry whose party must approve.
+ */
 export const partyWords = ["losers", "owner", "taker", "holder", "applicant", "order"] as const;
 
 /** Checks on the change beyond those that hold for every step. */

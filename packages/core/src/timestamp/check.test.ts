@@ -313,8 +313,9 @@ test("certificates come in any order, with or without the root, and with other p
   const newRoot = await issue({ subject: "CN=New", ca: {} });
   const cross = await issue({ subject: "CN=Between", keys: between.keys, by: newRoot, ca: {} });
   const certificates = [leaf.der, between.der, cross.der, root.der, newRoot.der];
+  // openssl is not asked, since it tries only one path.
   for (const trusted of [root, newRoot])
-    await accepts({ authority: leaf, certificates }, { roots: [trusted.der], askOpenssl: false }); // openssl tries one way
+    await accepts({ authority: leaf, certificates }, { roots: [trusted.der], askOpenssl: false });
 });
 
 test("a certificate with no chain to a root is refused, even if it is not needed", async () => {

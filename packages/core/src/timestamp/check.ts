@@ -46,7 +46,8 @@ export interface TimeStamp {
  *
  * A changed byte is refused wherever a signature covers it, or a check needs it. Authorities differ in the rest, which may be written
  * in any way: the version, lengths, the name of RSA with the digest or without (RFC 3370 §3.2), unsigned attributes, revocation lists.
- * @throws MALFORMED_TIME_STAMP, VERIFY_TIME_STAMP with a `TimeStampFault`, MALFORMED_CERTIFICATE if a root is none
+ * @throws MALFORMED_TIME_STAMP, VERIFY_TIME_STAMP with a `TimeStampFault`, MALFORMED_CERTIFICATE if a root is not a
+ * certificate
  */
 export async function checkTimeStamp(options: CheckTimeStampOptions): Promise<TimeStamp> {
   const roots = options.roots.map(parseCertificate);

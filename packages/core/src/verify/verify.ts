@@ -63,7 +63,7 @@ export async function verifyRecordStatus(options: RecordStatusOptions): Promise<
   return { verdict, summary: check.detail, checks: [check], ...(currentAsOf !== undefined && { currentAsOf }) };
 }
 
-/** The first line that applies gives the verdict. */
+/** The conditions are tested in order, and the first that applies gives the verdict. */
 function verdictOf(
   checks: readonly Check[],
   later: readonly LaterStatement[],

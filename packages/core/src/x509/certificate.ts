@@ -18,7 +18,7 @@ export interface Certificate extends Extensions {
   /** Seconds since the epoch; valid from `notBefore` to `notAfter`, both included. */
   readonly notBefore: number;
   readonly notAfter: number;
-  /** `undefined` if the key is not of an algorithm that signs statements, such as RSA. */
+  /** `undefined` if the key cannot sign statements, such as a P-521 key or a short RSA key. */
   readonly publicKey: PublicKey | undefined;
   readonly subjectKey: SubjectKey;
   /** The parts that a check compares or verifies byte for byte, as DER. */

@@ -49,7 +49,7 @@ export interface CertificateFields {
   /** Whole seconds of Unix time, both included. */
   readonly notBefore: number;
   readonly notAfter: number;
-  /** Makes it an authority's. `pathLength` is how many authorities may be below; default: any number. */
+  /** Makes it a CA certificate. `pathLength` is how many authorities may be below; default: any number. */
   readonly authority?: { readonly pathLength?: number };
   readonly usage?: readonly ("digitalSignature" | "keyCertSign" | "cRLSign")[];
   readonly purposes?: readonly ("serverAuth" | "clientAuth" | "timeStamping")[];

@@ -60,7 +60,10 @@ function parsePublicKey(algorithm: PublicKey["algorithm"], bytes: Uint8Array): P
   }
 }
 
-/** Other RSA keys may still sign certificates and time stamps. */
+/**
+ * The RSA key if it may sign statements; otherwise undefined. Other RSA keys may still sign certificates and time
+ * stamps.
+ */
 function statementRsaKey(bytes: Uint8Array): PublicKey | undefined {
   const { modulus, exponent } = rsaNumbers(bytes);
   const unsigned = modulus.subarray(1);

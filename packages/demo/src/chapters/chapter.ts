@@ -1,4 +1,4 @@
-/** A chapter of the tour, as the server sees it. Its other half, with the words, is in `page/chapters/`. */
+/** The server's part of a chapter of the tour. The browser's part, with the texts, is in `page/chapters/`. */
 import { AttestryError } from "@attestry/core";
 import type { Input } from "../stage/protocol.ts";
 import type { Line, Stage } from "../stage/stage.ts";

@@ -1,4 +1,4 @@
-/** Be the insider: edit the owner in the notary's own database, and see it refused, named and repaired. */
+/** Be the insider: edit the owner in the notary's own database, and see the edit refused, reported and repaired. */
 import { DatabaseSync } from "node:sqlite";
 import { eleanorsHouse } from "../county/land.ts";
 import { castMember } from "../county/people.ts";

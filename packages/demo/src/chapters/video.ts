@@ -1,4 +1,4 @@
-/** Cut four seconds out of a body camera's video, and see which. */
+/** Cut four seconds out of a body camera's video, and see the verdict name the missing seconds. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { readHeader } from "@attestry/core/camera";
 import { keyFile } from "../county/people.ts";

@@ -51,7 +51,7 @@ export async function fillLand(stage: Stage): Promise<void> {
   });
   if (refused.length > 0) throw new Error(`A parcel was refused: ${refused[0]?.why}`);
   const office: Office = { stage, client, rules: (await client.rules("land")).hash, registrar, bank, deeds: [] };
-  // Many at once share the log's batches and the disk's syncs.
+  // Many titles are handled concurrently, so that their steps share the log's batches and disk syncs.
   const queue = titles.entries();
   const clerks = Array.from({ length: 48 }, async () => {
     for (const [at, title] of queue)

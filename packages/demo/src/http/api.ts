@@ -47,7 +47,8 @@ export function createApi(stage: Stage, chapters: readonly Chapter[]): Api {
     for (const [name, type] of Object.entries(chapter.files ?? {}))
       routes.set(`GET ${name}`, async () => ({ type, body: await readFile(stage.path(name)).catch(noSuchThing) }));
   }
-  // One at a time: no answer sees half a step, and two clicks cannot stop and start the notary at once.
+  // Requests run one at a time, so that no answer shows a half-finished step, and two clicks cannot stop and start the
+  // notary at once.
   const lock = createLock();
   return {
     answer(name, input) {

@@ -8,7 +8,7 @@ import { type Fetch, type Fetched, unavailable } from "../reading.ts";
 
 /** Cache lifetime in milliseconds. */
 const freshFor = 12 * 3600 * 1000;
-/** Milliseconds: the start of a recording waits for it. */
+/** Milliseconds. Short, because the start of a recording waits for the download. */
 const timeout = 5000;
 const maxBytes = 1024 * 1024;
 /** Milliseconds until an unresponsive server is asked again, so that the next recording need not wait too. */

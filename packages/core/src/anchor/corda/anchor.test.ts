@@ -50,7 +50,7 @@ test("a quorum of the members is enough, and less is not", { skip }, async () =>
   await assert.rejects(check(proof, { members: ledger.members.with(1, stranger) }), { code: "VERIFY_ANCHOR_MEMBERS" });
 });
 
-test("each damage has its own code", { skip }, async () => {
+test("each kind of damage has its own code", { skip }, async () => {
   const flip = (bytes: Uint8Array, at = bytes.length - 1): Uint8Array => bytes.with(at, (bytes.at(at) ?? 0) ^ 1);
   const refuses = async (change: Partial<TornTransaction>, code: string): Promise<void> => {
     await assert.rejects(async () => {

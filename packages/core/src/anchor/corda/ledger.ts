@@ -8,7 +8,10 @@ export interface CordaParty {
   readonly key: Uint8Array;
 }
 
-/** Two entries with one notary are two generations of its members: an anchor must pass for one of them. */
+/**
+ * A trusted Corda network. Entries with the same notary service describe its members at different times, and an anchor
+ * must pass for one of those entries.
+ */
 export interface CordaLedger {
   readonly kind: "corda";
   /** A display name. */

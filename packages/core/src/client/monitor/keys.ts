@@ -14,7 +14,7 @@ interface Known {
   readonly policy?: Policy | undefined;
 }
 
-/** The keys to remember. @throws Alarm */
+/** Checks the keys that the notary shows, and returns those to store in the monitor's state. @throws Alarm */
 export function checkKeys(shown: LogKeys, { state, trust, policy }: Known, observed: Observed): LogKeys {
   const { origin } = shown;
   if (state !== undefined) checkChange(state, shown, trust);

@@ -51,7 +51,10 @@ export async function openSource(options: HttpOptions): Promise<Source> {
   };
 }
 
-/** @param expected the largest size that the log is known to have had; a smaller checkpoint is asked for again */
+/**
+ * @param expected the largest size that the log is known to have had. If the checkpoint is smaller, it is fetched once
+ * more after a pause
+ */
 export async function fetchHead(source: Source, expected = 0): Promise<SignedHead> {
   const { send, notary, status } = source;
   const bytes = await send({ path: "/log/checkpoint", limit: maxNoteLength, headers: { "cache-control": "no-cache" } });

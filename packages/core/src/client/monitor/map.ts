@@ -15,11 +15,11 @@ export interface MonitorMap {
   covered: { readonly size: number; readonly rootHash: Uint8Array };
   /** Whether it should be saved before more is added; the pass then ends. */
   readonly isFull: boolean;
-  /** Empties it. */
+  /** Empties the map. */
   reset(): void;
 }
 
-/** A map in memory, for one pass or for those of one process. */
+/** A map in memory only. It can serve several passes, but is lost when the process ends. */
 export function createMonitorMap(): MonitorMap {
   const empty = (): Pick<MonitorMap, "map" | "covered"> => ({
     map: createStateMap(),

@@ -101,7 +101,8 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   if (before !== undefined) {
     if (before.keys.origin !== status.origin) throw await explainOtherLog(source, before);
     const followed = followPin(before.keys, status);
-    if (followed.stolenSince !== undefined) yield { ...before, keys: followed }; // the thief must not be believed later
+    // save the theft, so that later passes refuse the stolen keys
+    if (followed.stolenSince !== undefined) yield { ...before, keys: followed };
   }
   const keys = checkKeys(status, options, observed);
   const saved = before === undefined ? await readStart(options.from, source) : headOf(before.checkpoint);
@@ -169,7 +170,7 @@ async function readStart(note: string | undefined, { status }: Source): Promise<
 function findingOf(error: unknown): MonitorFinding {
   if (error instanceof Alarm) return error.finding;
   if (error instanceof AttestryError && error.code === "USAGE" && error.data["status"] === undefined) throw error;
-  // Also for an answer of the wrong shape: a notary must not be able to end its monitor.
+  // Even an unexpected error from a malformed answer becomes a finding: a notary must not be able to crash its monitor.
   const message = error instanceof AttestryError ? error.message : `The notary's answer cannot be read (${error}).`;
   return { level: "unknown", kind: "unreachable", message };
 }

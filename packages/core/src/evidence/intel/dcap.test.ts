@@ -33,7 +33,7 @@ test("real quotes get the verdict that Intel's collateral of their time gives", 
   assert.equal(tdx.level, "UpToDate");
   assert.equal(tdx.code.length, 96);
   assert.deepEqual(Object.keys(tdx.registers ?? {}), ["rtmr0", "rtmr1", "rtmr2", "rtmr3"]);
-  // Version 5, of a machine whose firmware is below all that Intel ranks.
+  // A version 5 quote, despite its file name, from a machine whose firmware is below all of Intel's TCB levels.
   assert.equal(
     await codeOf(appraiseSample("tdx/outdated-quote-v4.bin", "tdx/outdated-collateral.json")),
     "VERIFY_EVIDENCE_LEVEL",

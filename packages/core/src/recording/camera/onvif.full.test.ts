@@ -17,7 +17,7 @@ const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(camera.der).toString("ba
 const key = KeyObject.from(camera.keys.privateKey as never);
 
 interface Mode {
-  /** Every how many groups there is a signature. */
+  /** The number of groups per signature. */
   readonly every?: number;
   readonly hasLists?: boolean;
 }

@@ -167,7 +167,10 @@ function findGroup(general: Message["general"], open: readonly Open[], effort: W
   return { found: [], missing: count, left: [...open] };
 }
 
-/** What a unit is for the signature; parameter sets and delimiters are not signed. H.264 table 7-1, H.265 table 7-1. */
+/**
+ * Classifies a unit for the signature check; parameter sets and delimiters are not signed. H.264 table 7-1, H.265 table
+ * 7-1.
+ */
 function kindOf(unit: Uint8Array, codec: Video["codec"]): "first" | "slice" | "message" | undefined {
   const [header = 0] = unit;
   const type = codec === "H.264" ? header & 31 : (header >> 1) & 63;

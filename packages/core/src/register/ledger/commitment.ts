@@ -52,7 +52,10 @@ export function checkCommitment(context: {
     refuse("VERSION", "The record's state on the ledger is not what was signed. Make the application again.");
 }
 
-/** A ledger imports an older register's records as the notary has them, before their first step on the ledger. */
+/**
+ * Whether the step imports a record from an older register. Such a step needs no commitment: the ledger adopts the
+ * record from the notary before its first step there.
+ */
 function isTakingOver({ from, needs }: StepRule): boolean {
   return from.includes("none") && needs.every((need) => need.join() === "keeper");
 }

@@ -15,7 +15,7 @@ type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
 /**
  * @param old undefined: the step opens the record
- * @param keeps as `LedgerChange.keeps`
+ * @param keepsApprovals as `LedgerChange.keeps`
  */
 export function nextVersion(old: Version | undefined, step: Hash, keepsApprovals: boolean): Version {
   const { version, made, steps } = old ?? { version: 0, made: nobody, steps: nobody };

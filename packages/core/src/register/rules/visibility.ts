@@ -46,7 +46,8 @@ export function defaultVisibility({
   steps,
 }: Pick<Rules, "register" | "officials" | "steps">): object {
   const inOffice = Object.fromEntries(Object.keys(officials).map((office) => [office, withoutValues]));
-  // A rule file with an added step that hides a link was never public, even if it has the name of a public register.
+  // If a step that hides a link was added to the rule file, the register is not public, even if it has the name of a
+  // shipped public one.
   const isAltered = register !== "births" && Object.values(steps).some(hidesLink);
   return (
     (isAltered ? undefined : shipped.get(register)) ?? { recordParties: withoutValues, offices: inOffice, ...staff }

@@ -14,7 +14,7 @@ import { digestNames, textOf } from "./manifest.ts";
 const code = "MALFORMED_EVIDENCE";
 /** Enough for 64 GB in blocks of 64 kB. */
 const mostBlocks = 1_000_000;
-/** Bytes of a `mdat` that belong to the hash of the whole file, however long its header is (§A.5.6). */
+/** How many of a `mdat`'s first bytes go into the hash of the whole file, however long its header is (§A.5.6). */
 export const mdatStart = 16;
 
 /**

@@ -15,7 +15,7 @@ import { type DigestName, digestOf } from "../../../timestamp/digest.ts";
 import { cborIn, malformed, type Superbox, superboxAt, superboxesIn } from "./jumbf.ts";
 
 export interface Manifest {
-  /** Whether it only extends an earlier manifest, which is bound to the content. */
+  /** Whether it is an update manifest: it only extends an earlier one, and only that one is bound to the content. */
   readonly isUpdate: boolean;
   /** CBOR: what is signed. */
   readonly claim: Uint8Array;
@@ -30,7 +30,7 @@ export interface Assertion {
   readonly label: string;
   /** Undefined when the hash is of an unknown kind. */
   readonly isAsSigned: boolean | undefined;
-  /** Absent when it is not there. */
+  /** Undefined if the manifest lacks the assertion, or its claim does not name it. */
   readonly box: Superbox | undefined;
   /** The default algorithm of its hashes. */
   readonly alg: string | undefined;
