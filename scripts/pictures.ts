@@ -26,7 +26,7 @@ const tests = [
 ].map((name) => join(root, `packages/portal/src/pages/${name}.full.test.ts`));
 const tour = join(root, "packages/cli/src/demo.full.test.ts");
 
-// Only a whole browser shows the preview of a PDF.
+// Only a full Chromium, not the headless shell, shows the preview of a PDF.
 const env = { ...process.env, CHROMIUM_PATH: chromiumPath() ?? "", ATTESTRY_TEST_SCREENSHOTS: "1" };
 const runner = join(root, "scripts/test/main.ts");
 const { status } = spawnSync(process.execPath, [runner, ...tests, tour], { env, stdio: "inherit" });

@@ -18,7 +18,7 @@ export function emptyProject(t: TestContext): string {
 /** Runs npm and returns its output. */
 export function npm(cwd: string, ...args: string[]): string {
   const shell = process.platform === "win32";
-  // What this repository's installation has just fetched is not asked for again, nor by the npm that this one starts.
+  // Installs prefer the cache, which this repository's installation has just filled. A nested npm inherits the setting.
   const env = { ...outsideNpm(), npm_config_prefer_offline: String(args[0] === "install") };
   return execFileSync("npm", [...args, "--no-audit", "--no-fund"], { cwd, shell, encoding: "utf8", env });
 }

@@ -30,7 +30,7 @@ function libraryEntries(): Record<string, string> {
   return Object.fromEntries(named.map(([name, path]) => [name.slice(2) || "index", join(core, String(path))]));
 }
 
-/** For machines whose Node is too old: the pinned one, in the locked version. */
+/** Writes what installs the pinned Node, in the lock file's version, on machines whose own Node is too old. */
 function writeRuntime(folder: string): void {
   mkdirSync(folder);
   const { optionalDependencies } = JSON.parse(readFileSync(join(cli, "package.json"), "utf8")) as {

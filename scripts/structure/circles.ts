@@ -3,8 +3,8 @@
  * in which imports run one way.
  *
  * - A subfolder counts as one part, with all the files in it and below it.
- * - Towards its own subfolders, each file of a folder is a part by itself. So drivers in subfolders may import their
- *   port from the parent, and another file of the parent may list the drivers; the port may not import a driver.
+ * - Each file directly in a folder is a part by itself, beside the subfolders. So drivers in subfolders may import
+ *   their port from the parent, and another file of the parent may list the drivers; the port may not import a driver.
  * - Entry points and barrels get no exemption. They are files like any other.
  */
 import type { Import } from "./imports.ts";

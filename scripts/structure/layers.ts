@@ -6,7 +6,7 @@ const layers = ["plumbing", "the log", "a feature", "the app"] as const;
 
 /**
  * Any other folder is a feature. A file directly in `src/` has no layer: it is an entry point or a small helper, and
- * `findUpwardImports` looks through it.
+ * `findUpwardImports` follows imports through it.
  */
 function layerOf(path: string): number | undefined {
   const [folder = "", ...rest] = path.split("/");

@@ -17,7 +17,7 @@ const { values: options, positionals: named } = parseArgs({
     "test-skip-pattern": { type: "string", multiple: true, default: [] },
     // Writes each file's result to a JSON file.
     report: { type: "string" },
-    // Leaves out the files that such a report shows as run in full depth, and counts their results.
+    // Takes an earlier `--report`: skips the files that it shows as run in full depth, and counts their results.
     after: { type: "string" },
     // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
     jobs: { type: "string", default: String(availableParallelism() + 2) },

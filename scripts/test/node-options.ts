@@ -1,7 +1,7 @@
 /** Node's options for the processes that run tests and the commands of tests. They make a short process cheaper. */
 import { join } from "node:path";
 
-/** Enough for a program that does not run from this repository's source. */
+/** V8's options alone, for a program that does not run from this repository's source. */
 export const engineOptions: readonly string[] = [
   // Most of these processes end before optimized code pays for its compilation, so only very hot code is optimized.
   "--invocation-count-for-maglev=2000",

@@ -8,7 +8,7 @@ import { runFile } from "./run-file.ts";
 
 const runs = pathToFileURL(join(import.meta.dirname, "../../packages/core/test-kit/runs.ts"));
 
-/** A case that meets the fault and would then wait for ever, and a case that passes. */
+/** The source of two cases: the first triggers the fault and would then wait for ever; the second passes. */
 const afterFault = (fault: string): string =>
   `test("a", async () => { await 0; setImmediate(() => { ${fault} }); await new Promise(() => {}) }); test("b", () => {})`;
 

@@ -36,5 +36,5 @@ await awaitLedger(server.url);
 await sellTitle({ url: server.url, token: readFileSync(join(data, "admin.token"), "utf8").trim() });
 // The chain's node is in the process group of its watchdog.
 process.kill(-Number(readFileSync(`${chainFile}.keeper`, "utf8")), "SIGKILL");
-writeFileSync(chainFile, chainWhenSent); // the sale must not depend on a periodic save that happened to follow
+writeFileSync(chainFile, chainWhenSent); // undoes any periodic save since, so the sale cannot depend on one
 process.kill(process.pid, "SIGKILL");

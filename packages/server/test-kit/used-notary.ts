@@ -10,7 +10,7 @@ import { person, startRegister } from "./register.ts";
 
 /** Two titles, two stored records, two anchors; the issuers and tokens "clerk" and "former", the latter revoked. */
 export async function usedNotary(t: TestContext): Promise<string> {
-  // backdated, since an audit waits for actions from the last few seconds.
+  // Backdated, since an audit waits for actions from the last few seconds.
   const clock = (): number => Date.now() - 30_000;
   const { server: first, ownTitle } = await startRegister(t, { clock });
   const { data, notary } = first;

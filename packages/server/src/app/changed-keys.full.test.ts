@@ -85,7 +85,7 @@ test("keys are requested at most once a minute, whatever a notary answers", asyn
   assert.equal(keysAsked(endpoint), 3);
 });
 
-test("refused new keys are not used, and the old ones stay valid", async (t) => {
+test("new keys that the client's check refuses are not used, and the old ones stay valid", async (t) => {
   const [old, now] = await servers(t, [origin, origin]);
   const met: string[] = [];
   const endpoint = endpointOf(old, ({ receiptKey }) => {

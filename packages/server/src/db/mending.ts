@@ -10,7 +10,7 @@ export interface Repaired {
 /** Gets each edited row before it is overwritten or deleted. */
 export type SaveEvidence = (table: string, row: object) => void | Promise<void>;
 
-/** Whether a row has these values, whatever else it has. */
+/** Whether a row has these values; its other columns are ignored. */
 export function hasValues(row: object, values: object): boolean {
   const plain = (value: unknown): unknown =>
     value instanceof Uint8Array ? `x'${Buffer.from(value).toString("hex")}'` : value;

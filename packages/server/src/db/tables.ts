@@ -1,4 +1,4 @@
-/** The one way from a storage to a feature's tables. */
+/** The only way to open a feature's tables on a storage. */
 import { join } from "node:path";
 import { openSharedTables } from "./shared/tables.ts";
 import type { OpenOptions, Schema, Tables } from "./sql/schema.ts";

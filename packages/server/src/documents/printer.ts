@@ -16,8 +16,8 @@ export type PrinterAnswer = { readonly pdf: Uint8Array } | { readonly code: Erro
 
 export interface Printer {
   /**
-   * @param stranger the network of a client who is not signed in. Strangers have places of their own in the queue, and
-   *   one network gets a quarter of them.
+   * @param stranger the network of a client who is not signed in. Such clients have a separate limit in the queue, and
+   *   one network may use a quarter of it.
    * @throws as `createCertificate` and `createExtract`; PUSHBACK when too many wait; UNAVAILABLE_STOPPING after `close`
    */
   print(order: PrintOrder, stranger?: string): Promise<Uint8Array>;

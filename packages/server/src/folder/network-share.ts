@@ -27,7 +27,7 @@ export function networkShareOf(folder: string): string | undefined {
   }
 }
 
-/** Only warns: a share that one machine alone uses does work. */
+/** Warns and does not refuse, since a share works if only one machine uses it. */
 export function warnOfNetworkShare(folder: string, logger: Pick<Logger, "warn"> | undefined): void {
   const kind = networkShareOf(folder);
   if (kind === undefined) return;

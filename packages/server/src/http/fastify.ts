@@ -88,7 +88,7 @@ function createFastify({ logger, trustProxy, tls, headersTimeout, requestTimeout
   };
   const common = {
     loggerInstance: logger ?? pino({ level: "silent" }),
-    childLoggerFactory: (parent: FastifyBaseLogger) => parent, // a log entry for each request costs more than it is worth
+    childLoggerFactory: (parent: FastifyBaseLogger) => parent, // a logger for each request costs more than it is worth
     logController: new LogController({ disableRequestLogging: true }), // `logRequest` writes its own line
     trustProxy: trustProxy ?? false,
     requestTimeout: timeouts.requestTimeout,

@@ -38,8 +38,8 @@ export function invalidRequest(refusals: readonly Refusal[], part: string): Erro
   const partName = partNames[part] ?? part;
   const refusal = refusals.at(-1);
   if (refusal === undefined) return new Error(`The ${partName} does not have the form that this route accepts.`);
-  // The error of a whole set of alternatives comes last; if one alternative fits except for a member, that one is
-  // reported.
+  // For a union of schemas, the union's own error comes last. If one alternative matches except for a member, the error
+  // about that member is reported instead.
   const inner = refusals.findLast(({ instancePath }) => instancePath.length > refusal.instancePath.length);
   return new Error(sentence(inner ?? refusal, partName));
 }

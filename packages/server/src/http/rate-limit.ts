@@ -12,7 +12,7 @@ export interface RateLimit {
 export interface RateLimiter {
   /**
    * Takes `cost` tokens from the client's bucket. A request that costs more than a full bucket empties it and is
-   * allowed, or it never could be.
+   * allowed, since otherwise it could never succeed.
    * @throws POLICY_RATE with `retryAfter` seconds
    */
   take(client: string, cost: number): void;

@@ -30,7 +30,7 @@ export interface SecurityLog {
   close(): void;
 }
 
-/** Refusals in a minute that get a line each; the others are counted. So strangers cannot fill the disk quickly. */
+/** The most refusals a minute that get a line each. The rest are only counted, so strangers cannot fill the disk. */
 const most = { ofClient: 60, inAll: 300 };
 
 /**
@@ -41,7 +41,7 @@ export function openSecurityLog(path: string, logger: Logger): SecurityLog {
   checkWritable(path);
   let failures = 0;
   let written = 0;
-  /** Refusals in this minute by client; undefined stands for those that came after the limit. */
+  /** This minute's refusals by client. The key `undefined` counts the clients that came after the overall limit. */
   const clients = new Map<string | undefined, { written: number; more: number }>();
 
   function append(event: SecurityEvent): void {

@@ -60,7 +60,7 @@ export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: C
     return undefined;
   }
 
-  /** A succession is registered before a notary serves, so it is read only once. */
+  /** The loss is read only once, since a successor's entry about it is registered before the notary starts to serve. */
   function loss(): Promise<Loss | undefined> {
     knownLoss ??= findLoss().catch((error: unknown) => {
       knownLoss = undefined;

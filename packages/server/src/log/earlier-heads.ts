@@ -1,6 +1,7 @@
 /**
- * Heads from before a key change, signed again by the current keys. So every proof that the notary serves holds without
- * the old keys, and those need not be kept. Cosignatures, anchors and time stamps are of the tree, and stay as they are.
+ * Heads from before a key change, signed again by the current keys. So every proof that the notary serves verifies
+ * without the old keys, which need not be kept. Cosignatures, anchors and time stamps cover the tree and not the log's
+ * signatures, so they stay as they are.
  */
 import {
   AttestryError,

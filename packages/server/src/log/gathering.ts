@@ -7,7 +7,7 @@
 const enoughRequests = 32;
 
 export interface Gathering {
-  /** Entries that are still being checked; requests in the queue wait for them too. */
+  /** Announces entries that are still being checked, so that the queued requests wait for them too. */
   expect<T>(coming: Promise<T>): Promise<T>;
   /** Called when a request starts to wait for the next batch. */
   add(): void;

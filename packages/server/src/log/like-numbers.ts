@@ -15,7 +15,10 @@ export function likeNumbers(typed: string): string[] {
   return [...new Set([...spellingsOf(typed), ...paddings(plain).flatMap(cases)])].slice(0, maxNumbers);
 }
 
-/** Pads the last group of digits, then all groups alike, then each of the three before the last. */
+/**
+ * Variants with leading zeros: in the last group of digits, then in all groups, then in each of the three groups before
+ * the last.
+ */
 function paddings(text: string): string[] {
   const [last, ...earlier] = [...text.matchAll(/\d+/g)].map(({ index }) => index).reverse();
   const pad = (position: number | undefined, width: number): string =>

@@ -79,7 +79,7 @@ export async function createLogWriter({
     return loaded;
   }
 
-  /** @param time of the head, if not simply the clock's */
+  /** @param time the head's time; default: the clock's */
   async function publish(entries: readonly AdmittedEntry[], time?: number): Promise<CurrentHead> {
     await options.checkClock?.();
     const before = await current();

@@ -1,4 +1,7 @@
-/** The search for people: a record number as they remember it, and a part of an issuer's name. It merges exact searches. */
+/**
+ * A forgiving search: it accepts variants of a record number, and a part of an issuer's name. It merges the results of
+ * several exact searches.
+ */
 import { custodyContentType, tidyText } from "@attestry/core";
 import { likeNumbers } from "./like-numbers.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "./search.ts";
@@ -42,7 +45,7 @@ export async function findLoosely(log: Searched, query: LooseQuery): Promise<Fou
   };
   for (const branch of branches) await advance(branch);
   for (let read = 0; ; read += step) {
-    // Entries may still be missing below the position of the branch that has advanced least.
+    // The results are complete only down to the position of the branch that has advanced least.
     const behind = open.sort((a, b) => a.below - b.below).pop();
     const certain = found.filter(({ index }) => index >= (behind?.below ?? 0)).sort((a, b) => b.index - a.index);
     const entries = certain.slice(0, query.limit);

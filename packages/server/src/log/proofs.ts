@@ -96,7 +96,7 @@ export function createProver(options: ProverOptions): Prover {
     return { protectedBytes: signer.receiptHeader(head), signature: head.receiptSignature, size: head.size };
   }
 
-  /** As `sharedBy`, with what a complete receipt needs. */
+  /** As `sharedBy`, plus the checkpoint and the log's keys, which a complete receipt needs. */
   function wholeOf(head: CurrentHead): Omit<ReceiptParts, "index" | "path"> {
     return { ...sharedBy(head), checkpoint: head.note, receiptKey: signer.receiptKey, verifierKeys };
   }

@@ -34,7 +34,7 @@ export async function readProvedTile(
   throw damaged(`An entry of bundle ${index}`);
 }
 
-/** The path from the tile's first hash to the root depends on all its other hashes. */
+/** One proof checks the whole tile, since the path from its first hash to the root depends on all its other hashes. */
 async function readHashes(
   { reader }: ProvedSource,
   level: number,

@@ -136,7 +136,9 @@ function tilesBeside(indexes: readonly number[], size: number): number[][] {
   return tiles;
 }
 
-/** For each level the hash of the leaves beyond its complete nodes: every proof of that size uses the one it needs. */
+/**
+ * For each level, the hash of the leaves to the right of its last complete node. All proofs of that size share them.
+ */
 function rightEdges(size: number, read: ReadNode): (Uint8Array | undefined)[] {
   const edges: (Uint8Array | undefined)[] = [undefined];
   for (let level = 0, complete = size; complete > 0; level++, complete = Math.floor(complete / 2)) {

@@ -79,7 +79,9 @@ export async function findEntries(
   return { entries, next: candidates.before > from ? candidates.before : undefined };
 }
 
-/** The search did not need the entry's look-up row, but its loss shows that somebody has written to the database. */
+/**
+ * Reports a missing look-up row. The search did not need it, but its loss shows that the database was tampered with.
+ */
 async function checkRow(store: LogStore, { index, statement }: FoundEntry, mismatches: Mismatches): Promise<void> {
   const range = { from: index, to: index + 1, limit: 1, order: "ascending" } as const;
   const rows = await store.lookUp(digestKey(statement.digest), range);

@@ -8,7 +8,7 @@ export interface CertificateIssuer {
   register(file: Uint8Array, about: { contentType: string; subject: string }): Promise<{ readonly index: number }>;
 }
 
-/** Each seal is an entry for ever: at most 600 an hour, for all accounts together. */
+/** Each seal adds a permanent entry to the log, so there are at most 600 an hour, for all accounts together. */
 const allowance: RateLimit = { perSecond: 1 / 6, burst: 600 };
 
 /** A notary that cannot register now, or has used up its allowance, still issues certificates: they are not sealed. */

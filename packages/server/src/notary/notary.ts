@@ -83,7 +83,7 @@ export interface NotaryStatus {
 export interface Notary
   extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates">,
     StatusProofs {
-  /** The log's ES256 key, where a ledger checks it. */
+  /** The log's ES256 key, for the signatures that a ledger checks. */
   readonly signForLedger: Signer;
   readonly origin: string;
   /** C2SP verifier keys of the checkpoints. */

@@ -215,7 +215,7 @@ export function createRegisters(
     return (await view(register, viewer).order(order, outcomes)) ?? fail(noOrder(register, order.number));
   }
 
-  /** The log names the record of each extract and credential. */
+  /** Refuses a record whose existence is confidential, since the public log names the record of each such document. */
   function issue<T>(register: string, number: string, viewer: Viewer, make: () => Promise<T>): Promise<Shown<T>> {
     return view(register, viewer).everything(async () => {
       const record = await reader.readRecord(register, number);
@@ -279,7 +279,7 @@ export function createRegisters(
       showOrder(register, viewer, await view(register, viewer).readOrder(number)),
     async endOrder(register, number, withdrawal) {
       const { reason, signed } = withdrawal;
-      // What is malformed is refused before the order is looked up.
+      // Malformed input is refused before the order is looked up.
       readApproval(signed);
       answerHash({ kind: "withdrawal", about: "0".repeat(64), reason });
       const order = await view(register, anybody).readOrder(number);

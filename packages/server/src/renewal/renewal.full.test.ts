@@ -137,7 +137,7 @@ test("each renewal must be covered by the next, in that order", async (t) => {
   assert.equal(await verdict(stamped, byAuthority, rule(6, both)), "incomplete");
 });
 
-test("stamps of an authority that became weak count only inside a renewal by another", async (t) => {
+test("time stamps of an authority that became weak count only if another authority has renewed them", async (t) => {
   const [weak, next] = [await authorityAt(t, 1), await authorityAt(t, 2)];
   const parsed = parseProofFile(plain);
   const receipt = parsed.receipts[0] as Receipt;
@@ -156,7 +156,7 @@ test("stamps of an authority that became weak count only inside a renewal by ano
   }
 });
 
-test("a revocation after the renewal counts; a theft of the log's keys after it does not", async () => {
+test("a renewed proof can still be revoked, but survives a later theft of the log's keys", async () => {
   const relation = { kind: "revokes", target: leafHash(parseStatement(statement).entry), reason: "wrong" } as const;
   const later = [await log.proof(log.append(await issuer.statement({ digest, relation })))];
   assert.equal(await verdict(withRenewal(await log.proof(0, { later }), renewalOf(once)), rule(3, first)), "revoked");

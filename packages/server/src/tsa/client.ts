@@ -10,7 +10,7 @@ import {
 } from "@attestry/core/timestamp";
 
 export interface RequestTimeStampOptions {
-  /** The authority's address, http or https: the token needs no protection. */
+  /** The authority's address, http or https. The token is signed, so it needs no TLS. */
   readonly url: string;
   readonly imprint: Imprint;
   /** The roots that the authority's certificate must lead to, DER. */

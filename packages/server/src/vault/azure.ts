@@ -93,7 +93,7 @@ export async function openAzureKeys({ vault, key }: KeyVaultConfig): Promise<Key
 
 async function loadDrivers(): Promise<AzureDrivers> {
   try {
-    // A variable, so that the type checker does not need the package.
+    // Resolved at run time, so that the type checker does not need the package.
     return (await import(import.meta.resolve("@attestry/azure"))) as AzureDrivers;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw cause;

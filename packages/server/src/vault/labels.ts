@@ -1,6 +1,6 @@
 /**
- * Labels tell objects apart in a list: the file's name and time, a recording's length and thumbnail. They are private
- * and prove nothing, so they are encrypted and never reach the log.
+ * Labels help people to recognize objects in a list: the file's name and time, a recording's length and thumbnail. They
+ * are private and prove nothing, so they are encrypted and never reach the log.
  */
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";

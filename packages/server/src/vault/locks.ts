@@ -28,7 +28,7 @@ export interface Writing {
   readonly session: Session;
   /** The lock's name, for data written under it. */
   readonly holder: string;
-  /** Renews the lock when it is time. @throws CONFLICT_LOCKED when it was lost */
+  /** Renews the lock if its renewal is due. @throws CONFLICT_LOCKED when it was lost */
   renewLock(): Promise<unknown> | undefined;
 }
 
@@ -38,7 +38,7 @@ export interface Locks {
   begin(row: UploadRow, dataKey: Uint8Array): void;
   /** Runs with the lock of the upload, for operations that encrypt nothing. The row is not checked. */
   lock<T>(id: string, run: (row: UploadRow) => Promise<T>): Promise<T>;
-  /** The same with the upload's session. @throws CONFLICT_UPLOAD when it is complete */
+  /** As `lock`, with the upload's session. @throws CONFLICT_UPLOAD when it is complete */
   write<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;
   /** Like `write`, but lets the waiting writers of this process go first, so that frequent queries cannot starve them. */
   query<T>(id: string, run: (writing: Writing) => Promise<T>): Promise<T>;

@@ -7,7 +7,7 @@ import { isObjectId } from "./objects/object-store.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
 import type { FoundObjects, Vault, VaultObject } from "./vault.ts";
 
-/** Far more than anybody stores the same content. */
+/** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxSame = 1000;
 const maxPage = 1000;
 

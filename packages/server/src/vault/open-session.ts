@@ -16,7 +16,7 @@ import { createWindow } from "./window.ts";
 export interface Opening {
   /** The lock's name, which is also the storage id of a copy. */
   readonly holder: string;
-  /** Renews the lock when it is time. @throws CONFLICT_LOCKED when it was lost */
+  /** Renews the lock if its renewal is due. @throws CONFLICT_LOCKED when it was lost */
   renewLock(): Promise<unknown> | undefined;
   /** Makes the copy the upload's content, durably. */
   saveCopy(copy: Pick<UploadRow, "storageId" | "header" | "tail">): Promise<void>;

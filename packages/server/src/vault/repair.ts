@@ -29,9 +29,9 @@ export interface VaultRepairParts {
   /** A restored backup, from which lost events and data keys are taken if the log vouches for them. */
   readonly older?: Storage | undefined;
   readonly issuer: NotaryIssuer;
-  /** Without them, data keys and labels are not checked. */
+  /** Without these keys, data keys and labels are not checked. */
   readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
-  /** Gets wrapped keys as their hashes, so that evidence does not outlive an erasure. */
+  /** Receives each wrapped key only as its hash, so that no copy of a key survives an erasure. */
   readonly saveEvidence: SaveEvidence;
 }
 

@@ -194,7 +194,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
   return toUpload(parts, row, 0);
 }
 
-/** The row first: leftover segments are cleaned up, but a leftover row would be resumed. */
+/** Removes the row first: leftover segments are cleaned up later, but a leftover row would be resumed. */
 async function remove({ catalogue, objects }: UploadParts, { id, storageId }: UploadRow): Promise<boolean> {
   if ((await catalogue.readEvents(id)).length > 0) return false; // it is about to become an object
   await catalogue.removeUpload(id);

@@ -25,7 +25,7 @@ import type { WitnessState } from "./state.ts";
 export interface LogMark {
   /** The size of the last checkpoint that was cosigned. */
   readonly size: number;
-  /** The `fingerprintOf` the stored keys; two while they change. */
+  /** The fingerprint (`fingerprintOf`) of the log's stored keys; during a key change, the old and the new one. */
   readonly keys: readonly string[];
 }
 
@@ -50,7 +50,7 @@ export const unmarked: LogMark = { size: 0, keys: [""] };
 
 export const fingerprintOf = (history: KeyHistory | undefined): string => (history ? keysFingerprint(history) : "");
 
-/** No cosignature's message starts like this. */
+/** The prefix is a domain separator: no cosignature's message starts with it. */
 const toBeSigned = (text: string): Uint8Array => encodeUtf8(`attestry witness mark\n${text}`);
 
 /** By origin. Undefined if there is none: earlier versions wrote none. @throws FATAL_CORRUPT */

@@ -142,7 +142,9 @@ export function listForbidden(
   return new Map(Object.entries(acts).map(([name, act]) => [name, () => act().then(Boolean, refused)]));
 }
 
-/** The log records each reading, so the notary's data changes. @returns what became of each stored record */
+/**
+ * Reads each stored record, and returns the results. This changes the notary's data, since the log records each read.
+ */
 export async function readContent({ vault }: Scene, server: RunningCopy): Promise<("right" | "refused" | "false")[]> {
   const results: ("right" | "refused" | "false")[] = [];
   for (const { id, content } of [vault.held, vault.free]) {

@@ -75,7 +75,7 @@ export interface Scene extends Place {
 
 export async function makeScene(t: TestContext, database: Place["database"]): Promise<Scene> {
   const data = temporaryFolder(t);
-  // backdated, since an audit waits for actions from the last few seconds.
+  // Backdated, since an audit waits for actions from the last few seconds.
   const time = Math.floor(Date.now() / 1000) - 60;
   const options = { clock: () => time * 1000, publicUrl: "http://localhost:1", alertNetworks: ["127.0.0.1"] };
   const where = { data, ...options, ...(database && { database: database.owner }) };

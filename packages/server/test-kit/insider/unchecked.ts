@@ -20,7 +20,10 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
 /** Whether the audit must report the edit. */
 export const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
 
-/** Nothing records that an imported holder's name is stored under their key too, so another name is deleted instead. */
+/**
+ * Keeps the edit "delete secrets" away from the name stored under the imported owner's key. The log does not record
+ * that this name exists, so its deletion could not be detected.
+ */
 export function sparingImportedKey({ registers }: Scene, edit: Edit): Edit {
   if (labelOf(edit) !== "delete secrets") return edit;
   const digest = Buffer.from(registers.owner.party, "hex");

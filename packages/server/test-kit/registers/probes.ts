@@ -181,7 +181,7 @@ export function withoutRandom(text: string): string {
     .replace(/[\w+/-]{32,}=*/g, (word) => (isRandom(word) ? "RANDOM" : word));
 }
 
-/** Base64 may lack digits, and may have "v1/" in it, but it does not begin like the path of an address. */
+/** Tells base64 from a URL path. Base64 may lack digits, and may contain "v1/", but it does not begin like a path. */
 const isRandom = (word: string): boolean => /[\dA-Z]/.test(word) && !/^[a-z]*\/(v1|registers)\//.test(word);
 
 function readable(step: string): string {

@@ -1,4 +1,4 @@
-/** Two notaries with the same past, which then differ only in secrets. */
+/** Two notaries that start with the same data, and then differ only in secrets. */
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { cpSync } from "node:fs";

@@ -62,8 +62,8 @@ export const publishedVectors: readonly PublishedVector[] = [
 ];
 
 /**
- * The id of the objects below. For them the key is 00 01 … 1f, the associated data this name, byte i of the plaintext
- * `patternByte(i)`.
+ * The id of the objects below, which is also their associated data. Their key is 00 01 … 1f, and byte i of their
+ * plaintext is `patternByte(i)`.
  */
 export const madeWithTinkId = "tvptcxmlrj2w4yg3ot66mbxhxm";
 

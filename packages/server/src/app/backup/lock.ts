@@ -1,4 +1,4 @@
-/** One process at a time in a folder. */
+/** Lets only one process at a time use a folder. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { lockFolder } from "../../db/sqlite/database.ts";
 

@@ -53,11 +53,11 @@ export interface RestoreResult {
   /** This member and the following ones are undefined after a run with `prepare`. */
   readonly missing?: Missing;
   readonly successor?: Successor | undefined;
-  /** Whether a notary will register from this copy. */
+  /** Whether a notary that starts on this copy will accept new statements. */
   readonly registers?: boolean;
 }
 
-/** The snapshots of a backup, the oldest first; only the number of a damaged one. @throws as `restore` */
+/** Yields a backup's snapshots, oldest first. For a damaged snapshot it yields only the number. @throws as `restore` */
 export async function* readSnapshots(where: BackupLocation): AsyncGenerator<Snapshot | number> {
   const repository = await openRepository(where, "read");
   const numbers = await listSnapshots(repository);

@@ -128,7 +128,7 @@ test("three processes share one log, and killing them in turn loses nothing", {
   skip: postgres.skip ?? false,
 }, async (t) => {
   const url = await (await postgres.server()).createDatabase();
-  // All are loaded first: otherwise the log would grow for as long as Node takes to start, and all of it be checked.
+  // All processes are loaded first. Otherwise the log would grow while Node starts, and take longer to check.
   const all = await Promise.all(Array.from({ length: 9 }, (_, at) => loadWriter(url, `writer-${at}`)));
   for (const writer of all) t.after(() => writer.process.kill("SIGKILL"));
   const start = (at: number): Writer => {

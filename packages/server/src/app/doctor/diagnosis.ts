@@ -37,7 +37,7 @@ export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subje
 export const daysUntil = (time: number): number => (time - Date.now() / 1000) / 86_400;
 
 /**
- * @param what starts a sentence
+ * @param what the thing that expires, as the start of a sentence
  * @param time seconds of Unix time
  */
 export function checkExpiry(what: string, time: number, cure: string): Result {

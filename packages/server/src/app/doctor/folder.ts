@@ -128,7 +128,7 @@ export const folderChecks: Checks<DataFolder> = {
   },
 
   repair(folder) {
-    const own = readReport(folder.lastAudit)?.endedAt; // that file is covered by the check above
+    const own = readReport(folder.lastAudit)?.endedAt; // the check above already reports that audit
     const alarms = readAlarms(folder).filter(({ part, time }) => part !== "audit" || time !== own);
     const more = alarms.length > 10 ? [fail(`And ${alarms.length - 10} more.`, "See attestry status.")] : [];
     return [...alarms.slice(0, 10).map((alarm) => fail(describeAlarm(alarm), cureOf(alarm))), ...more];

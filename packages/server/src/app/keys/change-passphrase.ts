@@ -18,13 +18,13 @@ export interface Passphrases {
 
 export interface ChangedPassphrase {
   readonly changed: readonly string[];
-  /** Users' own keys that have another passphrase, or none. */
+  /** The files that were not changed: users' own keys that have another passphrase, or none. */
   readonly left: readonly string[];
 }
 
 interface OpenedFile {
   readonly path: string;
-  /** Undefined for a file that stays as it is. */
+  /** Writes the file under the new passphrase. Undefined for a file that stays as it is. */
   readonly write: (() => Promise<void>) | undefined;
 }
 
@@ -32,8 +32,8 @@ interface OpenedFile {
 const serversKey = /^(log-|previous-log-|witness-|(custody|tsa|tsa-root)\.pem$)/;
 
 /**
- * Opens every file before it writes any. A file that has the next passphrase already is accepted, so the same call
- * finishes one that was interrupted.
+ * Opens every file before it writes any. A file that already has the new passphrase is accepted, so an interrupted
+ * change is finished by calling this again.
  * @throws USAGE_PASSPHRASE, CONFLICT_LOCKED, USAGE, USAGE_FILE, UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
 export async function changePassphrase(data: string, passphrases: Passphrases): Promise<ChangedPassphrase> {

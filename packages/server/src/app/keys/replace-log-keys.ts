@@ -39,9 +39,11 @@ export interface ReplaceLogKeysOptions extends Pick<OpenLogOptions, "database" |
 export interface ReplacedLogKeys extends KeyHistory {
   /** The index of the key change in the log. */
   readonly index: number;
-  /** After a planned change: the file of the old ES256 key, whose signature an anchors' contract asks for. */
+  /**
+   * After a planned change: the file of the old ES256 key, whose signature the ledger's contract of anchors asks for.
+   */
   readonly previousKey: string | undefined;
-  /** After a theft: the new path of a checkpoint that this copy lacks, and that no longer stops registration. */
+  /** After a theft: the new path of the saved checkpoint that stopped registration, if there was one. */
   readonly setAside: string | undefined;
 }
 
@@ -78,12 +80,15 @@ export async function replaceLogKeys(options: ReplaceLogKeysOptions): Promise<Re
   };
 }
 
-/** Undefined if no log's keys were replaced. Needs no passphrase. @throws as `readLogPublicKeys` */
+/**
+ * The log's key changes; undefined if its keys were never replaced. Needs no passphrase.
+ * @throws as `readLogPublicKeys`
+ */
 export async function readLogHistory(data: string): Promise<KeyHistory | undefined> {
   return keyHistoryOf((await readLogPublicKeys(dataFolder(data).keys)).changes ?? []);
 }
 
-/** @returns the index of its entry */
+/** @returns the index of the key change's entry */
 async function appendChange({ keys }: DataFolder, store: LogStore, options: ReplaceLogKeysOptions): Promise<number> {
   const from = await openLogKeys(keys, { passphrase: options.passphrase, create: false });
   const { changes = [] } = from;

@@ -53,7 +53,7 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
     throw new AttestryError("NOT_FOUND", "The notary's time stamp authority has no keys yet: it has made no stamp.");
   for (const name of ["tsa.pem", "tsa-root.pem"]) await rm(join(folder.keys, name), { force: true });
   const kept = join(folder.keys, `tsa-until-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.crt`);
-  await rename(certificates, kept); // last, so that the same call finishes one that was interrupted
+  await rename(certificates, kept); // last, so that an interrupted call can be repeated
   return kept;
 }
 

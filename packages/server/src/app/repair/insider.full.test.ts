@@ -171,7 +171,7 @@ function namesFor({ reads }: Trial, edit: Edit): string[] {
   return all.filter((one) => others.includes(one) || reads.get(one)?.includes(edit.table));
 }
 
-/** Notes false answers. @returns the questions whose answers are not as before */
+/** Asks the questions again, and adds each false answer to `faults`. Returns the questions whose answers changed. */
 async function askAgain(
   { right, faults }: Trial,
   server: RunningCopy,
@@ -240,7 +240,7 @@ async function checkNamed({ where }: Copy): Promise<void> {
   }
 }
 
-/** The edits that share one repair. No group has two edits of one table. */
+/** Splits the edits into groups that are each repaired in one run. No group has two edits of one table. */
 function groupsOf(edits: readonly Edit[]): Edit[][] {
   const groups: Edit[][] = [];
   for (const edit of shuffled(edits, seed)) {
@@ -276,7 +276,10 @@ async function repairTogether(trial: Trial, edits: readonly Edit[], backup: stri
   await server.close();
 }
 
-/** What no backup has is named, cannot be written off, and allows nothing that it forbade. */
+/**
+ * Deletes data that no backup has. The repair must name the loss and refuse to write it off, and whatever the lost data
+ * forbade must stay forbidden.
+ */
 async function loseForGood(trial: Trial): Promise<void> {
   const { t, scene, rows } = trial;
   const copy = await trial.copy();

@@ -1,4 +1,4 @@
-/** What all groups of routes get together. */
+/** The combined context of all groups of routes. */
 import type { StatusRouteContext } from "../../notary/routes/status.ts";
 import type { NoticeRouteContext } from "../../notices/routes.ts";
 import type { RegisterRouteContext } from "../../registers/routes/context.ts";

@@ -9,7 +9,7 @@ import { startWitness } from "../../witness/server.ts";
 test("requests of other clients", async (t) => {
   const server = await startVaultServer(t);
 
-  await t.test("tus: a POST to an upload is what X-HTTP-Method-Override says", async () => {
+  await t.test("tus: a POST to an upload is handled as the method that X-HTTP-Method-Override names", async () => {
     const path = await server.begin({ "upload-length": "10" });
     const as = (method: string) => ({ ...tus, "x-http-method-override": method });
     const headers = { ...as("PATCH"), "content-type": offsetType, "upload-offset": "0" };

@@ -124,7 +124,7 @@ test("a full queue answers 503, and accepted requests are answered", async (t) =
   assert.equal(refused?.headers.get("retry-after"), "1");
 });
 
-test("each client may register and read only so much", async (t) => {
+test("each client has rate limits for registering and for reading", async (t) => {
   const rateLimits = { register: { perSecond: 0.001, burst: 5 }, read: { perSecond: 0.001, burst: 3 } };
   const server = await startTestServer(t, { rateLimits, trustProxy: true });
   const from = (ip: string, init: RequestInit = {}): RequestInit => ({
@@ -209,7 +209,7 @@ test("the intake counts bytes in memory and refuses what exceeds the limit", () 
   intake.reserve(10);
 });
 
-test("an intake is empty after all requests, however they ended", async (t) => {
+test("the intake has no bytes reserved once all requests have ended, however they ended", async (t) => {
   const server = await startTestServer(t, { maxIntakeBytes: 20_000, maxBatchBytes: 10_000 });
   const statement = await server.issuer.statement();
   for (let i = 0; i < 40; i++) {

@@ -53,7 +53,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(10, 200),
     applies: "always",
   },
-  // Each takes some tenths of a second, on one thread for all clients.
+  // Each certificate takes some tenths of a second to render, on one thread for all clients.
   certificate: {
     what: "certificates of entries",
     routes: get("/v1/entries/:index/certificate.pdf"),
@@ -61,7 +61,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(4, 40),
     applies: "always",
   },
-  // A sign-in takes two requests. A whole office may share an address and start at nine.
+  // A sign-in takes two requests. A whole office may share an IP address, and sign in at the same time.
   signIn: { what: "signing in", routes: get("/auth/*"), body: 0, requests: rate(5, 100), applies: "always" },
   health: {
     what: "health checks and metrics",
@@ -148,7 +148,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     underWay: 16 * MiB,
     applies: "strangers",
   },
-  // Each makes the notary call an address that the client chose.
+  // Each request makes the notary call an address that the client chose.
   follow: {
     what: "subscribing a webhook, with its challenge",
     routes: post(`${register}/follows`),
@@ -188,7 +188,7 @@ export function addRouteLimits(app: FastifyInstance, isShared: boolean, register
     const hasPass = limit?.applies === "strangers" && request.headers["x-attestry-pass"] !== undefined;
     if (meter === undefined || !hasPass || registers === undefined)
       return done(null, meter?.(request, reply, body as Readable) ?? body);
-    // A holder has buckets of their own, which a stranger at the same address cannot empty.
+    // An official or holder is metered by key, so a stranger at the same IP address cannot use up their rate limit.
     findKnownSender(registers, request)
       .then((party) => meter(request, reply, body as Readable, party))
       .then((metered) => done(null, metered), done);

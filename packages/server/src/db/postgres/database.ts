@@ -18,7 +18,10 @@ import { type DatabaseSettings, parseDatabaseUrl } from "./settings.ts";
 
 /** The most connections of one process: even the smallest cloud server allows several processes. */
 const poolSize = 8;
-/** Milliseconds. The client's time-out is longer than the server's, so when it expires, the connection is dead. */
+/**
+ * Milliseconds. The client's time-out is longer than the server's, so when the client's expires, the connection is
+ * dead.
+ */
 const timeouts = { connect: 5000, lock: 3000, statement: 15_000, idleTransaction: 10_000, query: 20_000 };
 
 /**

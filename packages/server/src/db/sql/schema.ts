@@ -56,7 +56,7 @@ export interface TableFacts {
   readonly sharedOnly?: Readonly<Record<string, string>>;
   /** Its key is `serial`, so a shared database numbers its rows itself. */
   readonly isNumbered?: true;
-  /** Earlier programs may have left it out, without a difference in the version. */
+  /** The table may be missing: earlier releases did not create it, and the schema's version does not show that. */
   readonly isOptional?: true;
   /** A table for a version or a lock, which is specific to each storage. Backups and moves leave it out. */
   readonly isNotCopied?: true;

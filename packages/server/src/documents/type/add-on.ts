@@ -7,7 +7,7 @@ import { addOns, findAddOn, loadAddOn } from "../../system/add-ons.ts";
 /** Lengths are in the font's units. */
 export interface Glyph {
   readonly id: number;
-  /** The characters that it is a part of. */
+  /** The characters that this glyph draws, wholly or in part. */
   readonly text: string;
   readonly xAdvance: number;
   readonly xOffset: number;
@@ -32,7 +32,7 @@ export interface FontsAddOn {
   levels(line: string): Uint8Array;
 }
 
-/** As much of harfbuzzjs 1.6 as is used here. */
+/** The part of harfbuzzjs 1.6 that is used here. */
 interface HarfBuzz {
   readonly Blob: new (bytes: Uint8Array) => object;
   readonly Face: new (blob: object) => object;

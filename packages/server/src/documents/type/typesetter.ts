@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { AttestryError } from "@attestry/core";
 import type { Cluster, FontsAddOn, Glyph } from "./add-on.ts";
 
-/** As much of a font of fontkit 2, which pdfkit reads fonts with, as is used here. */
+/** The members of a fontkit 2 font that are used here. pdfkit reads its fonts with fontkit. */
 export interface Font {
   readonly unitsPerEm: number;
   hasGlyphForCodePoint(codePoint: number): boolean;
@@ -14,7 +14,7 @@ export interface Font {
 
 /** A stretch of a line in one font and one direction. */
 export interface Run {
-  /** The path of its font; undefined for the page's own, which pdfkit sets by itself. */
+  /** The path of its font; undefined for the document's standard font, which pdfkit lays out by itself. */
   readonly font: string | undefined;
   readonly text: string;
   readonly level: number;

@@ -6,7 +6,9 @@ import type { Finding } from "./finding.ts";
 import { createCursor } from "./scan.ts";
 
 export interface LookUpChecker {
-  /** An entry with its required keys; undefined when they are unknown, because the entry itself is a finding. */
+  /**
+   * Adds an entry with the look-up keys that it needs. `keys` is undefined if the entry itself was found to be wrong.
+   */
   add(index: number, keys: Uint8Array | undefined): void;
   /** Checks the run that ends before this index, if one does. */
   checkRunBefore(index: number): Promise<void>;

@@ -19,9 +19,9 @@ export interface AuditedLog {
   entry(index: number): Promise<Statement | undefined>;
   /** The custody statements of those issuers, in order. */
   custody(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** Their statements of steps, rule files and erasures of registers, in order. */
+  /** Those issuers' statements about registers (steps, rule files and erasures), in order. */
   registered(issuers: readonly string[]): AsyncIterable<LoggedStatement>;
-  /** Their statements with that subject and content type, in order. */
+  /** Those issuers' statements with that subject and content type, in order. */
   ofKind(issuers: readonly string[], subject: string, contentType: string): AsyncIterable<LoggedStatement>;
   /** Which of those keys were replaced by another of them, and in which entry: their later signatures do not count. */
   replaced(issuers: readonly string[]): Promise<ReadonlyMap<string, number>>;

@@ -11,7 +11,7 @@ export interface TileChecker {
   readonly push: (level: number, index: number, hash: Uint8Array) => void;
   /** Compares the tiles that have become full with the stored ones. */
   checkFull(): Promise<void>;
-  /** The same for the partial tiles at the right edge. */
+  /** Compares the partial tiles at the right edge with the stored ones. */
   finish(): Promise<void>;
 }
 
@@ -97,7 +97,7 @@ function report(
   found.push({ record: "tile", problem, at: { ...at }, ...differing, message });
 }
 
-/** A tile that is missing altogether has been reported before. */
+/** Reports a tile with too few hashes, but not a missing tile, which has already been reported. */
 function reportIfShort(context: AuditContext, at: TileLocation, stored: Uint8Array, width: number): boolean {
   const isShort = stored.length < width * hashLength;
   const found = stored.length / hashLength;

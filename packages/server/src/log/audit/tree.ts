@@ -120,7 +120,7 @@ async function settle(
   return grown;
 }
 
-/** Which of a leaf's hashes the audit continues with. */
+/** Chooses which of a leaf's two hashes, the entry's or the tile's, the audit takes as correct. */
 type Belief = (leaf: Leaf) => Uint8Array;
 
 const unknownHash = new Uint8Array(hashLength);
@@ -135,7 +135,10 @@ interface Grown {
   readonly nodes: Parameters<TileChecker["push"]>[];
 }
 
-/** The candidate that leads to the head's root hash; if none does, the one that the table for detecting duplicates confirms. */
+/**
+ * Picks the `Belief` that reproduces the head's root hash. If none does, it picks the one that follows the table for
+ * detecting duplicates.
+ */
 async function chooseBelief(
   seen: SeenChecker,
   frontier: Frontier,

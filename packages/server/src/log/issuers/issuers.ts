@@ -110,7 +110,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
     return issuer;
   }
 
-  /** A revocation that this process has seen stays, whatever the row says later. */
+  /** Reloads the issuers. One that this process has seen revoked stays revoked, whatever its row says later. */
   async function load(): Promise<void> {
     const rows = await store.list();
     for (const issuer of guard === undefined ? rows : await guard.prove(rows, store.replace)) {

@@ -9,7 +9,7 @@ import type { Covered } from "./map-file.ts";
 
 /** The records of consecutive entries. */
 export interface Block {
-  /** At least the records that begin with that byte; undefined if the file was changed. */
+  /** Returns the records that begin with that byte, and perhaps others; undefined if the file was changed. */
   read(firstByte: number): Promise<Buffer | undefined>;
 }
 
@@ -38,7 +38,7 @@ export function createDigestFile(path: string, signer: Signer, blockLength: numb
   const toBeSigned = (number: number, header: Buffer): Uint8Array =>
     concatBytes(encodeUtf8(`attestry digest file 1\n${number}\n`), header.subarray(0, signatureAt));
 
-  /** What cannot be read is zeros, and fails its check. */
+  /** Bytes that cannot be read are returned as zeros, which then fail the caller's check. */
   async function readAt(position: number, length: number): Promise<Buffer> {
     const bytes = Buffer.alloc(length);
     const file = length === 0 ? undefined : await open(path).catch(() => undefined);
@@ -89,7 +89,7 @@ export function createDigestFile(path: string, signer: Signer, blockLength: numb
   };
 }
 
-/** By their first byte; each page keeps the order of its records. */
+/** Groups the records into pages by their first byte, and keeps their order within each page. */
 function splitIntoPages(records: Buffer): Buffer[] {
   const starts = Array.from({ length: pageCount }, (): number[] => []);
   for (let at = 0; at < records.length; at += recordLength) starts[records[at] as number]?.push(at);

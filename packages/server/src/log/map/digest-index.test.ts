@@ -32,7 +32,7 @@ test("every entry of a file is found, whatever happens to the index file", async
   const alarms: string[] = [];
   mismatches.watch(({ what }) => alarms.push(what));
 
-  /** Returns the first entry that it had to read from the log. */
+  /** Opens the index and checks its searches. Returns the lowest index that it had to read from the log. */
   async function search(head = notary.status.head, signer = clerk.signer): Promise<number | undefined> {
     reads.mock.resetCalls();
     const parts = { store, reader: createLogReader(store), head: () => head, mismatches, logger };

@@ -24,7 +24,7 @@ export interface DigestIndex {
 }
 
 export interface OpenDigestIndex extends DigestIndex {
-  /** Takes entries that this process has just appended, which spares reading them again. */
+  /** Adds entries that this process has just appended, so that they need not be read again. */
   appended(from: number, entries: readonly Pick<AdmittedEntry, "keys">[], covered: Covered): void;
   close(): Promise<void>;
 }
@@ -39,13 +39,13 @@ export interface DigestIndexOptions extends ProvedSource {
   readonly blockLength?: number;
 }
 
-/** A record has the beginnings of an entry's digest key and issuer key, then the entry's position in its block. */
+/** Offsets in a record. It holds prefixes of an entry's digest key and issuer key, then its position in the block. */
 const [issuerAt, positionAt] = [6, 10];
 /** Milliseconds that a search waits for the index to catch up. */
 const patience = 10_000;
 const what = "the index of files' hashes";
 
-/** The beginning of the records of that file, by one issuer or by any. */
+/** The prefix of the index records for the file with that hash: those of one issuer, or of all issuers. */
 export function indexKey(digest: Uint8Array, issuer?: string): Uint8Array {
   const own = digestKey(digest).subarray(0, issuerAt);
   return issuer === undefined ? own : concatBytes(own, issuerKey(issuer).subarray(0, positionAt - issuerAt));
@@ -55,7 +55,7 @@ export function indexKey(digest: Uint8Array, issuer?: string): Uint8Array {
 export function createDigestIndex(options: DigestIndexOptions): OpenDigestIndex {
   const { head, mismatches, logger, blockLength = entriesPerRun } = options;
   const file = createDigestFile(options.file.path, options.file.signer, blockLength);
-  /** The last one is still being filled, unless `size` is a multiple of the length. */
+  /** The last block is still being filled, unless `size` is a multiple of `blockLength`. */
   let blocks: Block[] = [];
   let newest = Buffer.alloc(0);
   let size = 0;

@@ -1,4 +1,4 @@
-/** Finds the entries that lead to each signed head, and derives tiles, seen rows and look-up rows from them. */
+/** Finds the entries that hash to each signed head's root, and derives tiles, seen rows and look-up rows from them. */
 import { emptyRoot, encodeHex, equalBytes, fullWidth, hashLength, leafHash, parseStatement } from "@attestry/core";
 import { type AnyRow, readInOrder, readPairs } from "../../db/sql/compare.ts";
 import type { AnyTables, Sql } from "../../db/sql/schema.ts";
@@ -25,7 +25,7 @@ interface Stored {
 
 const hashOf = (entry: Uint8Array | undefined): Uint8Array | undefined => entry && leafHash(entry);
 
-/** The possible sources of a leaf's hash. The first that leads to the signed root is correct. */
+/** The possible sources of a leaf's hash. The first that reproduces the signed root is correct. */
 const ways: readonly ((stored: Stored) => Uint8Array | undefined)[] = [
   ({ own }) => hashOf(own),
   ({ own, older, inTile }) => hashOf(older ?? own) ?? inTile,
@@ -33,7 +33,7 @@ const ways: readonly ((stored: Stored) => Uint8Array | undefined)[] = [
   ({ own, inTile }) => inTile ?? hashOf(own),
 ];
 
-/** @param model has the heads */
+/** @param model must already contain the heads */
 export async function deriveEntries(copies: Copies, model: Model): Promise<FoundEntries> {
   const readBatch = createBatchReader(copies);
   const missing = new Map<number, string>();

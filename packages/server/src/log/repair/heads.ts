@@ -67,8 +67,8 @@ export async function deriveHeads(copies: Copies, signer: HeadSigner, model: Mod
 }
 
 /**
- * Rebuilds a head from a valid checkpoint beyond that size. The checkpoint has all the data, since the time is in its
- * ML-DSA-44 signature.
+ * Rebuilds a head from a valid checkpoint larger than `beyond`. The checkpoint has all the data, since the time is in
+ * its ML-DSA-44 signature.
  */
 async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): Promise<SignedHead | undefined> {
   const checkpoint = await signer.checkNote(note).catch(() => undefined);
@@ -83,7 +83,7 @@ async function signAgain(signer: HeadSigner, note: Uint8Array, beyond: number): 
 }
 
 /**
- * Puts every valid cosigned checkpoint into the model, which has the heads.
+ * Puts every valid cosigned checkpoint into the model, which must already contain the heads.
  * @returns the greatest size that one of them states
  */
 export async function deriveCosigned(copies: Copies, notes: NoteChecker, model: Model): Promise<number> {

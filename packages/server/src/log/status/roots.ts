@@ -84,7 +84,7 @@ export function createRoots(options: RootsOptions): Roots {
     const wait = registeredAt + leastPause - performance.now();
     if (wait > 0) await pause(wait);
     drop();
-    await state.hashAhead(); // other entries wait while the statement is made
+    await state.hashAhead(); // done first, since other entries have to wait while the statement is made
     const mapRoot = {
       ownKeys: await currency.ownKeys(),
       registers: await options.registers(),

@@ -1,7 +1,7 @@
 /**
  * The `LogStore` port: storage of the log's entries, tiles and heads. One batch is one atomic, durable write, and the
  * tree size changes by compare-and-swap, so two writers can never fork the log. Every driver passes
- * `store.contract.ts`.
+ * `log-store.contract.ts`.
  */
 
 /**
@@ -200,8 +200,8 @@ export interface LogOptions {
   /** For the audit: writes nothing, and may run beside the notary. */
   readonly readOnly?: boolean | undefined;
   /**
-   * Whether the notary's keys signed a head of the log. Only then may its `log.mark` stop the other notaries from
-   * extending the log.
+   * Whether this notary's keys signed the given head. If they did not, this notary's `log.mark` must not stop the other
+   * notaries from extending the log.
    */
   readonly isOwn?: ((origin: string, head: SignedHead) => Promise<boolean>) | undefined;
 }

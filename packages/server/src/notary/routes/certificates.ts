@@ -37,7 +37,7 @@ export async function certificateRoutes(
     async handler(request, reply) {
       const { index } = request.params;
       const base = publicUrl ?? addressOf(request);
-      // Only a notary that others can reach limits registrations.
+      // A client counts as a stranger only where rate limits apply, as on a notary that others can reach.
       const stranger = registering !== undefined && request.principal === undefined ? networkOf(request.ip) : undefined;
       const pdf = await notary.certificate(index, { language: request.query.lang ?? "en", base }, stranger);
       reply.type("application/pdf").header("cache-control", "no-cache");

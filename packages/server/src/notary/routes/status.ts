@@ -98,7 +98,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
   );
 }
 
-/** For load balancers 503 means that this server cannot serve now. */
+/** Gives the error the status 503, which tells a load balancer that this server cannot serve now. */
 function unready({ code, message, data, cause }: AttestryError): AttestryError {
   return new AttestryError(code, message, { cause, data: { ...data, answer: 503 } });
 }

@@ -9,7 +9,7 @@ export interface Subscription {
   /** Undefined: the whole register. */
   readonly record: string | undefined;
   readonly url: string;
-  /** Whether the request is from staff, or from somebody whose pass shows a right in the record. */
+  /** Whether the request is from staff, or from somebody whose pass proves a right in the record. */
   readonly isEntitled: boolean;
 }
 

@@ -46,7 +46,10 @@ export async function reconsider(tx: Transaction, register: string, records?: re
   }
 }
 
-/** An application that waits for one record may be about others too, which another transaction could be changing. */
+/**
+ * All registers must be locked: an application that waits on one record may also touch other records, which another
+ * transaction could be changing.
+ */
 function checkLocksAll({ locksAll }: Transaction): void {
   if (!locksAll) throw new TypeError("this needs a transaction that locks all registers");
 }
@@ -56,7 +59,10 @@ export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void
   await reconsider(tx, step.register, opensLand(step) ? undefined : recordsOf(step));
 }
 
-/** On a ledger, applications about other records may have been waiting for the same land. */
+/**
+ * Whether the step is on a ledger and locks all registers, as when it opens a title. Applications about other records
+ * may then have been waiting for it, because they claim the same land.
+ */
 const opensLand = (step: Step): boolean => step.ledger !== undefined && lockKeysOf(step) === undefined;
 
 /**

@@ -62,7 +62,7 @@ export function object(
     const strangers = await listStrangersObjections(tx, application, party);
     const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
     if (open.some((one) => one.party === party)) return advance(tx, application);
-    // Refusing further objections is safe: at this limit, only a registrar can end the open ones.
+    // Refusing is safe while another objection is open: at this limit, only a registrar can end that one.
     if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",
@@ -141,8 +141,9 @@ async function listStrangersObjections(
 }
 
 /**
- * Whether a stranger's objection is within the limits. Anybody can use them up with new keys, so an IP network's first
- * objection is taken until the last limit. Objections that a registrar files are exempt.
+ * Whether a stranger's objection is within the limits. Anybody can use up the usual limits with new keys, so each IP
+ * network's first objection is accepted until `objectionsInAll` is reached. Objections that a registrar files are
+ * exempt.
  */
 function hasRoom(
   context: ReadContext,
@@ -157,7 +158,7 @@ function hasRoom(
   return !isCrowded(context, strangers) || (strangers.length < allowance.limits.objections && allowance.spend(address));
 }
 
-/** Whether a further objection may be refused. */
+/** Whether strangers' objections have reached a limit, so that a further one may be refused. */
 function isCrowded({ allowance: { limits } }: ReadContext, strangers: readonly Objection[]): boolean {
   const open = strangers.filter(({ settled }) => settled === undefined);
   return strangers.length >= limits.objections || open.length >= limits.openObjections;

@@ -85,7 +85,7 @@ export async function followCourt(tx: Transaction, court: CourtStep): Promise<Fo
   return followed;
 }
 
-/** An ended order freezes nothing, even if somebody still signs it. */
+/** Refuses the pending applications that would freeze the record under an order that has ended. */
 async function refuseFreezes(tx: Transaction, order: RecordState, record: RecordState): Promise<Followed[]> {
   const { register, number } = record;
   const waiting = (await tx.reader.listWaiting(register, [number])).filter(({ step }) =>

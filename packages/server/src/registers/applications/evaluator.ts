@@ -88,7 +88,9 @@ export function createEvaluator(
     for (const one of found) for (const number of recordsOf(one.step)) waiting.get(number)?.push(one);
   }
 
-  /** A party that only gains from a step cannot block others. */
+  /**
+   * Only the signature of an official, or of the records' holders, gives priority: a buyer alone cannot block others.
+   */
   function hasPriority({ step, approvals }: Application): boolean {
     const known = recordsOf(step).flatMap((number) => records.get(number) ?? []);
     return isBackedBy(inForce, signersOf(approvals), step, known);

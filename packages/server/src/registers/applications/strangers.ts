@@ -1,8 +1,8 @@
 /**
- * Applications that only strangers have signed. Some are in good faith, such as a buyer's or a parent's, so they are
- * listed as long as the strangers' allowance lasts. If it is used up, or if listing would publish text that a stranger
- * chose, they stay unlisted until an official or a holder signs. Officers can still see unlisted applications, so
- * nobody is turned away.
+ * Applications that only strangers have signed. Some are made in good faith, such as a buyer's or a parent's, so they
+ * are listed as long as the strangers' allowance lasts. If it is used up, or if listing would publish text that a
+ * stranger chose, they stay unlisted until an official or a holder signs. Officers can still see unlisted applications,
+ * so nobody is turned away.
  */
 import { AttestryError } from "@attestry/core";
 import {

@@ -42,7 +42,7 @@ function contentOf({ record, name, change }: Step): string {
   return JSON.stringify([record, name, change], (key, value: unknown) => (key === "digest" ? undefined : value));
 }
 
-/** Checked only until the record is registered, not for each later certificate. */
+/** Warns of possible duplicates, but only for steps that change the record's state, not for each later certificate. */
 async function likenessWarnings(
   { rules, step, reader }: Warned,
   record: RecordState | undefined,

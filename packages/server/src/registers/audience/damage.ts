@@ -7,8 +7,8 @@ import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 
 /**
- * The step's records, to find out who has a right in them; never to decide the step. In a register that is not public,
- * a damaged record is left out, and so gives nobody a right.
+ * Reads the step's records to find out who has a right in them. Never use the result to decide the step. In a register
+ * that is not public, a damaged record is left out, and so gives nobody a right.
  */
 export async function readRights(
   { reader }: Pick<ReadContext, "reader">,

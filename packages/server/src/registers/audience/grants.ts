@@ -33,8 +33,8 @@ export function isRecordParty({ parties }: Pick<Viewer, "parties">, records: rea
 }
 
 /**
- * Whether these parties have a right in the step's own record, and in each other that it closes. A right in just one of
- * them proves nothing, since anybody can name their own record in a step on somebody else's.
+ * Whether these parties have a right in the step's own record, and in every other record that the step closes. A right
+ * in just one of them proves nothing, since anybody can name their own record in a step on somebody else's.
  */
 export function holdsAll(viewer: Pick<Viewer, "parties">, step: Step, records: readonly RecordState[]): boolean {
   const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);

@@ -106,7 +106,9 @@ async function* auditReplay(
   return { records, steps, erased };
 }
 
-/** An auditor's copy may be without the keyring. */
+/**
+ * Reports a keyring that lacks the registers' key. A missing keyring is no finding: an auditor's copy may have none.
+ */
 async function* auditKey(store: RegisterStore, data: string): AsyncGenerator<Finding> {
   const wrapped = await store.readKey();
   if (wrapped === undefined || fitOfKeyring(dataFolder(data), wrapped) !== "other") return;

@@ -33,7 +33,7 @@ export async function* auditSteps(store: RegisterStore, altered: ReadonlySet<num
     yield missing({ register }, `has steps of the register "${register}", but not its rules`);
 }
 
-/** A step that cannot be read is reported where steps are compared with the log. */
+/** The records that a step changed. None for an unreadable step: the comparison with the log reports that. */
 function changedBy({ step: bytes, entry }: LoggedStep): Changed[] {
   try {
     const step = parseStep(parseRegisteredStep(bytes).step);

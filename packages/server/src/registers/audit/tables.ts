@@ -72,7 +72,7 @@ export async function* auditTables({
   return limits;
 }
 
-/** Any other error means that the auditor lacks the keyring or its passphrase. */
+/** Whether the error shows damage. Any other error means that the auditor lacks the keyring or its passphrase. */
 function isDamage(opened: unknown): boolean {
   return isAttestryError(opened) && /^(FATAL_CORRUPT|VERIFY_|MALFORMED_)/.test(opened.code);
 }

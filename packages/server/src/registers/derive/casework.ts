@@ -164,7 +164,7 @@ async function checkProposals(parts: CaseworkParts): Promise<ItemChange[]> {
   return stored.length === 0 ? [] : [{ ...item, value }];
 }
 
-/** A passkey signs on the page of the rules that were in force then. */
+/** A passkey signs for the origin named by the rules of its time, so the origins of all rule files are tried. */
 async function areValid({ files }: CaseworkParts, hash: Hash, approvals: readonly WrittenApproval[]): Promise<boolean> {
   if (!Array.isArray(approvals)) return false;
   const pages = [...new Set(files.map(({ rules }) => rules.page))];

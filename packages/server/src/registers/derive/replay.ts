@@ -160,7 +160,7 @@ function parseSubject(subject: string): { readonly register: string; readonly re
 
 const mark = Buffer.from("register:");
 
-/** Most entries of a log are of files, and need not be parsed. */
+/** Parses the entry if it is the notary's own. Most entries are about files, and are skipped without parsing. */
 function parseOwn(state: OwnState, entry: Uint8Array): Statement | undefined {
   if (!Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(mark)) return undefined;
   const statement = parseStatement(entry);

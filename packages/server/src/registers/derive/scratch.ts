@@ -28,7 +28,7 @@ export interface Scratch extends Disposable {
   readStep(register: string, number: number): string | undefined;
   addExtract(extract: Extract): void;
   removeExtract(leafHash: Uint8Array): void;
-  /** Those that nothing supersedes, oldest first. */
+  /** The record's extracts that are not superseded, oldest first. */
   listExtracts(register: string, record: string): Extract[];
 }
 

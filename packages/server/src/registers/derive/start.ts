@@ -53,7 +53,7 @@ export async function checkNewest({ reader, rules }: RegisterState): Promise<voi
   }
 }
 
-/** Until this upgrade is done, the log would prove that no record exists. */
+/** Writes the facts for an earlier version's registers. Without them, the log would prove that no record exists. */
 async function adopt(state: RegisterState, parts: Parts): Promise<void> {
   const { rules, blinding, logWriter, ruleFiles } = state;
   try {

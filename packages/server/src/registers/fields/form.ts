@@ -3,7 +3,7 @@ import type { Step } from "@attestry/core/register";
 import { measureJson } from "../../system/json-shape.ts";
 import { isOutlineField, maxOutlineDepth } from "./places.ts";
 
-/** Browsers and proxies resolve these in an address, even when they are escaped (RFC 3986 §5.2.4). */
+/** Browsers and proxies treat "." and ".." in a URL as path steps, even when they are escaped (RFC 3986 §5.2.4). */
 function isDotSegment(number: string): boolean {
   return number === "." || number === "..";
 }

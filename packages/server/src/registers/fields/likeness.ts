@@ -11,7 +11,7 @@ export function isLikenessField(name: string): boolean {
   return alike.has(name);
 }
 
-/** Records with holders have no such values, since one person may hold many records. */
+/** Records with holders or parcels have no such values, since one person may hold many records. */
 export function likenessOf({ holders, parcels, fields }: RecordState): RecordState["fields"] {
   return holders.length + parcels.length > 0 ? [] : fields.filter(({ name }) => isLikenessField(name));
 }

@@ -75,7 +75,9 @@ export function cellsIn(box: Box): string[] {
   });
 }
 
-/** What a map of the box shows: a square on the ground with the same center, two and a half times as wide. */
+/**
+ * The area that a map around the box shows: a square on the ground with the same center, two and a half times as wide.
+ */
 export function surroundingsOf(box: Box): Box {
   const { west, south, east, north, inDegrees } = box;
   const [x, y] = [(west + east) / 2, (south + north) / 2];

@@ -8,7 +8,7 @@ import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
 
-/** The content type of those statements. */
+/** The content type of the entries that record applications. */
 export const appliedContentType = "application/vnd.attestry.register-application+cbor";
 
 export interface EncodedStep {
@@ -18,9 +18,9 @@ export interface EncodedStep {
 }
 
 export interface Admissions {
-  /** When the log last recorded it: seconds of Unix time. */
+  /** When the log last recorded an application for this step: seconds of Unix time. */
   find(step: EncodedStep): Promise<number | undefined>;
-  /** Records it in the log now. @throws as `NotaryIssuer.register` */
+  /** Records an application for this step in the log now. @throws as `NotaryIssuer.register` */
   add(step: EncodedStep): Promise<number>;
   forget(step: EncodedStep): void;
 }

@@ -150,8 +150,8 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
       const known = await admissions.find(asked);
       let looked = known && (await look(asked, known));
       if (!looked) {
-        // The earlier decision was based on another record or other rules, and the log admitted the step only for
-        // those.
+        // The log has no application for the step yet, or one from a time at which the current record and rules would
+        // not have allowed it. So the step is decided as of now, and recorded anew.
         if (decide(await asked.question(now())).decision !== "register") return "void";
         looked = await look(asked, await admissions.add(asked));
       }

@@ -22,7 +22,8 @@ export async function eraseValues(
   const { rules } = context.rules.current(register);
   return context.transact(async (tx) => {
     const digests = await findDigests(tx, await tx.secrets(), [register, number], request);
-    // A custodian reads no records, so an unknown record and an unknown value get the same answer.
+    // The custodian who erases may not read records, so neither error below tells an unknown record from an unknown
+    // value.
     if (digests.length === 0 && !isPublicRegister(rules) && isDamaged(tx, register))
       throw new AttestryError("UNAVAILABLE_MISMATCH");
     if (digests.length === 0)
@@ -38,8 +39,9 @@ export async function eraseValues(
 }
 
 /**
- * An erasure of a damaged record is still owed, and must not be answered like one that was done. So that this answer
- * tells of no hidden record, all erasures that find nothing get it until the register is repaired.
+ * Whether the register has a known mismatch. An erasure in a damaged record is not done yet, so it must fail with
+ * UNAVAILABLE_MISMATCH. That error must not reveal which hidden record exists, so until the register is repaired every
+ * erasure that finds nothing gets it.
  */
 function isDamaged({ issuer }: ReadContext, register: string): boolean {
   return issuer.state.log.mismatches.list().some(({ what }) => what.endsWith(` of the register "${register}"`));

@@ -1,4 +1,4 @@
-/** Why an answer that the log alone would call current may not be, because a register's ledger may have later steps. */
+/** Reasons to doubt an answer that is current according to the log: a register's ledger may have later steps. */
 import { isAttestryError, type Statement } from "@attestry/core";
 import type { RecordName } from "@attestry/core/map";
 import { recordSubject } from "@attestry/core/register";
@@ -11,7 +11,7 @@ const unreachable = "The register's ledger cannot be asked, and may have later s
 const isOnLedger = ({ rules }: ReadContext, register: string): boolean =>
   rules.registers.includes(register) && rules.current(register).rules.ledger !== undefined;
 
-/** About one record, which need not exist here. Asks the ledger. */
+/** The doubt about one record, which need not exist here. Asks the ledger. */
 export async function doubtOfRecord(context: ReadContext, name: RecordName): Promise<string | undefined> {
   const { register, record: number } = name;
   if (!isOnLedger(context, register)) return undefined;
@@ -27,12 +27,12 @@ export async function doubtOfRecord(context: ReadContext, name: RecordName): Pro
   }
 }
 
-/** About the record of an extract or credential of this notary. */
+/** The doubt about the record of an extract or credential of this notary. */
 export async function doubtOfEntry(context: ReadContext, { extract, key }: Statement): Promise<string | undefined> {
   return extract && context.issuer.state.isOwnKey(key.thumbprint) ? doubtOfRecord(context, extract) : undefined;
 }
 
-/** About a register's searches and lists. Based on the mismatches found at start-up or by later requests. */
+/** The doubt about a register's searches and lists, from the mismatches found at start-up or by later requests. */
 export function doubtOfRegister(context: ReadContext, register: string): string | undefined {
   return hasLedgerMismatch(context, register) ? differs : undefined;
 }

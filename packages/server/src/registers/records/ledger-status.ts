@@ -1,4 +1,4 @@
-/** Names who decides what is registered, as the end of a sentence. Every page and proof states it. */
+/** Says whether the notary alone or a ledger decides a register's steps. Every page and proof states that. */
 import type { RecordOnLedger } from "@attestry/core/client";
 import { isSameAddress, ledgerRecord, type RecordState, type Rules } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";

@@ -21,7 +21,7 @@ export interface Mender {
   put<T extends TableName>(table: T, row: RegisterTables[T]): Promise<void>;
   restoreStep(step: LoggedStep, after: readonly RecordState[]): Promise<void>;
   restoreBlinding(secret: Uint8Array): Promise<void>;
-  /** Opens the stored key of names, or else puts the older copy's in its place. Undefined if neither opens. */
+  /** Opens the stored key that encrypts names, or else replaces it with the backup's. Undefined if neither opens. */
   restoreKey(open: (store: RegisterStore) => Promise<KeyedSecrets | undefined>): Promise<KeyedSecrets | undefined>;
   removeStray(on: Examiner, stray: StrayRow): Promise<void>;
   mended(what: string): void;
@@ -98,7 +98,8 @@ export function createMender(
         if (logged instanceof Error) await store.rows.add(table, { ...row, seal: "" });
       }
       if (table !== "secrets" && table !== "applied_secrets") return;
-      // A value that still decrypts had only its search key changed. The next round tells whether it belongs here.
+      // A value that still decrypts had only its search key changed. The repair's next round checks whether the row is
+      // stray.
       const resealed = reseal(secrets, row);
       if (resealed === undefined || isEqual(resealed.lookUp ?? new Uint8Array(), row.look_up ?? new Uint8Array()))
         return;

@@ -3,7 +3,7 @@ import type { Examiner } from "../examine/examiner.ts";
 import { readSubscription } from "../state/subscriptions.ts";
 import type { Mender } from "./mender.ts";
 
-/** Only those of which some row is left: a subscription that ends loses all its rows at once, and must not come back. */
+/** Restores only subscriptions that still have a row. One that was ended lost all its rows, and must not come back. */
 export async function restoreSubscriptions({ store, older, put }: Mender, { state }: Examiner): Promise<void> {
   if (older === undefined) return;
   for (const id of await older.listFollows()) {

@@ -35,7 +35,9 @@ export async function viewerOf(registers: Registers, request: FastifyRequest): P
   return withParties(accountOf(request), await registers.checkPass((request.params as RegisterParams).register, pass));
 }
 
-/** The official or holder whom the request's pass shows. A pass that is not valid is refused later, by the route. */
+/**
+ * The official or holder that the request's pass identifies. A pass that is not valid is refused later, by the route.
+ */
 export async function findKnownSender(registers: Registers, request: FastifyRequest): Promise<Party | undefined> {
   try {
     const { parties } = await viewerOf(registers, request);

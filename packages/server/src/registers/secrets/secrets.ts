@@ -49,12 +49,13 @@ export interface Secrets {
     records?: readonly RecordState[],
   ): Promise<Openings>;
   /**
-   * 24 bytes that sign the alerts to a follower. Derived from the key, and stored only after the key has been replaced.
+   * The 24-byte secret that signs the alerts to a follower. It is derived from the registers' key, and is stored only
+   * when that key is replaced.
    */
   followSecret(id: string): Promise<Uint8Array>;
   /** The search key of a name or place, independent of case, accents and punctuation. */
   lookUpOf(name: string): Uint8Array;
-  /** The same, plus the search keys that earlier versions stored. */
+  /** As `lookUpOf`, plus the search keys that earlier versions stored. */
   lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;

@@ -28,9 +28,9 @@ export interface StrangerLimits {
    * send one.
    */
   readonly objections: number;
-  /** The most with those. */
+  /** The most objections by strangers to one application, including each network's extra one. */
   readonly objectionsInAll: number;
-  /** While that many are open, each further one is charged to its network's daily share. */
+  /** While this many objections by strangers are open, each further one is charged to its network's daily share. */
   readonly openObjections: number;
   /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;

@@ -123,7 +123,10 @@ export function outdatedEntry({ register, record, entry, leafHash }: Extract): N
   return { kind: "outdated", register, number: entry, about, isPlain: true, ...nothing };
 }
 
-/** The hashes whose `ValueMark` the steps may change. An import runs alone, so it needs no lock for them. */
+/**
+ * The hashes whose `ValueMark` the steps may change. Imported steps are left out: an import locks all registers, so its
+ * hashes need no locks.
+ */
 export function sharedHashes(steps: readonly NewStep[], secrets: readonly Secret[]): string[] {
   const named = steps.flatMap(({ application }) => {
     if (application === undefined) return [];

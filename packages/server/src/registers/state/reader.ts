@@ -58,7 +58,7 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
   /** Oldest first. */
   listObjections(register: string, application: number): Promise<readonly Objection[]>;
   readOrder(register: string, number: string): Promise<Proved<StoredOrder> | undefined>;
-  /** All that name the record. */
+  /** All orders that name the record. */
   listOrders(register: string, record: string): Promise<Proved<StoredOrder>[]>;
   /** The earliest first. */
   listProposals(register: string): Promise<readonly Proposal[]>;
@@ -66,7 +66,7 @@ export interface RegisterReader extends Pick<RegisterStore, Searches> {
 
 export interface RecordPage {
   readonly records: Proved<RecordState>[];
-  /** The numbers of the rows that differ from the log. */
+  /** The numbers of the records whose rows differ from the log. */
   readonly damaged: string[];
   /** `after` for the next page, if there may be one. */
   readonly next: string | undefined;

@@ -78,7 +78,8 @@ export async function areSubscriptionsSealed(state: OwnState): Promise<boolean> 
 
 /**
  * A one-time upgrade: seals the subscriptions of an earlier version. Call it under the write lock.
- * @param hasRegisters Without one, the log cannot show that this is the first start, so they are removed instead.
+ * @param hasRegisters Without a register, the log cannot show that this is the first start, so unsealed subscriptions
+ *   are removed instead.
  */
 export async function adoptSubscriptions(parts: Sealing, hasRegisters: boolean): Promise<void> {
   const { store, issuer } = parts;
@@ -90,7 +91,7 @@ export async function adoptSubscriptions(parts: Sealing, hasRegisters: boolean):
     if (hasRegisters) await store.putFollowed(await Promise.all(rows.map((row) => sealed(parts, follow, row))));
     else await store.removeFollow(id);
   }
-  // If the registers have no secret yet, its entry will have this subject.
+  // If there is no blinding secret yet, no entry is needed here: the secret's entry will have the same subject.
   if ((await issuer.state.indexesOf(stateContentType, blindingSubject)).length === 0) return;
   await store.durably(async () => {});
   const subject = sealedSubscriptionsSubject;

@@ -49,7 +49,8 @@ export interface RegisterWriter {
   withNextNumber<T>(register: string, use: (number: number) => Promise<T>): Promise<T>;
   /**
    * Stores the application, new or not, in its next state, and returns it.
-   * @param secrets of a new one, the values behind its step's hashes: permanent once it is registered, deleted if it is refused
+   * @param secrets for a new application, the values behind its step's hashes. They become permanent once it is
+   *   registered, and are deleted if it is refused.
    * @throws as `transition`
    */
   putApplication(application: Application, status: Status, secrets?: readonly Secret[]): Promise<Application>;
@@ -95,7 +96,7 @@ export interface WriterParts {
   readonly now: () => number;
 }
 
-/** What one transaction reads with. */
+/** The prover, read set and reader of one transaction. */
 export interface Reading {
   readonly prover: Prover;
   readonly seen: ReadSet;

@@ -192,7 +192,10 @@ async function addReasonCodes({ db, addColumn }: Migrator): Promise<void> {
   await update.where("state", "=", "waiting").where("reason", "=", "The ledger has not taken the step yet.").execute();
 }
 
-/** What the check against the log needs. The first start fills it in (`derive/adopt.ts`). */
+/**
+ * Adds the columns and the table that the check against the log needs. The first start fills them in
+ * (`derive/adopt.ts`).
+ */
 async function addProofs({ addColumn, createTable }: Migrator): Promise<void> {
   await addColumn("applications", "supplied", "long", "[]");
   await addColumn("applications", "signed_at", "integer", 0);

@@ -123,7 +123,7 @@ export interface StoredOrder {
 /** The next version of a rule file, which waits for approvals. */
 export interface Proposal {
   readonly register: string;
-  /** What is signed: the file's `draft`. */
+  /** The hash that approvers sign: `Rules.draft` of the proposed file. */
   readonly id: Hash;
   readonly text: string;
   readonly approvals: readonly StoredApproval[];
@@ -156,9 +156,9 @@ export interface Secret {
 
 export interface NewKey {
   readonly wrapped: Uint8Array;
-  /** A stored secret under this key, with the same digest. */
+  /** Re-encrypts a stored secret with the new key, and keeps its digest. */
   reseal(digest: Uint8Array, sealed: Uint8Array): Secret;
-  /** Further secrets, under this key. */
+  /** Further secrets to store, encrypted with the new key. */
   readonly added: readonly Secret[];
 }
 

@@ -33,14 +33,14 @@ export interface Relation {
   readonly readsFreeText: boolean;
   /** The officials and the records' parties, whose keys the viewer is shown. Undefined: strangers' keys too. */
   readonly known?: ReadonlySet<Party>;
-  /** Only strangers have signed it, and the viewer gets nothing that they chose. */
+  /** Only strangers have signed it, and the viewer is shown none of the values that they chose. */
   readonly isWithheld?: boolean;
 }
 
-/** What the viewer has just sent, and the notary accepted: the step or an approval of it, or an objection or the like. */
+/** The viewer's request that was just accepted. `step`: the step or an approval. `answer`: an objection or the like. */
 export type Sent = "step" | "answer";
 
-/** Undefined if the viewer may not know that the application exists, which is never the case once they have `sent`. */
+/** Undefined if the viewer may not know that the application exists; never undefined if `sent` is given. */
 export async function relationTo(
   context: ReadContext,
   rules: Rules,
@@ -63,7 +63,8 @@ export async function relationTo(
   const relation: Relation = { viewer, grants, isParty, readsFreeText, known };
   const isStrangers = state !== "registered" && !isBackedBy(rules, signersOf(approvals), step, touched);
   if (!isStrangers || sent === "step" || isOfficial(rules, viewer)) return relation;
-  // Even the stand-in has the record's number. This also hides what an earlier version of Attestry has listed.
+  // A step with text that a stranger chose is hidden entirely, since even its stand-in shows the record's number. That
+  // also covers such applications that an earlier version of Attestry has listed.
   const isAuditor = viewer.roles.length > 0;
   const isHidden = hasOwnWords(rules, step, touched) || !(isAuditor || isPublicRegister(rules));
   return isHidden && sent === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };

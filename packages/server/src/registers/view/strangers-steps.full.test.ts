@@ -1,4 +1,4 @@
-// What a stranger chose is not published, and a right in one record gives no hold on another.
+// Values that a stranger chose are not published, and a right in one record gives no power over another.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeBase64Url } from "@attestry/core";
@@ -48,7 +48,7 @@ test("applications that no official or holder has signed", async (t) => {
     await registrar.refuse("land", number, "Not this one");
   });
 
-  await t.test("a neighbour who names the owner's title beside their own holds up nobody", async () => {
+  await t.test("a neighbour's application that names the owner's title beside their own blocks nobody", async () => {
     const entries = (await anybody.record("land", "1")).entries.map(({ id }) => id);
     const parts = ["2a", "2b"].map(
       (record, at): Change => ({

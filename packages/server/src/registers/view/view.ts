@@ -47,7 +47,9 @@ export interface View {
   readonly viewer: Viewer;
   /** What the viewer is granted throughout the register, confidential records aside. */
   readonly grants: Grants;
-  /** For the methods below. A damaged record is an error only for those who may know of every record. */
+  /**
+   * Reads a record to pass to the methods below. A damaged one is an error only for those who may know of every record.
+   */
   readRecord(number: string): Promise<RecordState | undefined>;
   /** As `readRecord`. */
   readApplication(number: number): Promise<Application | undefined>;
@@ -57,7 +59,10 @@ export interface View {
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
   found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
   mapped(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
-  /** Whether an issued extract of that version is still current. Its holder may know that much of any record. */
+  /**
+   * Whether an issued extract of that version is still current. Whoever holds an extract may learn this, even of a
+   * hidden record.
+   */
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
   /** As the rules evaluate it now, with the values behind its hashes. */
   application(application: Application): Promise<Shown<ApplicationState> | undefined>;
@@ -66,7 +71,7 @@ export interface View {
   /** The answer to a request of the viewer's that was accepted. */
   outcome(outcome: Outcome, sent: Sent): Promise<Shown<ApplicationState>>;
   news(item: NewsItem, base: string): Promise<Shown<RegisterNews> | undefined>;
-  /** @param outcomes of the applications that came with it */
+  /** @param outcomes those of the applications that were submitted with the order */
   order(order: CourtOrder, outcomes?: readonly Outcome[]): Promise<Shown<CourtOrder> | undefined>;
   /**
    * For documents and exports, which contain whole records.
@@ -84,7 +89,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   const describe = createDescriber(context, rules);
   const relate = (application: Application): Promise<Relation | undefined> =>
     relationTo(context, rules, viewer, application);
-  // Warnings point to other records and applications.
+  // Warnings name other records and applications, so only staff who may see applications get them.
   const getsWarnings = viewer.roles.length > 0 && isGranted(own, "application");
 
   /** What the viewer is granted of every record, confidential or not. */

@@ -65,7 +65,7 @@ export async function checkContent(audit: VaultAudit, object: DerivedObject, dam
   report({ record: "object", problem: "changed", ...hashes, message: `${name} has other content than was notarized.` });
 }
 
-/** Its id in the store, if known. */
+/** The object's id in the object store: the row's `storageId`, or without a row the object's own id. */
 const storageIdOf = ({ facts, row }: DerivedObject): string => row?.storageId ?? facts.id;
 
 /** Checks that the content's statement is in the log, at the entry that the first event names. */

@@ -78,7 +78,7 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
     readSegment: guard(async (id: string, index: number) => {
       checkIndex(index);
       const paths = pathsOf(id);
-      // Checked again as a whole object, which it may have become between the first two checks.
+      // The whole object is tried twice, since the draft may be completed between the first two reads.
       const looks = [() => readWhole(paths, index), () => readDraft(paths, index), () => readWhole(paths, index)];
       for (const look of looks) {
         const segment = await whereThereIs(look);
@@ -92,7 +92,7 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
     }),
     remove: guard(async (id: string) => {
       const paths = pathsOf(id);
-      // The map first, durably: one that reappears after a crash would list segments that do not exist.
+      // The map is removed first, durably: a map that reappeared after a crash would list segments that do not exist.
       if (await removeFile(paths.map)) await syncFolder(paths.shard);
       const removed = [await removeFile(paths.part), await removeFile(paths.whole)];
       if (removed.includes(true)) await syncFolder(paths.shard);

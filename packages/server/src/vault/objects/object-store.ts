@@ -1,6 +1,6 @@
 /**
  * The `ObjectStore` port: storage of the vault's encrypted objects, segment by segment. An object is visible only when
- * it is whole, and then never changes. The store needs no trust: the data is encrypted, and every segment is
+ * it is whole, and then never changes. The store need not be trusted: the data is encrypted, and every segment is
  * authenticated when it is decrypted. Every driver passes `object-store.contract.ts`.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";

@@ -1,4 +1,4 @@
-/** Rows name the ciphertext to remove, and rows are not trusted: every removal asks the log first. */
+/** Checks every removal of ciphertext against the log, because the id to remove comes from an untrusted row. */
 import type { ObjectStore } from "../objects/object-store.ts";
 import type { Reader } from "./reader.ts";
 

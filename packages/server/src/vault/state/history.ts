@@ -1,7 +1,8 @@
 /**
- * The objects of a record number according to the log. The map lists all its custody statements; the catalogue only
- * supplies the bytes that they are the hashes of. A statement's facts tell which object a lost event was of. Those of
- * the first releases have none, so such an event may have been a hold on any object of that record number.
+ * Derives the objects of a record number from the log. The map lists all custody statements for that number. Each has
+ * only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts still
+ * say which object the event was about. Statements of the first releases have no facts, so their lost event may have
+ * been a hold on any object of that record number.
  */
 import { custodyContentType, equalBytes, isAttestryError, parseCustodyEvent, sha256 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
@@ -27,7 +28,7 @@ export interface Histories {
   of(subject: string): Promise<ReadonlyMap<string, ObjectHistory>>;
   /**
    * Undefined when that record number has no such object.
-   * @param known the bytes of an event that may be among the newest, which spares looking for it
+   * @param known the bytes of an event that may be among the newest, so that it need not be looked up
    * @throws UNAVAILABLE_MISMATCH when an event is missing or changed that may be of this object; as `LogState.read`
    */
   ofObject(subject: string, id: string, known?: Uint8Array): Promise<ObjectHistory | undefined>;
@@ -47,7 +48,7 @@ interface Folded {
 
 /** Objects that stay in memory, some 2 kB each. */
 const cacheSize = 20_000;
-/** Far more than are ever recorded at once. */
+/** The most pending events that are read; far more than are ever recorded at once. */
 const maxPending = 10_000;
 
 export function createHistories({ catalogue, issuer }: HistoryParts): Histories {

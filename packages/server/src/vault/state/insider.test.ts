@@ -1,4 +1,4 @@
-// An insider edits the vault's tables while the notary runs. That makes one record unavailable, and has no other
+// An insider edits the vault's tables while the notary runs. Each edit makes one record unavailable, and has no other
 // effect.
 import assert from "node:assert/strict";
 import { join } from "node:path";

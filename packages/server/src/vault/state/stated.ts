@@ -25,7 +25,7 @@ export function stateEvent(own: OwnState, id: string, sequence: number, cipherte
 }
 
 /**
- * The entries of two events: the newest of the object with that id, and the first of the object whose ciphertext is
+ * The log indexes of two events: the newest of the object with that id, and the first of the object whose ciphertext is
  * stored under that id.
  */
 export async function findStated(own: OwnState, id: string): Promise<Record<"object" | "storage", Fact["index"]>> {

@@ -11,7 +11,7 @@ import type { BackupStore } from "./store.ts";
 export interface BackupLocation {
   /** A folder, or an address in Blob Storage. */
   readonly location: string;
-  /** The same for the keys. Default: with the rest. */
+  /** The location of the keys, in the same form. Default: `location`. */
   readonly keysLocation?: string | undefined;
   readonly passphrase?: string | undefined;
   /** For Blob Storage. Default: Entra ID. */

@@ -22,7 +22,7 @@ export interface Snapshot {
   readonly isFinal: boolean;
   /** Number of stored records. */
   readonly records: number;
-  /** Paths below the data folder, with "/"; the names of their chunks, in order. */
+  /** Each file's path below the data folder (separated by "/"), and the names of its chunks, in order. */
   readonly files: readonly { readonly path: string; readonly chunks: readonly string[] }[];
   /** Everything that was ever erased. */
   readonly erased: Erasures;

@@ -1,4 +1,4 @@
-/** The `BackupStore` port: files by name, in a folder or in Blob Storage. It needs no trust. */
+/** The `BackupStore` port: files by name, in a folder or in Blob Storage. The store need not be trusted. */
 
 /** Names have parts separated by "/". Errors of every call: UNAVAILABLE_STORAGE. */
 export interface BackupStore {

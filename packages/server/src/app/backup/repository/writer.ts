@@ -24,7 +24,7 @@ export const chunkName = (id: string, isKey: boolean): string =>
 const chunkForm = /^(keys\/chunks|chunks\/\w\w)\/[0-9a-f]{64}/;
 const segmentForm = /^objects\/\w\w\/(\w{26})\.\d/;
 
-/** @param reread whether a file counts only if it can still be read */
+/** @param reread whether a file that the backup already has is read again, and replaced if it is damaged */
 export async function openWriter(repository: Repository, reread: boolean): Promise<Writer> {
   const names = new Set((await Promise.all(["chunks", "keys/chunks", "objects"].map(repository.list))).flat());
   const done = { bytes: 0, repaired: 0 };

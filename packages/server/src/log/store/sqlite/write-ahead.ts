@@ -22,7 +22,7 @@ export interface WriteAhead {
 export function openWriteAhead(db: DatabaseSync, folder: string): WriteAhead {
   const path = `${databasePath(folder)}-wal`;
   const limit = db.prepare("PRAGMA journal_size_limit");
-  let next = 0; // size at which clearing is worth another wait
+  let next = 0; // after a failed attempt: the file size at which clearing is tried again
 
   return {
     clear(): number | undefined {
