@@ -1,6 +1,7 @@
 /**
  * Writes the manual into a built portal: all pages as one file, which the portal loads when somebody opens the manual,
- * and their pictures. It has a stamp of its own, so that a changed document does not rebuild the portal.
+ * and their pictures. The manual has its own up-to-date check, so that a changed document does not cause a rebuild of
+ * the portal.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, statSync } from "node:fs";

@@ -10,7 +10,7 @@ export function renderMarkdown(text: string, resolve: Resolve): Content[] {
   const slugger = new GithubSlugger();
   const all = (tokens: readonly Token[]): Content[] => tokens.flatMap((token) => one(token as MarkedToken));
 
-  // An empty corner of a table names nothing, so it is not a header.
+  // An empty cell in a header row labels nothing, so it is not marked as a header.
   const cell = ({ header, tokens }: Tokens.TableCell): Element => [
     header && tokens.length > 0 ? "th" : "td",
     {},
@@ -37,7 +37,7 @@ export function renderMarkdown(text: string, resolve: Resolve): Content[] {
         ];
       case "list_item":
         return [["li", {}, ...all(token.tokens)]];
-      // What can scroll sideways takes the focus, so that a keyboard can scroll it.
+      // Elements that can scroll sideways are focusable, so that they can be scrolled by keyboard.
       case "code":
         return [["pre", { tabindex: "0", "data-language": token.lang ?? "" }, ["code", {}, token.text]]];
       case "table": {

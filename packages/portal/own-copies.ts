@@ -1,6 +1,7 @@
 /**
- * Gives a module its own copy of the libraries that it imports. The bundler does not split a file: without a copy, the
- * first load would have all of noble's files that any code loaded later uses, SHA-512 and field arithmetic among them.
+ * Gives a module its own copy of the libraries that it imports. The bundler never splits a file between chunks. So
+ * without a copy, the first page load would include the parts of noble that only lazily loaded code uses, such as
+ * SHA-512 and field arithmetic.
  */
 import type { Plugin } from "vite";
 

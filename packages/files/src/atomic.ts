@@ -115,6 +115,6 @@ function removeSync(path: string): void {
   try {
     unlinkSync(path);
   } catch {
-    // It may never have been created, and a failure here must not hide the write's own error.
+    // The temporary file may never have been created, and a failure here must not hide the write's own error.
   }
 }

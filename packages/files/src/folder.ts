@@ -4,8 +4,8 @@ import { open } from "node:fs/promises";
 import { dirname } from "node:path";
 
 /**
- * Creates a folder and its missing parents. Node's own option (`recursive`) never returns where the system reports a
- * refused folder as a missing parent, as /proc does.
+ * Creates a folder and its missing parents. Node's own option (`recursive`) loops forever on a file system that refuses
+ * a new folder with ENOENT (missing parent), as /proc does.
  * @throws the system's error
  */
 export function makeFolder(path: string, mode = 0o777): void {

@@ -2,9 +2,9 @@
  * The chaincode that stores anchors on a Hyperledger Fabric channel. Every organisation runs it beside its peers; a result
  * counts once the peers of more than half of them have signed it.
  *
- * `anchor` reads nothing: Fabric undoes a transaction when another one has changed what it read. So each transaction has a key
- * of its own, with the log's key and the root hash in it. Nobody can replace or hide an anchor: two roots of one size stand
- * side by side, and of an anchor that is sent again the earliest counts.
+ * `anchor` reads no state, because Fabric invalidates a transaction when another one has changed what it read. Instead
+ * each transaction writes its own state key, which includes the log's key and the root hash. So nobody can replace or
+ * hide an anchor: two roots of one size are both stored, and if an anchor is sent twice, the earlier one counts.
  *
  *     sent    origin, log's key, size, root, transaction    what `find` and `newest` read
  *     anchor  origin, "proof", size, root                   what verifiers look for in the transaction; never read here
@@ -26,7 +26,10 @@ interface StoredAnchor {
   readonly organisation: string;
 }
 
-/** How far a transaction's time may be from the clock of a peer's machine, in seconds: so the endorsers vouch for the time. */
+/**
+ * The maximum difference in seconds between a transaction's time and a peer's clock. Because of this limit, an
+ * endorsement also confirms the time.
+ */
 const longestDifference = 60;
 
 export class Anchors extends Contract {
@@ -80,7 +83,10 @@ export class Anchors extends Contract {
   }
 }
 
-/** What the log signs to have a checkpoint anchored on this channel: nothing else that it signs begins so. */
+/**
+ * What the log signs to have a checkpoint anchored on this channel: no other message that the log signs has this
+ * prefix.
+ */
 function anchorMessage(channel: string, origin: string, size: string, root: string): string {
   return `attestry/fabric-anchor/v1\n${channel}\n${origin}\n${size}\n${root}\n`;
 }
@@ -106,7 +112,7 @@ function isSignedByLog(message: string, key: string, signature: string): boolean
   }
 }
 
-/** The anchors of the largest size under those parts of a key: the earliest of each root hash. */
+/** The largest anchors whose composite keys start with `parts`. For each root hash, only the earliest is returned. */
 async function readAnchors(ctx: Context, parts: readonly string[]): Promise<StoredAnchor[]> {
   const found = [...(await readLargest(ctx, "anchor", parts)), ...(await readLargest(ctx, "sent", parts))];
   found.sort((a, b) => b.size - a.size || a.time - b.time);

@@ -39,7 +39,10 @@ export interface AnchorerStatus {
   readonly newest: AnchorRecord | undefined;
   /** The largest final anchor: it covers every entry before it. */
   readonly newestFinal: AnchorRecord | undefined;
-  /** Why the last check failed, and since when (milliseconds of Unix time) all have; undefined without a problem. */
+  /**
+   * Why the last check failed, and since when checks have been failing (milliseconds of Unix time); undefined without a
+   * problem.
+   */
   readonly problem: { readonly code: ErrorCode; readonly message: string; readonly since: number } | undefined;
 }
 
@@ -94,7 +97,10 @@ interface Memory {
   newestFinal: AnchorRecord | undefined;
   /** Submitted and included anchors, ordered by size. */
   unfinished: AnchorRecord[];
-  /** The ledger's progress at the last check of the included anchors, when it was first seen, and when they were checked. */
+  /**
+   * The last check of the included anchors: the ledger's `progress` then, `since` when it has had that value, and the
+   * time `at` which the check ran.
+   */
   checked?: { readonly progress: string; readonly since: number; readonly at: number };
 }
 
@@ -119,8 +125,8 @@ async function look(options: AnchorerOptions, memory: Memory, signal: AbortSigna
   const progress = hasIncluded ? await options.ledger.readProgress?.() : undefined;
   const same = memory.checked?.progress === progress ? memory.checked : undefined;
   const now = performance.now();
-  // Hosted nodes count calls. So while the ledger makes no progress, an included anchor is checked again only if
-  // collecting its proof failed, at doubling intervals.
+  // Providers of hosted nodes meter calls. So while the ledger makes no progress, an included anchor is checked again
+  // only if collecting its proof failed, at doubling intervals.
   const isRetry = same === undefined || now - same.at >= Math.min(same.at - same.since, options.maxBackoffMs ?? 60_000);
   for (const record of [...memory.unfinished]) {
     const mayHaveChanged =
@@ -191,8 +197,8 @@ async function finish(
 }
 
 /**
- * Sends the anchor, or advances one that was sent. The driver has the record stored just before it sends, so a failure
- * before that stores nothing.
+ * Sends the anchor, or advances one that was sent. The record is stored only when the driver is about to send, so an
+ * earlier failure stores nothing.
  */
 async function submit(options: AnchorerOptions, memory: Memory, record: AnchorRecord): Promise<void> {
   let stored = record;

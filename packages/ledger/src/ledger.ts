@@ -85,8 +85,8 @@ export interface Ledger {
   collectProof(target: AnchorTarget, position: BlockPosition, journal?: string): Promise<ProvenAnchor>;
 
   /**
-   * Names the ledger's newest final state, at the cost of one call at most. Included anchors need not be read again
-   * until it changes.
+   * Returns an identifier of the ledger's newest final state, with at most one call to the node. Included anchors need
+   * not be read again until it changes.
    */
   readProgress?(): Promise<string>;
 

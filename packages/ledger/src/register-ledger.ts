@@ -25,7 +25,7 @@ export interface SentStep extends LedgerStep {
 export interface TakenStep {
   /** As `encodeStep` gives it. */
   readonly step: Uint8Array;
-  /** Those that the ledger checked, without the log's own. */
+  /** The approvals that the ledger checked, without the log's own. */
   readonly approvals: readonly Approval[];
 }
 

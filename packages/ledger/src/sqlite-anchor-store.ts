@@ -32,7 +32,7 @@ const versions = [
   ["ALTER TABLE anchor ADD COLUMN seal TEXT"],
 ];
 
-/** For a notary's list of tables, and its runner of migrations. */
+/** The file's id and migrations, exported so that a notary can migrate this file along with its other databases. */
 export const anchorFile: { readonly applicationId: number; readonly migrations: readonly (readonly string[])[] } = {
   applicationId,
   migrations: versions,
@@ -57,7 +57,7 @@ const states: readonly AnchorState[] = ["submitted", "included", "final", "lost"
 
 export interface SqliteAnchorOptions {
   readonly readOnly?: boolean;
-  /** Opens the file, where that takes more than SQLite's defaults. */
+  /** A function that opens the file, for callers that need other settings than SQLite's defaults. */
   readonly open?: (path: string) => DatabaseSync;
 }
 

@@ -177,7 +177,7 @@ export interface Registration {
 }
 
 export interface LedgerAccess {
-  /** The name to use for the ledger before `open` has returned it. */
+  /** A provisional name for the ledger, used until `open` has returned. */
   readonly name: string;
   /** @param log The notary's log, which the members may have to accept first (POLICY_LEDGER). */
   open(log: { readonly origin: string; readonly receiptKey: PublicKey }): Promise<{
@@ -192,7 +192,7 @@ export interface Ballot {
   readonly decided: boolean;
   /** If undecided: the votes so far. */
   readonly votes?: readonly VoteCount[] | undefined;
-  /** What has to be done before a vote makes sense. */
+  /** What must be done before the members can vote. */
   readonly next?: string | undefined;
   /** Where the ledger does not collect votes itself: the signatures so far, as JSON. They go to the next member in a file. */
   readonly carry?: unknown;

@@ -87,7 +87,7 @@ export function withMember(plan: Plan, member: Member): Plan {
   throw new AttestryError("USAGE", `The network already has a member "${member.name}". Choose another name.`);
 }
 
-/** The others keep their addresses. */
+/** Removes a member. The remaining members keep their address ranges on Azure. */
 export function withoutMember(plan: Plan, name: string): Plan {
   const gone = plan.members.findIndex((member) => member.name === name);
   const members = plan.members.map((member, at) => (at > gone ? { ...member, range: member.range ?? at } : member));

@@ -1,4 +1,4 @@
-/** Whose portal this is. The notary writes it into the document, from its `agency.json`. */
+/** The agency that runs this portal. The notary writes these details into the HTML document, from its `agency.json`. */
 export interface Agency {
   readonly name: string;
   /** Address of a picture. */

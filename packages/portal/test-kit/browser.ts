@@ -66,7 +66,7 @@ export async function openBrowser(t: TestContext): Promise<Browser | undefined> 
   return browser;
 }
 
-/** The folder of the built portal. Its sources are compared once in a file's run. */
+/** The folder of the built portal. The build is checked for being up to date once per test file. */
 export async function builtPortal(): Promise<string> {
   built ??= buildIfNeeded();
   await built;

@@ -11,7 +11,7 @@ import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
 import { pinned, type Toolset } from "./tools.ts";
 
-const emailProtection = "1.3.6.1.5.5.7.3.4"; // one of those that C2PA 2.2 §14.5.1 allows
+const emailProtection = "1.3.6.1.5.5.7.3.4"; // one of the extended key usages that C2PA 2.2 §14.5.1 allows
 
 export async function checkCredentials(report: Report, python: Toolset, work: string): Promise<void> {
   const what = "the same of signed files, whole and changed";

@@ -55,7 +55,7 @@ async function judge({ quote, collateral, root, at }: Case): Promise<string> {
   }
 }
 
-/** Machines made in software, with Intel's formats under a test root. */
+/** Cases from simulated machines, which use Intel's formats under a test root certificate. */
 async function standIns(kind: "sgx" | "tdx"): Promise<Case[]> {
   const from = Date.parse("2026-06-01") / 1000;
   const platform = await testPlatform(kind, from);

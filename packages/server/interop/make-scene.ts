@@ -1,6 +1,6 @@
 /**
- * The data of the checks: a log of 700 entries by three issuers and three of its own, grown in steps, and cosigned if
- * there is a witness.
+ * The data of the checks: a log with 700 entries by three issuers and three entries by the notary itself, grown in
+ * steps, and cosigned if there is a witness.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -20,7 +20,7 @@ export interface DemoFolder extends Disposable {
 
 interface Mark {
   readonly origin: string;
-  /** The chapters that the county was made for; none until it is complete. */
+  /** The chapters that the county was made for; empty until the county is complete. */
   readonly chapters: readonly string[];
 }
 
@@ -70,7 +70,10 @@ function readMark(path: string): Mark | undefined {
   }
 }
 
-/** A separate lock, since the notary's is released while the tour has it stopped. It ends with the process. */
+/**
+ * The demo needs its own lock, since the notary's lock is released whenever the tour stops the notary. The lock ends
+ * with the process.
+ */
 function lock(folder: string): Disposable {
   let db: DatabaseSync | undefined;
   try {

@@ -73,7 +73,10 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
   return { running: () => server, chain: async () => chain, start, stop, [Symbol.asyncDispose]: stop };
 }
 
-/** The notary opens the chain in the background. Without a program for this platform it runs without anchors. */
+/**
+ * The notary opens the chain in the background. If this platform has no program for the chain's node, the notary runs
+ * without anchors.
+ */
 function localChain({ path }: DemoFolder): { ledger: LedgerConfig; node: Promise<string | undefined> } {
   const local = localLedger({ folder: join(path, "ledger"), everyMs: anchorEvery });
   const { promise, resolve } = Promise.withResolvers<string | undefined>();

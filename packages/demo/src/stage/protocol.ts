@@ -17,7 +17,7 @@ export interface RanLine extends Ran {
 export type Input = Readonly<Record<string, string>>;
 
 export interface ChapterState<View = unknown> {
-  /** Absent while the notary that it comes from is stopped, or refuses it. */
+  /** The chapter's data from the notary; absent while the notary is stopped, or refuses to serve that data. */
   readonly view?: View;
   /** The command lines of each step that can be taken now. */
   readonly commands: Readonly<Record<string, readonly string[]>>;

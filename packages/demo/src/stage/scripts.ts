@@ -12,7 +12,7 @@ export interface Shell {
   readonly program: readonly string[];
 }
 
-/** Words as a POSIX shell reads them back. */
+/** Quotes and joins the words, so that a POSIX shell parses them back unchanged. */
 export function commandLine(words: readonly string[]): string {
   return words.map(quote).join(" ");
 }

@@ -32,7 +32,10 @@ export interface Stage {
   readonly start: Line;
 }
 
-/** A line of another program. @param act does the same, and returns what the program prints */
+/**
+ * A command line of a program other than `attestry`.
+ * @param act does the same without a shell, and returns what the program prints
+ */
 export function line(text: string, act: () => Promise<string> | string): Line {
   return { text, run: async () => ({ code: 0, printed: await act() }) };
 }

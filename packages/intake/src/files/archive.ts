@@ -4,7 +4,7 @@ import { type UnzipFileInfo, unzipSync, ZipPassThrough } from "fflate";
 import { damaged } from "./kinds.ts";
 
 const mostFiles = 10_000;
-/** Bytes that are unpacked from one archive. */
+/** The maximum number of bytes unpacked from one archive. */
 const mostUnpacked = 500_000_000;
 
 export interface Archive {
@@ -52,7 +52,7 @@ function tooLarge(how: string): AttestryError {
   return new AttestryError("USAGE_FILE", `The archive ${how}. Split it, and import the parts one at a time.`);
 }
 
-/** What fflate does not report of the central directory (§4.3.12), which ends the archive. */
+/** Reads the fields that fflate does not report from the central directory (§4.3.12), at the end of the archive. */
 function readDirectory(bytes: Uint8Array, count: number): { checksums: Set<number>; isEncrypted: boolean } {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const headers: number[] = [];

@@ -1,4 +1,4 @@
-/** Tells a file's kind by its first bytes, so that one that cannot be imported is named for what it is. */
+/** Detects a file's type from its first bytes, so that the error for an unsupported file can name its type. */
 import { AttestryError } from "@attestry/core";
 
 export type FileKind = "archive" | "geopackage" | "dbase" | "text";
@@ -64,7 +64,10 @@ export function damaged(what: string, cause?: unknown): AttestryError {
   return new AttestryError("USAGE_FILE", `The ${what} is truncated or damaged. Copy or save it again.`, { cause });
 }
 
-/** The one sheet or layer that is meant. @throws USAGE */
+/**
+ * The sheet or layer that the user named, or else the file's only one.
+ * @throws USAGE
+ */
 export function chooseOne(what: "sheet" | "layer", names: readonly string[], named: string | undefined): string {
   const [first, ...more] = names.filter((name) => named === undefined || name.toLowerCase() === named.toLowerCase());
   if (first !== undefined && more.length === 0) return first;

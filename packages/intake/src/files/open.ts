@@ -1,12 +1,12 @@
-/** Reads a file of any kind as a table. The library for a kind is loaded when such a file comes. */
+/** Reads a file of any kind as a table. The library for each kind is loaded on first use. */
 import { type ReadOptions, readTable, type Table } from "../table/table.ts";
 import type { OpenDatabase } from "./geopackage.ts";
 import { chooseOne, kindOf, unreadArchive, unreadKind } from "./kinds.ts";
 
 export interface OpenOptions extends ReadOptions {
-  /** Of a workbook that has several. */
+  /** The sheet to read, if a workbook has several. */
   readonly sheet?: string | undefined;
-  /** Of a GeoPackage or an archive that has several. */
+  /** The layer to read, if a GeoPackage or an archive has several. */
   readonly layer?: string | undefined;
   readonly openDatabase: OpenDatabase;
 }
@@ -25,7 +25,9 @@ export async function openTable(bytes: Uint8Array, options: OpenOptions, isUnpac
   }
 }
 
-/** An archive's tables and maps. Text files beside a map are usually its description. */
+/**
+ * The extensions to look for in an archive, in order of preference: text files beside a map usually only describe it.
+ */
 const endings = [/\.(shp|gpkg|geojson)$/i, /\.(xlsx|csv|tsv|dbf)$/i, /\.(json|txt)$/i];
 
 async function openArchived(bytes: Uint8Array, options: OpenOptions, isUnpacked: boolean): Promise<Table> {

@@ -7,7 +7,7 @@ import { hasHead, type Table, tableOf } from "../table/table.ts";
 import type { Archive } from "./archive.ts";
 import { chooseOne, damaged } from "./kinds.ts";
 
-/** Empty cells count too: one value in a sheet's far corner would fill the memory. */
+/** The maximum number of cells. Empty cells count too, or one value in a sheet's far corner would fill the memory. */
 const mostCells = 50_000_000;
 
 interface Numeral {

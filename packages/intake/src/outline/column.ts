@@ -4,7 +4,7 @@ import type { Table } from "../table/table.ts";
 import type { Conversion } from "./coordinates.ts";
 import { isInDegrees, type Polygon, readShape, writePolygons } from "./polygons.ts";
 
-/** The name for meters of an office's own grid, which are kept as they are. */
+/** The `crs` value for coordinates in meters on an office's own grid. Such coordinates are not converted. */
 const localGrid = "local";
 const degrees = /(CRS:?84|EPSG[:/\d.]*[:/]4326)$/i;
 

@@ -6,7 +6,7 @@ import type { Point } from "./polygons.ts";
 export interface Conversion {
   /** To eight decimals, about a millimeter. Not finite for a point outside the system. */
   convert(point: Point): Point;
-  /** Whether the system lies on an older ellipsoid, and nothing says how far that is from WGS 84. */
+  /** Whether the coordinate system uses an older ellipsoid, and its definition gives no datum shift to WGS 84. */
   readonly lacksShift: boolean;
 }
 

@@ -6,7 +6,7 @@
 export const dayOrders = ["day-month-year", "month-day-year"] as const;
 export type DayOrder = (typeof dayOrders)[number];
 
-/** Databases add midnight; any other time would be lost. */
+/** A date may end in 00:00, which databases add. Any other time of day does not match, since it would be lost. */
 const written = /^(\d{1,4})([./-])(\d{1,2})\2(\d{2,4})(?:[ T]00:00(?::00(?:\.0+)?)?Z?)?$/;
 
 /** Whether there are non-empty cells and all of them look like dates. @param texts the column's cells */

@@ -9,10 +9,13 @@ import { parseShare } from "./share.ts";
 
 /** The notary's limit, in characters. */
 const longestName = 512;
-/** Joint holdings within one row are numbered above those that a table numbers itself. */
+/**
+ * The first group number for joint holders named in one row. It is high, to stay clear of the group numbers in the
+ * `joint` column.
+ */
 const firstGroup = 1_000_000;
 
-/** Returns a function that throws `Unreadable`. */
+/** Returns a function that reads a row's holders, or throws `Unreadable`. */
 export function holdersReader(
   table: Table,
   text: TextOf,

@@ -15,13 +15,13 @@ interface DaySource {
 
 export interface Mapping {
   readonly number: Source;
-  /** Only records that are in force are imported. */
+  /** The record's status. Only records that are in force are imported. */
   readonly state?: Source;
   readonly holder?: Source;
   /** Columns with further holders in the same row. All hold the row's share jointly. */
   readonly jointHolders?: readonly string[];
   readonly share?: Source;
-  /** Joint holders have the same text here. */
+  /** Holders with the same text in this column hold their share jointly. */
   readonly joint?: Source;
   /** The thumbprint of a holder's key. */
   readonly key?: Source;

@@ -1,4 +1,4 @@
-/** Makes one record of the rows with its number. What they repeat counts once, and what they contradict is refused. */
+/** Merges the rows with the same record number. Repeated values count once, and contradictory rows are refused. */
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 
 type Parcel = NonNullable<OldRecord["parcels"]>[number];

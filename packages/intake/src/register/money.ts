@@ -1,4 +1,4 @@
-/** Amounts of money that cannot be read. */
+/** Error texts for amounts of money that cannot be parsed. */
 import type { MoneyProblem } from "@attestry/core/register";
 
 /** Problems with an amount, worded as the end of a sentence. */

@@ -117,7 +117,7 @@ test("control characters in a cell are removed from names, and a number that a s
   assert.match(refused[0]?.why ?? "", /a spreadsheet has shortened its number/);
 });
 
-test("no cell runs as a formula, and each comes back as it was", () => {
+test("an encoded cell never runs as a formula, and decodes to the original text", () => {
   for (const text of ["=1+1", "+44", "-5", "@SUM(A1)", "'=1", "''-", "'s-Gravenhage", "plain", 'a "b", c']) {
     const cell = encodeCell(text);
     assert.doesNotMatch(cell, /^"?[=+\-@]/, text);
@@ -134,7 +134,7 @@ function gather(text: string, options: GatherOptions = {}) {
   return { records: records.map(({ record }) => record), whys: refused.map(({ row, why }) => `${row}: ${why}`) };
 }
 
-test("what a title's rows repeat counts once", () => {
+test("values that are repeated in a title's rows count once", () => {
   const rows = ["Ben,1/2,P1,Kent Bank", "Cleo,1/2,P1,Kent Bank", "Ben,1/2,P1,Old Bank", "Cleo,1/2,P1,Old Bank"];
   const both = [...rows, ...rows.map((row) => row.replace("P1", "P2"))];
   const { records } = gather(
@@ -150,7 +150,7 @@ test("what a title's rows repeat counts once", () => {
   ]);
 });
 
-test("further holders in a row hold jointly, and so do those with the same text under joint", () => {
+test("holders hold jointly if they share a row, or have the same text in the joint column", () => {
   const holders = (text: string) =>
     gather(text).records[0]?.holders.map(({ name, share, joint }) => [name, share.join("/"), joint !== undefined]);
   const expected = [["Ana", "1/2", true], ["Ben", "1/2", true]]; // biome-ignore format: one line

@@ -37,7 +37,10 @@ export function chooseMapping(
   return { mapping: known ?? proposeMapping(table, hasHolders), isProposed: known === undefined };
 }
 
-/** What a person should look at, though it stops no record. The row of an `unowned` parcel is in the file of parcels. */
+/**
+ * Something that a person should review, but that does not prevent a record's import. For `unowned`, `row` refers to
+ * the file of parcels.
+ */
 export interface ImportWarning {
   readonly code: "crossed" | "overlap" | "no-outline" | "unowned";
   readonly row: number;

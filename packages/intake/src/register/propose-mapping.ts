@@ -7,8 +7,8 @@ import { columnsOf, type Mapping, type Part, type Source, usual } from "./mappin
 import { furtherHolderColumns, namedColumns, plainName } from "./named-columns.ts";
 
 /**
- * For titles, also maps the other columns with the usual names. In a register without holders, each row is a record and
- * all columns are kept.
+ * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
+ * a register without holders, each row is a record and all columns are kept.
  */
 export function usualMapping(table: Table, hasHolders: boolean): Mapping | undefined {
   const has = (name: string): boolean => table.columns.some((column) => isSameName(column, name));

@@ -17,7 +17,7 @@ export function parseShare(text: string): Share | string {
   return share[1] <= Number.MAX_SAFE_INTEGER ? share : `the share ${text} is too precise to be stored`;
 }
 
-/** Spreadsheets take 1/2 for a day in February. */
+/** Detects a share that a spreadsheet has turned into a date, such as 1/2 into a day in February. */
 function isDate(text: string): boolean {
   return (
     /^\d{1,4}[.\-/ ]\s?(\d{1,2}|\p{L}{3,9}\.?)([.\-/ ]\s?\d{0,4})?$/u.test(text) ||

@@ -50,7 +50,7 @@ test("a row is identified by the line where it begins, also after multi-line cel
   );
 });
 
-test("what cannot be detected reliably is asked for, with a sample of the result", () => {
+test("an ambiguous or unreadable file gives an error that says what to specify or fix", () => {
   const refused = (bytes: Uint8Array, says: RegExp): void =>
     assert.throws(
       () => readTable(bytes, { wanted }),

@@ -12,7 +12,7 @@ export interface Table {
   readonly encoding: string;
   /** Undefined unless it is CSV. */
   readonly separator?: string | undefined;
-  /** What was read of a file that is not text: `the sheet "Owners"`. */
+  /** For a file that is not text, the part that was read: `the sheet "Owners"`. */
   readonly format?: string;
   /** The coordinate system that the file names or defines. */
   readonly crs?: string | undefined;
@@ -93,7 +93,7 @@ function lineWithout(bytes: Uint8Array): [from: number, to: number] {
   }
 }
 
-/** As a stream: otherwise some versions of Node decode Windows-1252 as ISO 8859-1. */
+/** Decodes in streaming mode, because otherwise some versions of Node decode Windows-1252 as ISO 8859-1. */
 export function decodeAs(encoding: string, bytes: Uint8Array): string {
   const stream = decoder(encoding);
   return stream.decode(bytes, { stream: true }) + stream.decode();

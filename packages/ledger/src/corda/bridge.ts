@@ -40,7 +40,7 @@ export interface FoundAnchors {
   readonly problem?: string | undefined;
 }
 
-/** What the contract asks of an anchor's log. */
+/** The log's public key and its signature of an anchor, which the contract requires. */
 export interface LogSignature {
   /** SubjectPublicKeyInfo in base64. */
   readonly key: string;

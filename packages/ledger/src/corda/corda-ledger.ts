@@ -11,7 +11,10 @@ export interface ConnectedCorda {
   readonly about: { readonly notary: string; readonly member: string; readonly bridge: string };
 }
 
-/** The ledger under its network's name, the same through every bridge. @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, USAGE */
+/**
+ * Connects, and names the ledger after its network, so that the name is the same through every bridge.
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER, USAGE
+ */
 export async function connectCorda(options: Omit<CordaLedgerOptions, "name">): Promise<ConnectedCorda> {
   const { notary, members } = await openBridge(options).readNetwork();
   return {
@@ -68,7 +71,10 @@ async function submitAnchor(
   throw new AttestryError("UNAVAILABLE_LEDGER", `The last anchor failed and will be retried. ${found.problem}`);
 }
 
-/** Undefined when the target is not there yet. @throws CONFLICT_ANCHOR when it can never be */
+/**
+ * Undefined when the target is not anchored yet.
+ * @throws CONFLICT_ANCHOR when it can never be anchored
+ */
 async function proveTarget(target: AnchorTarget, found: FoundAnchors): Promise<ProvenAnchor | undefined> {
   const { newest, transactions } = found;
   const proofs = transactions.map((transaction) => encodeCordaAnchor(tearOff(transaction)));

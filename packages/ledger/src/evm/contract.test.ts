@@ -199,7 +199,7 @@ describe("anchoring", () => {
 describe("the log's key", () => {
   const next = createLogSigner("the next key");
 
-  test("changes with the consent of the present one, and then the next one counts", async () => {
+  test("changes when the current key signs the change, and then the new key applies", async () => {
     await rotateLogKey(at, writer, { origin, present: log, next: next.publicKey });
     await assert.rejects(anchor(target(5)), refused("log-key"));
     await anchor(target(5), { signer: next });

@@ -6,7 +6,10 @@ export interface EventFilter {
   readonly topics: readonly unknown[];
 }
 
-/** Blocks in one request. A node without a limit would search a wider range for longer than a request may take. */
+/**
+ * The maximum number of blocks in one request. With a wider range, a node that sets no limit could exceed the request's
+ * time-out.
+ */
 const widest = 100_000;
 const usualLimit = 5000;
 const narrowest = 50;

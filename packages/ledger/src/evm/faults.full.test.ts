@@ -239,7 +239,7 @@ test("a transaction that the node drops between two queries is sent again unchan
   assert.equal(await setting.countAnchors(), 1);
 });
 
-test("a transaction that another one replaces is followed by a new one", async (t) => {
+test("if a foreign transaction takes the anchor's nonce, the anchor is sent again", async (t) => {
   const { setting, chain, notary } = await begin(t);
   await chain.control("evm_setAutomine", false);
   notary.size = 5;
@@ -306,7 +306,8 @@ test("a transaction below the base fee is sent again with a higher fee and the s
   const first = await firstWaiting(setting);
   const nonce = await nonceOf(chain, account.address);
   for (let block = 0; block < 2; block++) {
-    await chain.control("anvil_setNextBlockBaseFeePerGas", "0x174876e800"); // 100 gwei: more than it offers
+    // 100 gwei: more than the transaction offers.
+    await chain.control("anvil_setNextBlockBaseFeePerGas", "0x174876e800");
     await chain.mine();
   }
   const [second] = await eventually(

@@ -13,7 +13,8 @@ const noRoot = `0x${"00".repeat(32)}`;
 /** Whether the contract has the target. @throws CONFLICT_ANCHOR when it does not and never can */
 export async function isAnchored(connection: Connection, target: AnchorTarget, block = "latest"): Promise<boolean> {
   const hash = originHash(target.origin);
-  // In this order: if the anchor arrived between the two queries, the other order would report it as superseded.
+  // Read `latest` first. In the other order, an anchor that arrived between the two queries would be reported as
+  // superseded.
   const [latest] = await readContract(connection, "latest", [hash], block);
   const root = await readContract(connection, "rootAt", [hash, BigInt(target.size)], block);
   if (root === toHex(target.rootHash)) return true;

@@ -11,7 +11,10 @@ import { readBlockPosition } from "./position.ts";
 import { toQuantity } from "./rpc.ts";
 
 export interface Prover {
-  /** Takes a proof of an included anchor at the head, unless one is held. The node's failures are left to `collect`. */
+  /**
+   * Takes a proof of an included anchor at the head, unless one is already in memory. A failure of the node is ignored
+   * here; `collect` deals with it.
+   */
   prepare(connection: Connection, target: AnchorTarget): Promise<void>;
   /** `Ledger.collectProof`. */
   collect(connection: Connection, target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor>;

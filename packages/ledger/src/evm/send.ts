@@ -59,7 +59,8 @@ export function sendTransaction(sending: Sending): Promise<SentTransaction> {
   return accounts.run([`${sending.chainId} ${sending.account.address}`], async () => {
     await checkChain(sending.rpc, sending.chainId);
     const { previous } = sending;
-    // In this order: if a transaction were dropped between the two queries, the other order would skip its nonce.
+    // Look up the transaction before reading the nonces. In the other order, the nonce of a transaction that is dropped
+    // between the two queries would be skipped.
     const isKnown = previous !== undefined && (await isAnyKnown(sending.rpc, previous));
     const nonces = await readNonces(sending.rpc, sending.account.address);
     const state = previous === undefined ? "gone" : await readState(sending.rpc, previous, nonces, isKnown);
@@ -172,8 +173,8 @@ async function submit(sending: Sending, sent: SentTransaction): Promise<SentTran
 async function deliver({ rpc, account }: Sending, sent: SentTransaction): Promise<SentTransaction> {
   const answer = await rpc.ask("eth_sendRawTransaction", [sent.raw]);
   if ("result" in answer) return sent;
-  // Nodes use different messages, so the cause is checked: the node may already have had the transaction, or used the
-  // nonce.
+  // Error messages differ between nodes, so the cause is found by querying: the node may already have the transaction,
+  // or its nonce may have been used.
   const known = await rpc.call("eth_getTransactionByHash", [sent.hashes.at(-1)]);
   if (known !== null) return sent;
   const { confirmed } = await readNonces(rpc, account.address);

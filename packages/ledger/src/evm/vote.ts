@@ -1,4 +1,7 @@
-/** Sends the votes of several members whose accounts are available, in one block if the nodes keep their order. */
+/**
+ * Sends the votes of several members whose accounts are available, in one block if the nodes keep the transactions in
+ * order.
+ */
 import { isAttestryError } from "@attestry/core";
 import type { EvmAccount } from "./account.ts";
 import {

@@ -1,6 +1,7 @@
 /**
  * Chooses the configuration blocks of a proof. A verifier accepts a configuration that a quorum of an earlier one's
- * orderers signed, so a proof skips all that it can: it grows with the orderers' replaced keys, not with the channel's age.
+ * orderers signed, so a proof skips as many configurations as it can. Its size grows with the number of replaced
+ * orderer keys, not with the channel's age.
  */
 import { AttestryError } from "@attestry/core";
 import { configurationOf, type FabricBlock, parseConfiguration, signedByQuorum } from "@attestry/core/fabric";
@@ -38,7 +39,7 @@ async function readAll(channel: Blocks, first: number, last: number): Promise<Fa
   }
 }
 
-/** A block that only a trust file can vouch for has no signatures in a proof. */
+/** Strips the signatures. They are of no use in a proof if only a trust file can vouch for the block. */
 const unsigned = (block: FabricBlock): FabricBlock => ({ ...block, metadata: new Uint8Array(), signatures: [] });
 
 async function shorten(all: readonly FabricBlock[]): Promise<FabricBlock[]> {
@@ -51,7 +52,7 @@ async function shorten(all: readonly FabricBlock[]): Promise<FabricBlock[]> {
   return chain;
 }
 
-/** The newest block that may follow the first one in a proof. */
+/** The newest of these blocks that a proof can skip to directly from `blocks[0]`. */
 async function findFurthest(blocks: readonly FabricBlock[]): Promise<FabricBlock> {
   const [from, ...later] = blocks as [FabricBlock, FabricBlock, ...FabricBlock[]];
   const configuration = parseConfiguration(from);

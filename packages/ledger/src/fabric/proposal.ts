@@ -40,7 +40,7 @@ function senderOf(caller: Caller, { origin, size, rootHash }: AnchorTarget, atte
   return { creator: encodeIdentity(organisation, certificate), nonce: sha256(encodeUtf8(what)).subarray(0, 24) };
 }
 
-/** The id of the transaction that the n-th attempt makes, from 0. */
+/** The transaction id of the n-th attempt to anchor a target. Attempts count from 0. */
 export function transactionOf(caller: Caller, target: AnchorTarget, attempt: number): string {
   return transactionId(senderOf(caller, target, attempt));
 }

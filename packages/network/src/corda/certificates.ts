@@ -1,4 +1,6 @@
-/** A member's own authority and what it issues (RFC 5280), with the roles that Corda asks of certificates. */
+/**
+ * A member's certificate authority and the certificates that it issues (RFC 5280), with the roles that Corda requires.
+ */
 import {
   createPrivateKey,
   createPublicKey,

@@ -28,7 +28,9 @@ export interface Secrets {
 /** As `NodeKeys.java` reads it. */
 type NodeKeys = Secrets & Readonly<Record<Use, Credential>> & { readonly authority: string };
 
-/** `access` has the token and the authority's certificate, as `attestry up --corda` takes them. */
+/**
+ * File names. The file `access` holds the bridge's token and the authority's certificate, for `attestry up --corda`.
+ */
 const files = {
   password: "rpc.password",
   token: "bridge.token",

@@ -66,7 +66,7 @@ export async function installCordapp({ cordapps }: Programs, node: LocalNode): P
 }
 
 /**
- * A node that has a database keeps its CorDapp, since it may have unfinished flows.
+ * The CorDapp of a node that already has a database is not replaced, since the node may have unfinished flows.
  * @param nodes Must be stopped.
  */
 export async function prepareNodes(

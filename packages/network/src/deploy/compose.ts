@@ -118,8 +118,8 @@ function serviceOf(program: Program): object {
 }
 
 /**
- * A setup container that gives the program's user its files. The keys belong to the operator and a new volume to root,
- * so that user could otherwise read neither.
+ * A setup container that makes the program's user the owner of its files. Otherwise that user could read neither the
+ * keys, which belong to the operator, nor a new volume, which belongs to root.
  */
 function setupOf({ name, container }: Program): object {
   return {

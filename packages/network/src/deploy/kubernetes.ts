@@ -134,7 +134,8 @@ function objectsOf(program: Program, node: string, isTrial: boolean): object[] {
       data: Object.fromEntries(texts),
       ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),
     },
-    // In a trial the service is headless: its name resolves to the pod's address, the source of its connections.
+    // In a trial the service is headless: its name then resolves to the pod's own address, which the pod's connections
+    // come from.
     service(name, { ...(isTrial && { clusterIP: "None" }), selector: labels, publishNotReadyAddresses: true, ports }),
     {
       apiVersion: "networking.k8s.io/v1",
@@ -151,7 +152,7 @@ function objectsOf(program: Program, node: string, isTrial: boolean): object[] {
   ];
 }
 
-/** Who reaches the other ports: pods of the same namespace, and of those with this label. */
+/** Who may connect to the other ports: pods in the same namespace, or in a namespace with this label. */
 const clients = [{ podSelector: {} }, { namespaceSelector: { matchLabels: { "ledger-client": "true" } } }];
 
 function statefulSet(program: Program, configuration: Configuration, labels: object, node: string): object {

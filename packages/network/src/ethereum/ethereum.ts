@@ -23,7 +23,7 @@ import { cliqueVoter } from "./voter.ts";
 
 export const ethereum: NetworkKind = {
   settings,
-  // A signer waits until half of the others have signed.
+  // After signing a block, a signer must wait for half of the others to sign. So a majority has to be running.
   survival: { needed: (count) => Math.floor(count / 2) + 1, fewest: 1 },
   async create({ path, plan }) {
     const cards = await Promise.all(plan.members.map((member) => createMemberKeys(path, member)));

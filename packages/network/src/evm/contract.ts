@@ -70,7 +70,7 @@ export function dismissAccount(at: ContractAt, { name, account }: MemberCard): P
   return decide(at, [[`${name} out of the anchors' contract`, action]]);
 }
 
-/** Each account votes on all proposals at once, so no member has to return for the next one. */
+/** Votes on all the proposals in one run, even if an earlier one is still undecided, so each member acts only once. */
 async function decide(
   { network, url, urls, contract }: ContractAt,
   wanted: readonly (readonly [what: string, action: ConsortiumAction])[],

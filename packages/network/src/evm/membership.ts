@@ -43,7 +43,10 @@ export const requests: RequestSigner = {
     verifyMessage({ address: card["account"] as Hex, message: { raw }, signature: signature as Hex }),
 };
 
-/** A member that could claim another's validator could have it voted out as "replaced". @throws USAGE */
+/**
+ * Refuses a card that names another member's validator, which it could later have voted out as "replaced".
+ * @throws USAGE
+ */
 function checkAddresses({ cards }: EvmNetwork, card: MemberCard): void {
   const addressesOf = ({ account, nodes, replaced = [] }: MemberCard): string[] =>
     [account, ...nodes.map(({ validator }) => validator), ...replaced].map((address) => address.toLowerCase());

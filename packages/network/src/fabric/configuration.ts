@@ -4,7 +4,7 @@ import { parseFabricBlock } from "@attestry/core/fabric";
 import { build, common, configtx, decode, encode, policies as policyMessages } from "@attestry/ledger/fabric-messages";
 
 interface Versioned {
-  /** Counts its changes; a group changes when it gains or loses a part. */
+  /** Incremented with each change. A group changes when it gains or loses a part. */
   readonly version: number;
   /** The policy that a change has to meet. */
   readonly changedBy: string;
@@ -25,7 +25,7 @@ export interface Group extends Versioned {
 }
 
 interface Parts {
-  /** Undefined removes a group. */
+  /** A name whose value is undefined removes that group. */
   readonly groups?: Named<Group | undefined>;
   readonly values?: Named<Uint8Array>;
   readonly policies?: Named<Uint8Array>;
@@ -33,7 +33,7 @@ interface Parts {
 
 const fresh: Versioned = { version: 0, changedBy: "Admins" };
 
-/** The administrators of the group may change each part. */
+/** A new group with these parts, each of which the group's administrators may change. */
 export function groupOf(parts: Parts): Group {
   return { ...withParts({ ...fresh, groups: {}, values: {}, policies: {} }, parts), ...fresh };
 }

@@ -41,11 +41,11 @@ export function makeFirstBlock(channel: string, members: readonly FabricCard[]):
   });
 }
 
-/** The oldest version of Fabric that may take part. */
+/** A capability, which sets the oldest version of Fabric that may take part. */
 const capability = (name: string): Uint8Array =>
   encode(channelValues.Capabilities, { capabilitiesMap: { [name]: new channelValues.Capability() } });
 
-/** `common.Policy`: how many of the organizations' own policies of that name have to hold. */
+/** A `common.Policy` that is met when any, or a majority, of the organizations' policies named `subPolicy` are met. */
 function among(rule: "ANY" | "MAJORITY", subPolicy: string): Uint8Array {
   const value = encode(policies.ImplicitMetaPolicy, { subPolicy, rule: policies.ImplicitMetaPolicy.Rule[rule] });
   return encode(policies.Policy, { type: policies.Policy.PolicyType.IMPLICIT_META, value });

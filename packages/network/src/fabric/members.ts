@@ -125,7 +125,8 @@ async function issueCard(
 export const createMember = (folder: string, member: Member): Promise<FabricCard> => issueCard(folder, member);
 
 /**
- * Reissues all its certificates for the same keys. The old ones are remembered, to be revoked with their keys.
+ * Reissues all of a member's certificates for the same keys. The old ones are saved, so that they can be revoked when
+ * their keys are replaced.
  * @throws NOT_FOUND
  */
 export async function renewCertificates(folder: string, member: string): Promise<FabricCard> {

@@ -46,7 +46,7 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   };
   if (first === undefined)
     return { ...started, next: "The channel has yet to accept your organization. Run this again when it has." };
-  // A peer that has just joined needs a while to find those that endorse with it.
+  // A peer that has just joined needs a while to find the other endorsing peers.
   await waitFor(async () => (await readPeers(others.at(-1) ?? first)).count >= clients.length, 60_000);
   return { ...started, next: await approveChaincode([first, ...others], chaincode) };
 }

@@ -26,7 +26,8 @@ export function ordererSettings(node: FabricNode, { config, data, listen }: Layo
     ORDERER_GENERAL_LOCALMSPID: node.member.organisation,
     ORDERER_GENERAL_LOCALMSPDIR: `${config}/msp`,
     ORDERER_GENERAL_BOOTSTRAPMETHOD: "none",
-    // The default, two minutes, is longer than the leader's heartbeat allows a restarted orderer.
+    // With the default of two minutes, reconnecting to a restarted orderer can take longer than the timeout for the
+    // leader's heartbeat.
     ORDERER_GENERAL_BACKOFF_MAXDELAY: "20s",
     ...tls("GENERAL"),
     ORDERER_GENERAL_CLUSTER_CLIENTCERTIFICATE: certificate,
@@ -45,7 +46,7 @@ export function ordererSettings(node: FabricNode, { config, data, listen }: Layo
   };
 }
 
-/** @param home of Fabric's distribution */
+/** @param home The folder of Fabric's distribution. */
 export function peerSettings(
   node: FabricNode,
   { config, data, listen, inContainer }: Layout,

@@ -57,7 +57,7 @@ export async function runIn(cwd: string, program: string, words: readonly string
   await promisify(execFile)(program, words, { cwd });
 }
 
-/** @param depth of the folders around the archive's content */
+/** @param depth The number of enclosing folders to strip from the archive's paths. */
 export const untar =
   (depth: number) =>
   (archive: string, folder: string): Promise<void> =>

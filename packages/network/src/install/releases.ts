@@ -1,7 +1,7 @@
 /**
- * The makers' own releases of the programs that trials run, with their SHA-256 where one is known. Those of Temurin are
- * from the build records of Docker's official image `eclipse-temurin` (macOS: from several projects that pin it), and
- * those of Fabric, which publishes none, from a Homebrew formula.
+ * The makers' own releases of the programs that trials run, with their SHA-256 where one is known. Temurin's checksums
+ * are from the build records of Docker's official image `eclipse-temurin` (macOS: from several projects that pin it),
+ * and Fabric's, since it publishes none, from a Homebrew formula.
  */
 import { AttestryError } from "@attestry/core";
 

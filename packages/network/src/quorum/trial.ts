@@ -17,7 +17,9 @@ async function readPorts(folder: string): Promise<Record<string, BesuPorts>> {
   return existsSync(portsFile(folder)) ? readJson(portsFile(folder)) : {};
 }
 
-/** The nodes of a trial that are known here. Those on real machines are named by the plan's hosts. */
+/**
+ * The `enode` URLs of the trial's nodes that this folder knows. Empty on real machines, where the plan has the hosts.
+ */
 export async function trialPeers(network: EvmNetwork): Promise<string[]> {
   if (runsElsewhere(network.plan)) return [];
   const ports = await readPorts(network.path);

@@ -1,4 +1,4 @@
-/** In the header of the registers' pages, for everybody: the notary may lack entries of its log. */
+/** A warning for everybody, in the header of the registers' pages, that the notary may have lost entries of its log. */
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";

@@ -66,7 +66,7 @@ function lookOf(check: Check): Look {
   return isNotarysWord(check) ? "alone" : status;
 }
 
-/** Whether it passed on the notary's word alone: who the signer is, or by when the entry existed. */
+/** Whether a check of the issuer or of the time passed only because the notary itself says so. */
 export function isNotarysWord({ name, status, facts }: Check): boolean {
   if (status !== "pass") return false;
   if (name === "issuer") return facts?.["by"] === "enrolment" && facts["authority"] === undefined;

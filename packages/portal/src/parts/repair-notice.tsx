@@ -1,4 +1,7 @@
-/** In the header, for staff and on the status page: stored data needs repair. The notary decides who sees the list. */
+/**
+ * A warning in the header that stored data needs repair, shown to staff and on the status page. The notary decides who
+ * sees the list of what is damaged.
+ */
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";

@@ -13,7 +13,7 @@ export interface SummaryProps {
   readonly words: VerdictWords;
   readonly answer: Answer;
   readonly file: { readonly content: File; readonly hash: string } | undefined;
-  /** The name that the proof is saved under; undefined when the user has it. */
+  /** The name that the proof is saved under; undefined when the user already has the proof file. */
   readonly proofName: string | undefined;
 }
 

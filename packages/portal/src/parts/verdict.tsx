@@ -8,8 +8,8 @@ import { Icon, type IconName } from "./icons.tsx";
 export type VerdictWords = typeof verdicts;
 
 /**
- * `good`: rely on it. `fair`: as far as you rely on the notary. `bad`: do not. `caution`: ask first. `open`: no result
- * yet.
+ * How far the user can rely on the file. `good`: fully. `fair`: as far as they trust the notary. `bad`: not at all.
+ * `caution`: they should ask first. `open`: there is no result yet.
  */
 type Tone = "good" | "fair" | "bad" | "caution" | "open";
 

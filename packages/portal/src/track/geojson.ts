@@ -1,4 +1,4 @@
-/** GeoJSON (RFC 7946), one text or a text a line: every position in it, in order. */
+/** Reads every position, in order, from GeoJSON (RFC 7946): either one document, or one document per line. */
 import type { Sighting } from "./position.ts";
 
 const number = "(-?\\d{1,3}(?:\\.\\d{1,20})?)";

@@ -35,7 +35,7 @@ export function* readGtfs(content: Uint8Array): Generator<Sighting> {
   }
 }
 
-/** What cannot be read ends the list. */
+/** Yields a message's fields, and stops at the first one that cannot be read. */
 function* fieldsOf(view: DataView): Generator<Field> {
   let at = 0;
   const variable = (): number => {

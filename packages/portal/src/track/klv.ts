@@ -1,4 +1,4 @@
-/** MISB ST 0601: key, length and values of a drone's camera, one set after the other. */
+/** Reads positions from a drone camera's metadata: consecutive key-length-value (KLV) sets, as in MISB ST 0601. */
 import type { Sighting } from "./position.ts";
 
 const key = [0x06, 0x0e, 0x2b, 0x34, 0x02, 0x0b, 0x01, 0x01, 0x0e, 0x01, 0x03, 0x01, 0x01, 0x00, 0x00, 0x00] as const;

@@ -13,7 +13,10 @@ export interface CredentialFound {
 /** Maximum length of a credential. */
 const maxSize = 1_000_000;
 
-/** Undefined for other files, and for a credential that was changed: as a whole it matches no entry. */
+/**
+ * Undefined for other files, and for a tampered credential. The hash of the whole file is then used, which matches no
+ * entry.
+ */
 export async function findCredential(content: Blob | RemoteContent | undefined): Promise<CredentialFound | undefined> {
   if (!(content instanceof Blob) || content.size > maxSize) return undefined;
   if (!(await textOf(content.slice(0, 32))).startsWith("eyJ")) return undefined;

@@ -1,7 +1,10 @@
 /** First contact: the page pins the notary's keys as soon as it reaches it, so that a later impostor is detected. */
 import { notePin } from "./trust-store.ts";
 
-/** Resolves when the keys are pinned, or the notary is unreachable; then they are pinned when it answers. */
+/**
+ * Resolves when the keys are pinned, or the notary turns out to be unreachable. In that case they are pinned later,
+ * when the notary first answers.
+ */
 export async function meetNotary(): Promise<void> {
   try {
     const response = await fetch("/v1/status");

@@ -1,6 +1,6 @@
 /**
  * The trust stored in this browser: the keys of notaries at first contact, and a trust file if the user installed one.
- * A pin follows the key changes that its keys signed; otherwise only the user removes it.
+ * A pin is updated only by key changes that the pinned keys signed, and is removed only by the user.
  */
 import { followPin } from "@attestry/core/pins";
 import type { LogKeys, Pin, TrustInput } from "./question.ts";

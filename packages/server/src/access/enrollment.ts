@@ -39,11 +39,15 @@ export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" 
   readonly logger: Logger;
 }
 
-/** Milliseconds until a notary of a shared database sees another's revocation, even if the row never changes. */
+/**
+ * On a shared database, the milliseconds between polls of the log. They reveal another notary's revocation even if the
+ * issuer's row never changes.
+ */
 const interval = 1000;
 
 /**
- * Admits nobody while the log is too damaged to prove anything. Returns a function that stops the guard.
+ * Makes admission use only issuers that are proved against the log. While the log is too damaged to prove anything,
+ * nobody is admitted. Returns a function that stops the guard.
  * @param interrupted ids of issuers whose revocation is in the log but, because of a crash, not in their rows
  */
 export async function guardIssuers(parts: GuardParts, interrupted: Set<string>): Promise<() => void> {
@@ -105,7 +109,8 @@ export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollm
   function add(who: Principal, wanted: Pick<Issuer, "id" | "kind" | "issuer">, apply: () => Promise<EnrolledIssuer>) {
     const { id, kind, issuer } = wanted;
     return lock.run(async () => {
-      if (issuers.find(id) !== undefined) return apply(); // already enrolled, or refused
+      // A known issuer needs no new action: `apply` returns it or refuses.
+      if (issuers.find(id) !== undefined) return apply();
       if ((await loggedRevocation({ ...parts, history: await history() }, id)) !== undefined)
         throw new AttestryError("CONFLICT_EXISTS", "This issuer was revoked; use a new key or certificate.");
       const facts = { id, kind, ...(issuer === undefined ? {} : { issuer }) };

@@ -101,7 +101,7 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
   };
 }
 
-/** The number of final anchors never decreases; a smaller one is not written, so that the audit can find the loss. */
+/** Updates the counts of final anchors. A count is never lowered, so that the audit can detect lost anchors. */
 function withCounts(known: NotaryMark["anchors"], { status }: Pick<Notary, "status">): NotaryMark["anchors"] {
   const counts = new Map(known);
   for (const { ledger, counts: now } of status.anchoring.places) {

@@ -1,8 +1,8 @@
 /**
  * `DIR/notary.mark`: data that the notary stores beside its log and that no entry covers, signed with its own key: the
  * issuers that it enrolled, the number of final anchors, the newest cosigned size. So changes to the databases can be
- * detected. The file is deterministic CBOR (RFC 8949 §4.2.1): the data, and a signed statement with its hash that is in
- * no log.
+ * detected. The file is deterministic CBOR (RFC 8949 §4.2.1): the data, and a signed statement with the data's hash.
+ * That statement is not registered in any log.
  */
 import { readFile } from "node:fs/promises";
 import {

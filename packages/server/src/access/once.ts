@@ -1,6 +1,6 @@
 /**
- * Values behind random one-time codes that expire soon: one-time links, sign-ins in progress. In memory, by the code's
- * hash.
+ * Stores values under random, short-lived one-time codes, for one-time links and sign-ins in progress. The values are
+ * held in memory, keyed by the code's hash.
  */
 import { hashSecret, newSecret } from "./secrets.ts";
 

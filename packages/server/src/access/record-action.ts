@@ -66,7 +66,8 @@ export function createActionLog({ store, issuer, history, now, kept }: ActionLog
     const known = await history();
     const event = encodeAction({ action, who, time, facts, details, kept: kept() });
     const sequence = await store.addAction(event);
-    // Every action states at least one fact, so that the log shows what it revoked even if its event is lost.
+    // Every action states at least one fact, a random one if need be. So even if an event is lost, the log shows
+    // whether its action revoked anything.
     const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(states, 1) };
     const { index } = await issuer.register(event, about);
     if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {

@@ -52,7 +52,7 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
   await store.setActionEntry(sequence, entryIndex);
 }
 
-/** The row is gone, or revoked already: the log has the revocation either way. */
+/** Ignores NOT_FOUND, which means that the row is gone or already revoked. The log has the revocation either way. */
 export function unlessGone(error: unknown): void {
   if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
 }

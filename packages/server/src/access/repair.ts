@@ -180,7 +180,7 @@ async function repairIssuers(
   }
 }
 
-/** A chain that is still missing afterwards is named by the audit. */
+/** Repairs the stored certificate chains. The audit reports any chain that is still missing afterwards. */
 async function repairChains(
   { saveEvidence, mended, needsBackup }: Repair,
   tables: Tables<IssuerTables>,

@@ -23,7 +23,7 @@ export const useInterval = 60;
 
 export interface LiveSession {
   readonly principal: Principal;
-  /** The value that changes must send in `x-attestry-csrf`. */
+  /** The token that state-changing requests must send in `x-attestry-csrf`. */
   readonly csrf: string;
   readonly provider: string | undefined;
   /** When it ends even if it is used; seconds of Unix time. */

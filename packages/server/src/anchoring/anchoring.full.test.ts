@@ -458,7 +458,7 @@ test("an inserted anchor is never signed or sent, and an edited one is not liste
   };
   const ledger = (await config.open({ origin, receiptKey: createIssuer().signer.publicKey })).ledger.name;
   const forged = { ledger, kind: "ledger", origin, rootHash: sha256(rootHash), submittedAt: 1 } as const;
-  // An earlier version's file is sealed at the first start, but not this row.
+  // The first start seals the rows that an earlier version wrote, but not this forged one.
   await putAnchors(data, [await storedAnchor(checkpoints[0]), { ...forged, size: 1, state: "submitted" }]);
   await (await startTestServer(t, { data })).close();
   await putAnchors(data, [{ ...forged, size: 9, state: "included", place: { block: 1, id: "00", time: 1 } }]);

@@ -97,7 +97,9 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
   }
 }
 
-/** Only a durable head is ever sent, so what was sent must still be in the log. */
+/**
+ * Checks that the newest head sent to each ledger is still in the log. It must be, since only durable heads are sent.
+ */
 async function checkSent(store: AnchorStore, names: readonly string[], options: AnchoringOptions): Promise<void> {
   for (const name of names) {
     try {

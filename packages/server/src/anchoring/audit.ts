@@ -43,7 +43,8 @@ export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator
         yield { record: "anchor", problem: "changed", at: locate(record), message };
       }
     }
-    // A predecessor log's anchors verify by themselves; an anchor whose origin was edited does not.
+    // Anchors under other origins are checked too. Those of a predecessor log verify, while an anchor whose origin was
+    // edited does not.
     for (const origin of readOrigins(folder).filter((one) => one !== log.origin))
       for await (const record of listAnchors(store, origin)) {
         const finding = record.state !== "final" ? undefined : await checkProof(record);

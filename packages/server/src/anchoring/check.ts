@@ -29,8 +29,8 @@ export async function checkStoredProof(record: StoredProof): Promise<void> {
 }
 
 /**
- * No trusted party confirms the block's header or its chain here; the record has the block's hash, and the ledger's
- * name has the chain.
+ * Without a trust file, nothing confirms the block's header or its chain. So the header is compared with the block hash
+ * in the record, and the chain with the ledger's name.
  */
 async function checkLedgerAnchor(record: StoredProof, proof: Uint8Array): Promise<void> {
   const { ledger: name, origin, size, rootHash, place } = record;

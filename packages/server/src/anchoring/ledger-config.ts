@@ -30,7 +30,10 @@ export interface LedgerConfig extends Schedule {
   readonly kind: LedgerKind;
   /** Its node, whose clock the notary's can be compared with. */
   readonly url?: string;
-  /** True when it is stored in the data folder: then it cannot know more of the log than the anchors beside it. */
+  /**
+   * True if the ledger is stored in the data folder. It then cannot know a newer head of the log than `anchors.db`
+   * does.
+   */
   readonly isLocal?: boolean;
   /** The ledger as a host for registers; resolves once it is open. */
   readonly registers?: Promise<RegisterHost>;

@@ -1,6 +1,7 @@
 /**
- * A proof vouches for a final anchor, but not for its notes, and an unfinished anchor has no proof. So the notary seals
- * each record with the log's ES256 key. Otherwise an inserted row could make it sign a false checkpoint for a ledger.
+ * A final anchor's proof does not cover the other fields of its record, and an unfinished anchor has no proof. So the
+ * notary seals each record with the log's ES256 key. Otherwise an inserted row could make it sign a false checkpoint
+ * for a ledger.
  */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -85,7 +86,10 @@ export interface AnchorAdoption {
   hasHead(head: Pick<AnchorRecord, "size" | "rootHash">): Promise<boolean>;
 }
 
-/** A one-time upgrade: seals an earlier version's anchors, in one transaction. An unfinished one must be of this log. */
+/**
+ * A one-time upgrade: seals an earlier version's anchors, in one transaction. An unfinished anchor is sealed only if
+ * this log signed its head.
+ */
 export async function adoptAnchors(store: AnchorStore, parts: AnchorAdoption): Promise<void> {
   const { folder, origin, signer } = parts;
   if ((await store.ledgers(origin)).length === 0 || hasSeals(folder, origin)) return;

@@ -68,7 +68,10 @@ export interface AppOptions extends HttpOptions {
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
   readonly adminToken?: string;
-  /** Limits for each client: registered statements, and read requests. With them all of `routeLimits` apply. Default: none. */
+  /**
+   * Limits for each client: registered statements, and read requests. If set, the limits in `routeLimits` apply too.
+   * Default: none.
+   */
   readonly rateLimits?: { readonly register: RateLimit; readonly read: RateLimit };
   /** The notary's public address, for links in what it creates: an origin such as `https://notary.example.gov`. */
   readonly publicUrl?: string;

@@ -83,7 +83,7 @@ function Body(): VNode {
   const followed = (lines: readonly RanLine[]): VNode => (
     <Verdict lines={lines} verified={words.followed} altered={words.altered} />
   );
-  // The second line asks the notary, and must have failed.
+  // The step's second command contacts the notary, so it must fail while the notary is stopped.
   const stopped = (lines: readonly RanLine[]): VNode =>
     lines[1]?.code === 0 ? (
       <Unexpected lines={lines} />

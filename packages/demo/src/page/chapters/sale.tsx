@@ -66,7 +66,8 @@ function Body(): VNode {
   const { view, results, commands } = chapter;
   const isSold = steps.some((step) => stateOf(results[step]).state === "registered");
   useFinish("sale", isSold);
-  // The buyer is the next seller, but only once the visitor asks for the next sale.
+  // After a sale the server's view names the buyer as the next seller. The page keeps showing the parties of the
+  // finished sale until the visitor asks for the next one.
   const [atLastStep, setAtLastStep] = useSaved<SaleView | undefined>("sale parties", undefined);
   const parties = isSold ? atLastStep : view;
   const { seller = "…", buyer = "…", registrar = "…" } = parties ?? {};

@@ -16,7 +16,10 @@ export interface Verification {
   readonly statement?: { readonly issuer: string };
 }
 
-/** Of a step whose last line verifies; undefined before it was taken, and when it ended with an error. */
+/**
+ * The result of a step whose last command is a verification. Undefined if the step was not taken yet, or ended with an
+ * error.
+ */
 export function verificationOf(lines: readonly RanLine[] | undefined): Verification | undefined {
   const value = lines?.at(-1)?.value as Partial<Verification> | undefined;
   return value?.verdict === undefined ? undefined : (value as Verification);
@@ -47,7 +50,7 @@ export function Outcome({ tone, title, children }: OutcomeProps): VNode {
 const en = { verified: "Verified", altered: "Altered", unexpected: "The command said something else" };
 const es: typeof en = { verified: "Verificado", altered: "Alterado", unexpected: "La orden dijo otra cosa" };
 
-/** For a result that the chapter has no words for, as after the visitor's own experiments. */
+/** Shows a result that the chapter has no text for, such as one caused by the visitor's own experiments. */
 export function Unexpected({ lines }: { readonly lines: readonly RanLine[] }): VNode {
   const said = (lines.findLast(({ code }) => code !== 0) ?? lines.at(-1))?.printed.split("\n")[0];
   return (

@@ -15,7 +15,10 @@ export interface RecordLinkProps {
   readonly children: ComponentChildren;
 }
 
-/** A click for another tab, or one that cannot sign in, opens the record as the public sees it. */
+/**
+ * Signs in and opens the record. If the click opens a new tab, or the sign-in fails, the record opens as the public
+ * sees it.
+ */
 export function RecordLink({ record, children }: RecordLinkProps): VNode {
   const href = `/registers/land/records/${record}`;
   function open(event: MouseEvent): void {

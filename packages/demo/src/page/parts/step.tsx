@@ -1,4 +1,4 @@
-/** The frame of a chapter, and one of its steps: a button, what came of it, and the commands that do the same. */
+/** The frame of a chapter, and one of its steps: a button, its result, and the equivalent commands. */
 import type { ComponentChildren, VNode } from "preact";
 import type { RanLine } from "../../stage/protocol.ts";
 import { Refusal, useTour } from "./api.ts";
@@ -15,7 +15,7 @@ export interface ChapterWords {
   readonly promise: string;
 }
 
-/** A chapter of the tour, as the page sees it. `name` is that of its other half in `src/chapters/`. */
+/** A chapter of the tour, as the page sees it. `name` matches the chapter's server-side code in `src/chapters/`. */
 export interface ChapterPage {
   readonly name: string;
   readonly words: Dictionary<ChapterWords>;
@@ -55,14 +55,14 @@ export interface StepProps {
   readonly name: string;
   readonly title: string;
   readonly button: string;
-  /** Why it cannot be taken yet, if it cannot. */
+  /** Why the step cannot be taken yet, if that is the case. */
   readonly hint?: string;
-  /** Its result stays, and it cannot be taken again. */
+  /** If set, the step's result stays visible and the step cannot be taken again. */
   readonly isClosed?: boolean;
   /** Called when the button is pressed. */
   onTake?(): void;
   outcome(lines: readonly RanLine[]): ComponentChildren;
-  /** Fields. */
+  /** The step's input fields. */
   readonly children?: ComponentChildren;
 }
 

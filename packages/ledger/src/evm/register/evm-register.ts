@@ -114,7 +114,10 @@ export async function openRegisterLedger(
     return Number(parseQuantity(await rpc.call("eth_call", [{ to, data }, "latest"]), "the rules' version"));
   }
 
-  /** @throws UNAVAILABLE_LEDGER when it takes longer */
+  /**
+   * Waits until the rules with this hash are in a final block.
+   * @throws UNAVAILABLE_LEDGER after `longestFinality`
+   */
   async function awaitFinal(hash: Hex): Promise<void> {
     for (const begun = Date.now(); Date.now() - begun < longestFinality; await sleep(pollInterval)) {
       const final = await readFinalBlock(rpc, finality);
@@ -124,7 +127,7 @@ export async function openRegisterLedger(
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { node: rpc.node } });
   }
 
-  /** Those that the ledger has no version of. */
+  /** The records at version 1 that are not on the ledger yet. */
   async function missing(records: readonly LedgerRecord[]): Promise<LedgerRecord[]> {
     const first = new Map(records.filter(({ version }) => version === 1).map((record) => [record.name, record]));
     const found = await heads.newest([...first.keys()].map((record) => ({ record, version: 1 })));

@@ -15,7 +15,7 @@ export interface Version {
 export interface HeadReader {
   /** As `RegisterLedger.read`. */
   read(record: Hash, version: number): Promise<LedgerVersion | undefined>;
-  /** In the newest block, final or not. */
+  /** The heads of these versions as of the newest block, whether or not that block is final. */
   newest(versions: readonly Version[]): Promise<(Hash | undefined)[]>;
 }
 

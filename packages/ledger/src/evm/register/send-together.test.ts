@@ -6,7 +6,7 @@ import { startRegisterChain } from "../../../test-kit/register.ts";
 import { openSale } from "../../../test-kit/register-sale.ts";
 import { createSender } from "./send-together.ts";
 
-test("a step that was lodged after the newest block is taken in the next", async (t) => {
+test("a step dated later than the newest block is accepted in the next block", async (t) => {
   const started = await startRegisterChain(firstDay - 86_400);
   const { chain } = started;
   t.after(() => chain.close());

@@ -138,7 +138,7 @@ function kindWord({ stops, burdens, reserves, unless }: EntryRule, rules: Rules)
   return stopped | (mask(flags, Boolean) << 128n);
 }
 
-/** A bit for each item that fits, the first one lowest. */
+/** A bit mask of the items that satisfy `fits`; the first item is the lowest bit. */
 function mask<T>(items: readonly T[], fits: (item: T) => boolean): bigint {
   return items.reduce((bits, item, at) => (fits(item) ? bits | (1n << BigInt(at)) : bits), 0n);
 }

@@ -13,7 +13,7 @@ const installed = "/usr/local/sbin/ledger-backup";
 /**
  * The timer's files, with a `schedule.sh` that installs them.
  * @param own The nodes of this machine; a subset of `all`.
- * @param staysHere Whether the script must stay in its folder.
+ * @param staysHere If true, the script is installed as a symbolic link to its folder instead of being copied.
  */
 export function timerFiles(
   copier: Copier,

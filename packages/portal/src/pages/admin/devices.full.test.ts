@@ -74,7 +74,7 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   await tabTo(page, "#device-lost", 1);
-  await page.keyboard.type("18"); // a day without its month is not taken for "now"
+  await page.keyboard.type("18"); // an incomplete date must be refused, not treated as "now"
   await page.getByLabel("Motivo").fill("robado de un coche");
   const revoke = page.locator(".maker button.usa-button--secondary");
   await revoke.press("Enter");

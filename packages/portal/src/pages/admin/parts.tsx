@@ -28,7 +28,10 @@ export function useReading<T>(load: () => Promise<T>, every?: (value: T) => numb
   return { value: last.current, problem, at, again: () => setReloads((count) => count + 1) };
 }
 
-/** Reports success, and takes the focus from the closed form. @param reloads a new value for each message */
+/**
+ * Shows a success message, and moves the focus to it, since the form has closed.
+ * @param reloads A counter that changes with each success.
+ */
 export function Done({ context, reloads }: { readonly context: AdminContext; readonly reloads: number }): VNode {
   const notice = useRef<HTMLParagraphElement>(null);
   const { words } = context;

@@ -38,7 +38,8 @@ export function Amend(props: AmendProps): VNode | null {
 }
 
 /**
- * This browser's key, if it is enrolled under that name. Otherwise who holds that issuer's key: "notary" or "another".
+ * Returns this browser's key if it is enrolled under that issuer name. Otherwise returns who holds the issuer's key:
+ * "notary" or "another".
  */
 async function keyOf(name: string): Promise<Signer | "another" | "notary"> {
   const enrolled = (await notary.listIssuers()).filter(({ issuer, revokedAt }) => issuer === name && !revokedAt);

@@ -86,7 +86,7 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   const { contents, file, isAsked } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (isAsked) heading.current?.focus(); // a page that was only opened does not move the focus
+    if (isAsked) heading.current?.focus(); // the focus moves only after the user has done something
   }, [isAsked, answer]);
   if (report === undefined && answer.outcome === "not_found") return null;
   const { verdicts } = words;

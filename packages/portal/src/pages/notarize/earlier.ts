@@ -1,4 +1,4 @@
-/** Looks for an entry that has a signed file's content already. */
+/** Looks for an existing log entry with the same content as a file that was just signed. */
 import { encodeHex, leafHash, parseStatement } from "@attestry/core";
 import { collectEntries, type EntrySummary, maxLookedUp, type NotaryClient } from "@attestry/core/client";
 import type { Signed } from "./journal.ts";

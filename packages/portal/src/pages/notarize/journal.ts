@@ -32,7 +32,7 @@ interface Described {
   readonly name: string;
   /** Bytes. */
   readonly size: number;
-  /** The tab that has the file, while it is needed: see `tab.ts`. */
+  /** The id of the tab that has the file, for as long as the file is needed. See `tab.ts`. */
   readonly tab?: string | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface Dropped extends Described {
   readonly keep?: StoreRequest | undefined;
 }
 
-/** Signed, but not answered yet. Sending it again is safe: it keeps its first entry. */
+/** Signed, but not answered yet. Sending the statement again is safe: it does not create a second entry. */
 export interface Signed extends Described {
   readonly state: "signed";
   readonly statement: Uint8Array;

@@ -69,7 +69,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
     void journal.forget([id]);
   }
 
-  /** Records files in their order, each replacing the item that was waiting for it. */
+  /** Writes the files to the journal in order. A file that was dropped again replaces its unfinished item. */
   async function take(group: readonly Waiting[]): Promise<void> {
     const samples = await Promise.all(group.map(({ file }) => sampleOf(file)));
     const taken = group.map(({ entry, file }, at) => {
@@ -78,7 +78,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       if (earlier === undefined) return { entry: sampled, file };
       missing.delete(earlier.id);
       forget(earlier.id);
-      // The earlier choice applies unless there is a new one.
+      // The record number and vault settings from the first drop apply, unless this drop has its own.
       const { subject = earlier.subject, keep = earlier.keep } = sampled;
       return { entry: { ...sampled, subject, keep }, file };
     });

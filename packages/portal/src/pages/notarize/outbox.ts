@@ -71,7 +71,7 @@ export function createOutbox({ notary, journal, trust, uploader, onItem, onTroub
   }
 
   async function sendBatch(): Promise<void> {
-    await notary.receiptKey(); // a notary with other keys is not even asked
+    await notary.receiptKey(); // throws before anything is sent if the notary's keys are not the trusted ones
     // If two files have the same content, the second waits and then finds the first in the log.
     const contents = Map.groupBy([...waiting].slice(0, batchLength), ({ digest }) => encodeHex(digest));
     const next = [...contents.values()].flatMap((same) => same.slice(0, 1));

@@ -12,7 +12,10 @@ import type { Registered } from "./journal.ts";
 const byHash = new Map<string, File>();
 const hashes = new WeakMap<Uint8Array, string>();
 
-/** @param hash its SHA-256, hexadecimal, which is returned */
+/**
+ * Remembers the file if it is a PDF, and returns `hash`.
+ * @param hash The file's SHA-256, in hexadecimal.
+ */
 export function rememberPdf(file: File, hash: string): string {
   if (/\.pdf$/i.test(file.name)) byHash.set(hash, file);
   return hash;

@@ -8,7 +8,7 @@ export interface RecordChoice {
   readonly text: string;
 }
 
-/** Whether one number for all is chosen, and not typed yet. */
+/** Whether the user chose a single record number for all files, but has not typed it yet. */
 export function lacksNumber({ kind, text }: RecordChoice): boolean {
   return kind === "one" && tidyText(text) === "";
 }

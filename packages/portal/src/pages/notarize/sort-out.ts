@@ -1,4 +1,4 @@
-/** Picks the records among dropped files. */
+/** Picks the files to notarize among the dropped ones, skipping proofs and system files. */
 import { beginsLikeProof, isLitter, provenName } from "../../parts/kinds-of-files.ts";
 
 export interface FilteredFiles {

@@ -47,7 +47,7 @@ export function StoreFields({ words, vault, keep, onChange }: StoreFieldsProps):
 export interface StoreLineProps {
   readonly words: Words;
   readonly item: Item & { readonly state: "registered" };
-  /** Whether the vault's page would show it. */
+  /** Whether the user may open the stored object on the vault's page. */
   readonly mayRead: boolean;
 }
 

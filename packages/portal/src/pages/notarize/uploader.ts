@@ -30,7 +30,10 @@ export interface Uploader {
   offer(id: number, file: File): void;
   /** Drops an offered file, because `store` will not be called for it. */
   withdraw(id: number): void;
-  /** Accepts the file if an entry waits for it. @returns whether one does */
+  /**
+   * Accepts the file if an entry's upload is waiting for it.
+   * @returns whether the file was accepted
+   */
   claim(hash: string, file: File): boolean;
   /** Starts or resumes an entry's upload, at once or when its file is available. */
   store(entry: Registered): void;
@@ -115,7 +118,7 @@ export function createUploader(parts: UploaderParts): Uploader {
     void runAll();
   }
 
-  /** Starts an entry whose file is available now. */
+  /** Starts the upload of an entry whose file is now available. */
   function takeUp(entry: Wanted, file: File): void {
     const own = { ...entry, tab: thisTab() };
     waiting.delete(entry.id);
@@ -209,7 +212,7 @@ async function send(
     await note({ ...entry().keep, upload });
   }
   let offset = progress?.offset ?? 0;
-  // Only a final part completes an upload, even an empty one.
+  // An upload is complete only after its final part is sent, even if that part is empty.
   for (let isWhole = progress?.hash !== undefined; !isWhole; isWhole = offset >= file.size) {
     if (isClosed()) return;
     onItem(entry(), file.size === 0 ? 1 : offset / file.size);
@@ -235,7 +238,7 @@ function reasonOf(error: unknown): "again" | "no file" | "signed out" | ErrorCod
   if (!isAttestryError(error)) return "FATAL_INTERNAL";
   const { code } = error;
   if (code === "POLICY_UNAUTHORISED" || code === "POLICY_CROSS_SITE") return "signed out";
-  // The next attempt first asks for the upload's offset, which resolves these.
+  // The next attempt first asks for the upload's offset, which resolves both conflicts.
   const isElsewhere = code === "CONFLICT_UPLOAD" || code === "CONFLICT_LOCKED";
   return isElsewhere || errorCatalogue[code].retry ? "again" : code;
 }

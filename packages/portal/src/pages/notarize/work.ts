@@ -54,7 +54,10 @@ let current: { readonly id: string; readonly work: Running } | undefined;
 /** The current session. It is replaced when the user signs in again in another tab, and running work continues. */
 let session: Session | undefined;
 
-/** The tab's work, started if there is none yet; another user, or another enrollment, ends the previous one's. */
+/**
+ * Returns the tab's work, and starts it if there is none yet. If the user or the key's enrollment has changed, the
+ * previous work is ended and replaced.
+ */
 export function workFor(context: WorkContext): Work {
   const isNewSession = session !== context.session;
   session = context.session;
@@ -120,7 +123,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   return {
     vault,
     async add(files, subjectOf, keep) {
-      await begun; // the missing files must be known to recognize them
+      await begun; // the journal must be read first, to recognize files that are dropped again
       listed = [];
       list.setListed(listed);
       notarizer?.add(files, subjectOf, keep);

@@ -60,7 +60,10 @@ function anyOf([first = "", ...others]: readonly string[], language: string): st
   return new Intl.ListFormat(language, { type: "disjunction" }).format([first, ...later]);
 }
 
-/** Somebody required for several reasons approves once; one of several alternative offices is enough. */
+/**
+ * Groups the needed approvals by person, since somebody required for several reasons approves only once. Alternative
+ * offices form one group, since any one of them is enough.
+ */
 function byPerson(needed: readonly Missing[], choices: readonly Need[]): (readonly [Missing, ...Missing[]])[] {
   const groups = new Map<string, [Missing, ...Missing[]]>();
   for (const need of needed) {

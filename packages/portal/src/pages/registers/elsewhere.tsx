@@ -4,7 +4,7 @@ import type { Terms } from "./terms.ts";
 
 export interface ElsewhereProps {
   readonly words: Terms["elsewhere"];
-  /** The register's page for passkeys, if it has one. */
+  /** The origin on which the register accepts passkeys, if it has one. */
   readonly page: string | undefined;
 }
 

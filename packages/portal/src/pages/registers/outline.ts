@@ -1,4 +1,7 @@
-/** A parcel's outline as a drawing: GeoJSON geometry (RFC 7946) in metres, the first corner of the page at 0, 0 and north up. */
+/**
+ * A parcel's outline as a drawing: GeoJSON geometry (RFC 7946) in metres, with the top left corner at 0, 0 and north
+ * up.
+ */
 
 import { degree, roundLength } from "../../track/metres.ts";
 
@@ -10,7 +13,7 @@ export interface Outline {
   readonly height: number;
   /** Length of the scale bar: 1, 2 or 5 times a power of ten. */
   readonly scale: number;
-  /** Another geometry in the same drawing. */
+  /** Converts another geometry to this drawing's coordinates. */
   place(geometry: unknown): Placed;
 }
 

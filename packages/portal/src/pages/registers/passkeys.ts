@@ -87,8 +87,9 @@ export async function signWithPasskey(hash: Hash, concerned: ReadonlySet<Party>)
 }
 
 /**
- * Signs with whichever passkey the person chooses. If this browser does not know it, the signature fits two keys, and
- * both are returned. That is safe, since nobody has the private key of the wrong one.
+ * Signs with whichever passkey the person chooses. If this browser does not know its public key, two candidate keys can
+ * be recovered from the signature, and an approval is returned for each. That is safe, since nobody has the private key
+ * of the wrong one.
  * @throws USAGE when the person declines
  */
 export async function signAsOwner(hash: Hash): Promise<PasskeyApproval[]> {
@@ -99,8 +100,8 @@ export async function signAsOwner(hash: Hash): Promise<PasskeyApproval[]> {
 }
 
 /**
- * Recovers the public key of a passkey that this browser did not create. One signature fits two keys and two signatures
- * fit only one, so the device asks twice.
+ * Recovers the public key of a passkey that this browser did not create. One signature yields two candidate keys, and a
+ * second signature shows which is right, so the device asks twice.
  * @throws USAGE, and NOT_FOUND when two different passkeys were used
  */
 export async function findPasskey(name: string): Promise<OwnPasskey> {

@@ -12,7 +12,7 @@ export interface People {
 
 export interface Sources {
   readonly record?: RegisterRecord | undefined;
-  /** Records that a step joins with it. */
+  /** Other records that a step merges with `record`. */
   readonly joined?: readonly RegisterRecord[] | undefined;
   /** From the displayed application. */
   readonly step?: Pick<Step, "change"> | undefined;
@@ -27,7 +27,7 @@ export function createPeople({ record, joined = [], step, values = [], own = [] 
     try {
       known.set(hashOfValue(decodeBase64Url(salt), field, value), value);
     } catch {
-      // The link was truncated.
+      // A value from a truncated link cannot be decoded, and is ignored.
     }
   }
   const records = [...(record === undefined ? [] : [record]), ...joined];

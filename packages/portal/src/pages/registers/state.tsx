@@ -19,7 +19,7 @@ export interface StateProps extends DisplayContext {
   readonly state: RecordState;
   /** The record before or after, for comparison: items that it lacks are marked. */
   readonly other?: RecordState | undefined;
-  /** "new", "ends" */
+  /** The label for items that `other` lacks, such as "new" or "ends". */
   readonly mark?: string | undefined;
 }
 

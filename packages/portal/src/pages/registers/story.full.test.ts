@@ -94,7 +94,8 @@ test("a title is sold using only phones, a court freezes it, and its extract sho
     ] as const) {
       // biome-ignore format: one line
       await officer.goto(owner.url());
-      // Nobody but the applicant has signed yet. Sam has no account, and the pass lasts for the second owner too.
+      // Only the applicant has signed so far, so the application is hidden. Sam has no account and shows a passkey
+      // instead. That pass is still valid for the second owner's application.
       if (officer === sam && owner === ana) await sam.getByRole("button", { name: "Show with your passkey" }).click();
       await approve(officer, becomes);
     }

@@ -62,7 +62,7 @@ export function Acts({ context, object, onDone }: ActsProps): VNode | null {
 }
 
 interface Typed {
-  /** An order, or a record class. */
+  /** The name of an order, or of a record class. */
   readonly what: string;
   readonly purpose: string;
 }

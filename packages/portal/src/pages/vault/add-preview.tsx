@@ -1,4 +1,7 @@
-/** Programs store recordings without a preview. A custodian's browser makes one, which is a viewing like any other. */
+/**
+ * Recordings that a program stored have no preview. A custodian's browser can make one; that access is recorded like
+ * any other viewing.
+ */
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

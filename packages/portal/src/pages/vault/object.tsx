@@ -129,7 +129,7 @@ function Facts({ context, object }: FactsProps): VNode {
   );
 }
 
-/** Other objects with the same content: actions affect only one of them. */
+/** Lists other objects with the same content, since an action on this object does not affect them. */
 function Same({
   context,
   object: { id, hash },

@@ -13,7 +13,7 @@ export interface Headline {
   readonly sentence: string;
 }
 
-/** The most stretches that the sentence names; the list below the verdict has the others. */
+/** The maximum number of spans that the sentence names; the list below the verdict has the others. */
 const named = 3;
 
 export function headlineOf(words: VerifyWords, answer: Answer, language: Language): Headline {

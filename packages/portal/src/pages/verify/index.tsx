@@ -74,7 +74,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
           {trust}
         </>
       ) : (
-        // Hidden, not removed: it stays open when a change of the trust repeats the check.
+        // Hidden rather than removed, so that the panel stays open when a change of trust settings repeats the check.
         <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done"}>
           {stage.kind === "done" && <Details words={words} subject={stage.subject} answer={stage.answer} />}
           {trust}

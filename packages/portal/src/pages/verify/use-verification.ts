@@ -41,7 +41,7 @@ export type Stage =
       readonly kind: "done";
       readonly subject: Subject;
       readonly answer: Answer;
-      /** Of a mail or archive without a proof: its documents, or why it was not looked into. */
+      /** For a mail or archive without a proof: the documents in it, or why it was not opened. */
       readonly contents?: readonly JudgedDocument[] | ContainerRefusal | undefined;
     };
 
@@ -141,8 +141,8 @@ export function useVerification(link: Link | undefined): Verification {
 }
 
 /**
- * A dropped file is combined with what waits for it: a file with its proof or a certificate's record, a proof with its
- * file.
+ * Combines a drop with an incomplete earlier one: a file with its proof or with a certificate's link, and a proof with
+ * its file.
  */
 function merge(earlier: Subject, dropped: Subject): Subject {
   const waits = (earlier.file === undefined) !== (earlier.proof === undefined);

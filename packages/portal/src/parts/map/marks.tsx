@@ -4,7 +4,7 @@ import { useShell } from "../../shell.ts";
 import "../../style/map.scss";
 
 export interface MapMarksProps {
-  /** Metres, as the drawing is. */
+  /** In metres, the unit of the drawing. */
   readonly width: number;
   readonly height: number;
   /** Length of the scale bar. */

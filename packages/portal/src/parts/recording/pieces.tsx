@@ -72,7 +72,10 @@ interface RedactedProps extends RecordingPiecesProps {
   readonly write: PositionFormat;
 }
 
-/** Per channel, since original and changed parts can cover the same time. */
+/**
+ * Lists the original, changed and added parts of a redacted recording. They are listed per channel, since original and
+ * changed parts can cover the same time.
+ */
 function Redacted({ words, recording, signers, write }: RedactedProps): VNode {
   const { parts = [], altered, added, name, began } = recording;
   const { heading, meaning, original, changed, added: put } = words.redacted;

@@ -8,7 +8,7 @@ import type { RecordingWords } from "./positions.ts";
 export interface TrackMapProps {
   readonly words: RecordingWords["map"];
   readonly tracks: readonly Track[];
-  /** Whether the recording has come to that position. */
+  /** Whether playback has reached that position. */
   isPast(position: Position): boolean;
 }
 
@@ -49,7 +49,7 @@ interface HereProps {
   readonly point: readonly [x: number, y: number];
 }
 
-/** Where it was at the position that is played. */
+/** Marks where the device was at the current playback position. */
 function Here({ name, unit, point: [x, y] }: HereProps): VNode {
   return (
     <g class="track-map__here" transform={`translate(${x} ${y}) scale(${unit})`}>

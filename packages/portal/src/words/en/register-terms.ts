@@ -198,7 +198,7 @@ export const terms = {
     applicant: "applicant",
     restriction: "the restriction is theirs",
   },
-  /** Whose approval is missing, where nobody is named. */
+  /** Describes a missing approver who is not known by name. */
   needs: {
     losers: "Somebody who gives something up",
     taker: "The recipient of the share",

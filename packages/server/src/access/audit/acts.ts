@@ -68,7 +68,8 @@ export async function checkActs(
   for (const [index, { event }] of rows) {
     isWhole = false;
     const statement = await log.entry(index);
-    if (statement === undefined && index >= 0 && index < (await log.size())) continue; // the log's audit reports it
+    // The entry is unreadable, which the log's own audit reports.
+    if (statement === undefined && index >= 0 && index < (await log.size())) continue;
     if (statement !== undefined && equalBytes(statement.digest, sha256(event))) {
       foreign += 1;
       continue;
@@ -84,7 +85,7 @@ async function isPending(store: Pick<AccessStore, "listPendingActions">, digest:
   return (await store.listPendingActions()).some(({ event }) => equalBytes(sha256(event), digest));
 }
 
-/** The notary signed its hash, so the form is correct, unless a later version wrote it. */
+/** The notary signed the event's hash, so a parse error can only mean that a later version wrote the event. */
 function readAct(row: Action): RecordedAction {
   try {
     return parseAction(row);

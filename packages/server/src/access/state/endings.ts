@@ -32,7 +32,10 @@ export function stateEnding(what: Ended, at: number, reason = ""): StatedFact {
   return nextFact(noSecret, { name: nameOf(what), version: 0 }, value);
 }
 
-/** Undefined when the log proves that no action has stated its end. @throws as `LogState.read` */
+/**
+ * When and by which action `what` was ended; undefined when the log proves that it has not ended.
+ * @throws as `LogState.read`
+ */
 export async function readEnding(own: OwnState, what: Ended): Promise<Ending | undefined> {
   const [{ index, value } = {}] = await own.facts(noSecret).read([nameOf(what)]);
   if (index === undefined || value === undefined) return undefined;

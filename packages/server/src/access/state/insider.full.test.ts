@@ -152,7 +152,7 @@ test("a forged or ended session or enrollment code gives no access", async (t) =
   assert.deepEqual([await statusOf(cookie), await enroll(code)], [401, 401]);
 });
 
-test("a revocation that a crash left out of its row is completed, and is not reported as a mismatch", async (t) => {
+test("a revocation interrupted by a crash is completed, and is not reported as a mismatch", async (t) => {
   const { sql, asAdministrator, whileStopped, keep, refusalOf, mismatches } = await setScene(t);
   const former = createIssuer();
   await asAdministrator("/v1/issuers", { key: keyOf(former) });

@@ -1,6 +1,7 @@
 /**
- * Turns the rows of issuers into those that admission may use. An enrollment is proved by its action, by the row's seal
- * or, for a row of the first releases, by `notary.mark` or a key file. A revocation in the log overrides all of them.
+ * Checks the stored rows of issuers, and returns the issuers that admission may use. An enrollment is proved by its
+ * action, by the row's seal or, for a row of the first releases, by `notary.mark` or a key file. A revocation in the
+ * log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
 import type { Issuer, Revocation } from "../../log/issuers/issuer-store.ts";
@@ -16,7 +17,7 @@ export interface IssuerProofParts {
   readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
   readonly history: History;
   readonly mark: NotaryMark | undefined;
-  /** Ids of the keys in the notary's own folder, and its name for the local user's. */
+  /** Ids of the keys in the notary's own folder. `ownName` is the issuer name of the local user's key. */
   readonly ownIds: ReadonlySet<string>;
   readonly ownName: string;
   readonly isShared: boolean;
@@ -73,7 +74,8 @@ export async function proveIssuer(parts: IssuerProofParts, row: Issuer, now: num
 }
 
 /**
- * The revocation according to this notary's action, or to the fact that another notary's action states.
+ * An issuer's revocation as the log has it: from this notary's own action, or from a fact that another notary's action
+ * states.
  * @param stored the row's revocation, which may add details
  */
 export async function loggedRevocation(
@@ -108,7 +110,8 @@ function near(stored: number, logged: number | undefined): number {
 /** The id that the stored key or certificate must have. */
 export function idOf({ kind, material }: Issuer): string | undefined {
   try {
-    // A key's thumbprint is the hash of its encoding too, so only the form tells them apart: a key is a CBOR map.
+    // A key's id and a certificate's id are both hashes of the stored bytes, so the id would not reveal a key that was
+    // relabeled as a root. Its encoding does: a key is a CBOR map.
     if (kind === "root" && (material[0] ?? 0) >> 5 === 5) return undefined;
     return encodeBase64Url(kind === "key" ? keyThumbprint(parseCoseKey(material)) : sha256(material));
   } catch {

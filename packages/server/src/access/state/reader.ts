@@ -1,4 +1,7 @@
-/** The only way from the rows of `access.db` to credentials, sessions and enrollment codes that anything acts on. */
+/**
+ * Checks the rows of `access.db` against the log. All credentials, sessions and enrollment codes that the server acts
+ * on are read through this module.
+ */
 import type { AttestryError } from "@attestry/core";
 import type { Proved } from "../../log/map/own-state.ts";
 import type { NotaryIssuer } from "../notary-issuer.ts";
@@ -14,7 +17,10 @@ export type AccessWriter = Omit<AccessStore, `${"find" | "list"}${string}`>;
 
 /** Each method throws as `LogState.read`. */
 export interface AccessReader {
-  /** The newest with that lookup key, revoked or not. @throws UNAVAILABLE_MISMATCH when its row was edited */
+  /**
+   * The newest credential with that lookup key, revoked or not.
+   * @throws UNAVAILABLE_MISMATCH when its row was edited
+   */
   credential(kind: Credential["kind"], key: string): Promise<Proved<Credential> | undefined>;
   /** All, as the log has them, in the order they were added. */
   credentials(): Promise<Proved<Credential>[]>;
@@ -39,7 +45,10 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
     return { ...credentialOf(id, token, row), revokedAt } as Proved<Credential>;
   }
 
-  /** The order of the checks matters: an action stays pending until its row is written. */
+  /**
+   * Whether the row lacks a revocation although no action is in progress. Pending actions are checked before the row is
+   * read again, because an action stays pending until its row is written.
+   */
   async function lacksRevocation({ kind, key, revokedAt }: Credential): Promise<boolean> {
     if (revokedAt !== undefined || (await store.listPendingActions()).length > 0) return false;
     return (await store.findCredential(kind, key))?.revokedAt === undefined;

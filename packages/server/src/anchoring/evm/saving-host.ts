@@ -7,7 +7,7 @@ import type { RegisterHost } from "../ledger-config.ts";
 /** @param save as `Anvil.save` */
 export function savingHost(host: RegisterHost, save: () => Promise<void>): RegisterHost {
   let running = 0;
-  let hasFailed = false; // a call that failed may have left a block behind
+  let hasFailed = false; // a call that failed may have left an unsaved block
 
   async function saved<T>(call: () => Promise<T>): Promise<T> {
     running += 1;

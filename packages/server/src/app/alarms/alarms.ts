@@ -18,7 +18,7 @@ import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, t
 export interface Alarms {
   /** Failed audits, then mismatches, oldest first. */
   list(): Alarm[];
-  /** Administrators and auditors see the list. Others learn only that there is one, never what it concerns. */
+  /** Administrators and auditors see the list. Others learn only that there is an alarm, never what it concerns. */
   show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
   /** An audit without findings ends the alarms from before its start. */
   auditEnded(report: AuditReport): void;

@@ -1,4 +1,4 @@
-/** Says in codes what a mismatch is about, so that the portal can name it in the reader's language. */
+/** Turns a mismatch's description into codes, so that the portal can name the item in the reader's language. */
 import type { Alarm } from "@attestry/core/client";
 
 type Item = NonNullable<Alarm["item"]>;

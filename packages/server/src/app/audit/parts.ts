@@ -6,7 +6,7 @@ import { reasonOf } from "../../log/audit/scan.ts";
 export interface Part {
   /** As in "the audit of the vault". */
   readonly name: string;
-  /** The files that it reads, where it is not in a shared database. */
+  /** The files that this part reads, unless its data is in a shared database. */
   readonly files: readonly string[];
 }
 

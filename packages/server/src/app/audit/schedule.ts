@@ -47,7 +47,10 @@ export interface AuditingParts {
 const schedule: Principal = { name: "notary (schedule)", kind: "local", roles: new Set(["auditor"]) };
 /** Delay in seconds after the notary's start, or after an audit that could not start. */
 const patience = 600;
-/** Milliseconds: a timer cannot wait longer than 24 days, and the clock may be changed. */
+/**
+ * The longest single wait, in milliseconds. Waits are split because a timer cannot exceed 24 days, and the clock may be
+ * changed meanwhile.
+ */
 const longestWait = 3_600_000;
 
 export function openAuditing({ task, path, actions, now, logger, every, onEnded }: AuditingParts): Auditing {
@@ -178,8 +181,9 @@ function firstDue(last: AuditReport | undefined, every: number, now: number): nu
 }
 
 /**
- * Five steps of `nice` leave the audit a third of what a thread of the notary gets. At the lowest priority it gets a
- * seventieth, so whoever keeps the notary busy could put off the audit's findings for days. Windows has steps of ten.
+ * Raises `nice` by five, which gives the audit a third of the processor time of one of the notary's threads. At the
+ * lowest priority it would get a seventieth, so an attacker who keeps the notary busy could delay the findings for
+ * days. On Windows the priority levels are ten apart.
  */
 function lowerPriority(pid: number): void {
   const steps = process.platform === "win32" ? 10 : 5;

@@ -54,9 +54,10 @@ const needsRepair = "An audit failed, or stored data differed from the log, and 
 const moved = "This notary was moved";
 
 /**
- * Damaged entries and records, and alarms, do not prevent it: the snapshot lists them, and no earlier snapshot is removed.
- * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this log
- * lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
+ * Damaged entries, damaged records and alarms do not prevent the backup: the snapshot lists them, and no earlier
+ * snapshot is removed.
+ * @throws CONFLICT_EXISTS when the location has another log's backup; VERIFY_CONSISTENCY when it has entries that this
+ * log lacks; CONFLICT_LOCKED, USAGE_*, UNAVAILABLE_*, FATAL_*
  */
 export async function backUp(options: BackupOptions): Promise<BackupResult> {
   const { data, database, isFinal = false } = options;
@@ -121,7 +122,7 @@ async function checkOptions({ data, location, keysLocation = location, passphras
         "USAGE",
         `${one} is in the data folder, and would be lost with it. Choose another location.`,
       );
-  // A backup under a mistyped passphrase could never be read.
+  // Tests the passphrase on a log key, since a backup encrypted with a mistyped passphrase could never be read.
   const keys = await listKeyFiles(dataFolder(data).keys);
   const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));
   if (key !== undefined) await createFileSigner(key.path, { passphrase });

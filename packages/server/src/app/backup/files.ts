@@ -41,7 +41,7 @@ export function listFiles(folder: string, below = ""): string[] {
   });
 }
 
-/** Decided by name: opening and closing the file would release this process's SQLite locks on it. */
+/** Decides by the file's name, because opening and closing the file would release this process's SQLite locks on it. */
 export function isDatabase(folder: string, path: string): boolean {
   return /^[a-z-]+\.db$/.test(path) || existsSync(join(folder, `${path}-wal`));
 }

@@ -99,7 +99,10 @@ interface ShownProps {
   onChanged(): Promise<void>;
 }
 
-/** An application that only strangers have signed, for those who have not shown that it concerns them. */
+/**
+ * The reduced view of an application that no official or holder has signed yet. Visitors get it until they show with
+ * their passkey that they are a party.
+ */
 function Withheld({ words, shown, heading, onChanged }: ShownProps): VNode {
   const { application, step, record, joined } = shown;
   const { terms } = words;
@@ -132,8 +135,8 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const asked = (need: Missing): readonly Party[] => askedFor(need, rules, step.applicant);
   const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
   const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
-  // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const isBarred = people.isYou(step.applicant) && barsApplicant(missing, rules, step.applicant);
+  // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
   return (

@@ -18,7 +18,7 @@ export interface ObjectionsProps extends DisplayContext {
   onDone(): Promise<void>;
 }
 
-/** The public gets zeros in place of a stranger's key. */
+/** False for a key of all zeros, which the notary sends when it hides an objector's key from the reader. */
 const isNamed = (party: string): boolean => /[^0]/.test(party);
 
 export function Objections({

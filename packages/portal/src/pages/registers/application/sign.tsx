@@ -14,7 +14,10 @@ export interface SignProps {
   readonly shown: Loaded;
   /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly concerned: ReadonlySet<Party>;
-  /** Whether the person at this device must approve, may not as its applicant, has approved, or is not involved. */
+  /**
+   * The position of the person at this device. `yours`: must approve. `barred`: may not approve, being the applicant.
+   * `done`: has approved. `others`: is not involved.
+   */
   readonly whoSigns: "yours" | "barred" | "done" | "others";
   onSigned(): Promise<void>;
 }

@@ -95,7 +95,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     }
     setRefused(undefined);
     await run(async () => {
-      // The next page shows the application, which here only its parties may see.
+      // The next page shows the application, which in a non-public register only its parties may see.
       if (!isPublicRegister(rules) && currentPass() === undefined) await signPass();
       const lodged = await lodge({ rules, record: before, others: joined, draft: step }, asked);
       if (lodged.state === "refused") {
@@ -184,7 +184,8 @@ function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): 
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));
   const at = wanted >= 0 ? wanted : givers.length === 1 ? 0 : -1;
   const giver = givers[at];
-  // A correction can change anything, but most steps that move a share do only that.
+  // Most steps that can move a share do nothing else, so the move is prefilled. A correction can change anything, so
+  // there the move is prefilled only if the URL names the giver.
   const isMove = giver !== undefined && (from !== null || !rule.change.includes("add"));
   const isEntryAlone = givers.length === 0 && form.ends.length === 0 && form.sets.length === 0 && !form.opens;
   return {

@@ -25,8 +25,8 @@ export interface StepForm {
   /** Whether the order of the charges can be changed. */
   readonly ranks: boolean;
   /**
-   * Which other records it can name: those that a court's order freezes, any, or one whose link is hidden from the
-   * public.
+   * Which other records the step can link to. `frozen`: those that a court order freezes. `open`: any. `hidden`: one
+   * whose link is hidden from the public.
    */
   readonly links: "frozen" | "open" | "hidden" | undefined;
   /** Whether parties can use it, not only officials. */

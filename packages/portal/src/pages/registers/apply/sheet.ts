@@ -19,7 +19,7 @@ export type Wrong =
 
 export interface Asked {
   readonly change: readonly Change[];
-  /** The values behind its hashes. */
+  /** The plain values whose hashes are in `change`. */
   readonly values: readonly RegisterValue[];
   readonly wrong: ReadonlySet<Wrong>;
 }
@@ -32,7 +32,7 @@ export interface Form {
   readonly applicant: Party;
 }
 
-/** What the parts of a form write to. */
+/** Collects the changes and validation errors from the parts of a form. */
 export interface Sheet extends Form {
   readonly draft: Draft;
   readonly change: Change[];

@@ -3,8 +3,9 @@ import { registers } from "../api.ts";
 import { signPass } from "../pass.ts";
 
 /**
- * Signs a pass if the new application is hidden. One that no official or holder has signed is shown only to its parties, even in a
- * public register. Never throws: the application is already submitted, and its page asks for the passkey again.
+ * Signs a pass if the new application is hidden. An application that no official or holder has signed is shown only to
+ * its parties, even in a public register. Never throws: the application is already submitted, and its page asks for the
+ * passkey again.
  */
 export async function showPassIfNeeded(register: string, application: number): Promise<void> {
   const isHidden = await registers.application(register, application).then(

@@ -84,7 +84,10 @@ interface ExtractValidityProps extends Pick<Loaded, "status" | "record"> {
   readonly at: number;
 }
 
-/** The time of the log's status proof; until that is checked, and without one, the time of the notary's answer. */
+/**
+ * Shows the time of the log's status proof. While that proof is being checked, or if there is none, shows `children`:
+ * the time of the notary's answer.
+ */
 function Proved({ words, record, children }: { words: Words; record: RegisterRecord; children: VNode }): VNode {
   const { register, number, steps } = record;
   const lastEntry = steps.at(-1)?.entryIndex ?? 0;

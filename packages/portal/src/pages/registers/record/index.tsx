@@ -77,7 +77,8 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
   const isSucceeded = version > 1 && successors.length > 0;
   const isOpen = rules === undefined || Object.values(rules.steps).some(({ from }) => from.includes(record.state));
   const isPublic = rules !== undefined && isPublicRegister(rules);
-  // In a register that is not public, an empty list may only be hidden, so the page must not say "none".
+  // In a register that is not public, a list may be empty only because its items are hidden, so the page must not say
+  // "none".
   const isWhole = isPublic || isStaff;
   const last = steps.at(-1);
   return (

@@ -109,7 +109,10 @@ function endOf({ from, duration }: SegmentMark): number {
   return (from + duration) / 1000;
 }
 
-/** Milliseconds by which separately signed tracks may end before the others. */
+/**
+ * The longest break between two segments, in milliseconds, that is not a gap: separately signed tracks may end at
+ * slightly different times.
+ */
 const apart = 250;
 
 /** Whether there is no gap between them. */
@@ -117,7 +120,7 @@ function isNext(one: SegmentMark | undefined, other: SegmentMark | undefined): b
   return one !== undefined && other !== undefined && other.from - (one.from + one.duration) <= apart;
 }
 
-/** Where the next segment begins that ends after `at`. */
+/** The start, in seconds, of the first segment that ends after `at`. */
 function nextFrom(segments: readonly SegmentMark[], at: number): number {
   return (segments.find((segment) => endOf(segment) > at)?.from ?? 0) / 1000;
 }

@@ -32,7 +32,8 @@ export async function findLists(vault: VaultClient, { subject }: VaultObject): P
 }
 
 /**
- * The list of exactly this content, or else of other content under its number. Reading it is recorded like any access.
+ * Reads the segment list of exactly this content, or else that of other content with the same record number. The read
+ * is recorded like any other access.
  */
 export async function readList(
   vault: VaultClient,

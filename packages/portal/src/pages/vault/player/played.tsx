@@ -1,4 +1,7 @@
-/** Plays a recording, with the strip of its seconds under the player where the vault or the reader has their list. */
+/**
+ * Plays a recording. If the vault or the user has its segment list, the strip of its segments is shown under the
+ * player.
+ */
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
@@ -27,7 +30,7 @@ export function Played(props: PlayedProps): VNode {
   const list = useList(context, object, purpose);
   const [source, setSource] = useState<FeedSource | "address">();
   useEffect(() => {
-    if (!list.isKnown || source !== undefined) return; // a list that comes later does not disturb the player
+    if (!list.isKnown || source !== undefined) return; // a segment list that arrives later must not restart the player
     const finding = list.value?.isSame ? findSource(list.value.recording, addressOf(object, purpose)) : undefined;
     Promise.resolve(finding).then(
       (found) => setSource(found ?? "address"),

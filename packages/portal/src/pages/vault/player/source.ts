@@ -1,10 +1,13 @@
-/** Whether a recording can be fed to the player segment by segment, and with what. */
+/** Decides whether a recording can be fed to the player segment by segment, and prepares the source for that. */
 import { type Recording, type SegmentMark, segmentsOf, startOf } from "@attestry/core";
 import { readRange } from "../../../verify/recording.ts";
 import type { FeedSource } from "./feed.ts";
 import { beginsOf, readHeader } from "./fragments.ts";
 
-/** Undefined if the browser reads the content better by itself. @throws UNAVAILABLE_SERVER */
+/**
+ * Undefined if the recording cannot be fed in segments; the browser then plays it from its URL.
+ * @throws UNAVAILABLE_SERVER
+ */
 export async function findSource(recording: Recording, address: string): Promise<FeedSource | undefined> {
   const [first, ...segments] = segmentsOf(recording);
   if (startOf(recording).unit !== "seconds" || first?.duration !== 0 || typeof MediaSource === "undefined")
@@ -30,7 +33,7 @@ async function isInStep(
   if (first === undefined) return false;
   const [begin] = await beginsIn(first);
   if (begin === undefined) return false;
-  // The last one may hold no more than the end of a fragment.
+  // Tries the last three segments, since the very last may hold only the end of a fragment, without a start time.
   for (const segment of segments.slice(-3).reverse()) {
     const last = (await beginsIn(segment)).at(-1);
     if (last === undefined) continue;

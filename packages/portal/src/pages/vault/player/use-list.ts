@@ -1,4 +1,4 @@
-/** The list of a recording's segments: the vault's, or one that the reader has. */
+/** A recording's segment list: from the vault, or from a proof file that the user supplies. */
 
 import type { VaultObject } from "@attestry/core/client";
 import { useState } from "preact/hooks";
@@ -7,10 +7,10 @@ import type { VaultContext } from "../context.ts";
 import { listOf, readList, type SegmentList } from "./list.ts";
 
 export interface KnownList {
-  /** Whether it has been looked for. */
+  /** Whether the search for the list has finished. */
   readonly isKnown: boolean;
   readonly value: SegmentList | undefined;
-  /** Uses the reader's own list; false if the file is not one. */
+  /** Uses the list in the user's own proof file; false if the file has no such list. */
   give(proof: Uint8Array): boolean;
 }
 

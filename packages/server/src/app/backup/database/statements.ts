@@ -2,7 +2,7 @@
 import type { Row, Statement } from "../../../db/shared/database.ts";
 
 export interface Dialect {
-  /** Its first read fixes the snapshot. */
+  /** The statement that begins a snapshot transaction. The snapshot is taken at the transaction's first read. */
   readonly beginSnapshot: string;
   readonly beginWriting: string;
   readonly listTables: string;
