@@ -107,10 +107,10 @@ async function save(notary: NotaryClient, entry: EntrySummary | undefined, path:
   if (entry === undefined) return undefined;
   const proof = await notary.proofFile(entry.index);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) throw fileError(fault(notAFile), path, "written");
-  const kept = saveCopy(path);
+  const copy = saveCopy(path);
   writeFileWhole(path, proof);
   const written = `Wrote the proof of entry ${entry.index} to ${path}.`;
-  return kept === undefined ? written : `${written} The earlier file is kept as ${kept}.`;
+  return copy === undefined ? written : `${written} The earlier file is kept as ${copy}.`;
 }
 
 /** One query for each spelling in which the record number may have been registered. */

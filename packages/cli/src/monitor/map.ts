@@ -26,7 +26,7 @@ export async function openSavedMap(path: string, signer: Signer): Promise<SavedM
     return { map: createStateMap({ ...opened, read }), covered: opened.covered ?? { size: 0, rootHash: emptyRoot } };
   }
 
-  const kept: SavedMap = {
+  const saved: SavedMap = {
     ...over(file),
     get isFull() {
       return file.isFull;
@@ -35,12 +35,12 @@ export async function openSavedMap(path: string, signer: Signer): Promise<SavedM
       file.close();
       file = startMapFile(path, signer);
       isDamaged = false;
-      Object.assign(kept, over(file));
+      Object.assign(saved, over(file));
     },
-    save: async () => (isDamaged ? kept.reset() : file.save(kept.covered)),
+    save: async () => (isDamaged ? saved.reset() : file.save(saved.covered)),
     close: () => file.close(),
   };
-  return kept;
+  return saved;
 }
 
 function damaged(path: string, cause: unknown): AttestryError {

@@ -133,9 +133,9 @@ function openOrRecover(openIt: () => Device, output: Output): Device {
     const { code, data, message } = asAttestryError(error);
     const path = data["path"];
     if (code !== "FATAL_CORRUPT" || typeof path !== "string") throw error;
-    const kept = `${path}.damaged-${Date.now()}`;
-    for (const part of ["", "-wal", "-shm"]) if (existsSync(path + part)) renameSync(path + part, kept + part);
-    output.note(`${plain(message)} It is now ${plain(kept)}, and recording continues.`);
+    const movedTo = `${path}.damaged-${Date.now()}`;
+    for (const part of ["", "-wal", "-shm"]) if (existsSync(path + part)) renameSync(path + part, movedTo + part);
+    output.note(`${plain(message)} It is now ${plain(movedTo)}, and recording continues.`);
     return openIt();
   }
 }

@@ -108,7 +108,7 @@ export const eraseRecord: Change = async (vault, ref, { order, purpose, yes }) =
 };
 
 /** "Forever" is stored as the end of the year 9999, the last time that the notary can write. */
-function kept(until: string | undefined): string {
+function describeRetention(until: string | undefined): string {
   if (until === undefined) return "";
   return Date.parse(until) >= Date.UTC(9999, 11, 31) ? ", kept forever" : `, kept until ${until}`;
 }
@@ -121,7 +121,7 @@ function show(object: VaultObject, output: Output): void {
     ["SHA-256", object.hash],
     ["size", `${size(object.size)}${object.contentType === undefined ? "" : `, ${object.contentType}`}`],
     ["stored", `${object.storedAt} (entry ${object.entryIndex})`],
-    ["class", object.recordClass + kept(object.retainUntil)],
+    ["class", object.recordClass + describeRetention(object.retainUntil)],
     ["held by", object.holds.length === 0 ? undefined : object.holds.join("; ")],
     ["erased", object.erasedAt],
   ];

@@ -31,8 +31,8 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
     },
     addLoneProof: (proof) => void lone.add(proof),
     missing() {
-      const kept = proofs === undefined ? [] : globSync("**/*.proof", { cwd: proofs }).sort();
-      const all = new Set([...lone, ...kept.filter(isWanted).map((name) => join(proofs ?? "", name))]);
+      const inProofsFolder = proofs === undefined ? [] : globSync("**/*.proof", { cwd: proofs }).sort();
+      const all = new Set([...lone, ...inProofsFolder.filter(isWanted).map((name) => join(proofs ?? "", name))]);
       return [...all].flatMap((path) => {
         if (used.has(resolve(path)) || !isRecord(path, contents)) return [];
         return [

@@ -39,10 +39,10 @@ interface Headers {
 async function readHeaders(content: Content, { length, digest }: SegmentMark): Promise<Headers | undefined> {
   const type = await readBox(content, 0, "ftyp");
   const movie = type && (await readBox(content, type.end, "moov"));
-  const kept = movie && (await readBox(content, movie.end, "free"));
-  if (kept?.body.length !== length || !equalBytes(sha256(kept.body), digest)) return undefined;
-  const [own, original] = [parseMovie(movie?.body), parseMovie(boxAt(kept.body, "moov"))];
-  return own && original && { own, original, end: kept.end };
+  const originalBox = movie && (await readBox(content, movie.end, "free"));
+  if (originalBox?.body.length !== length || !equalBytes(sha256(originalBox.body), digest)) return undefined;
+  const [own, original] = [parseMovie(movie?.body), parseMovie(boxAt(originalBox.body, "moov"))];
+  return own && original && { own, original, end: originalBox.end };
 }
 
 /** Undefined if another box, or an incomplete one, is at that position. */

@@ -19,19 +19,19 @@ export interface OnceLimits {
 
 /** @param now whole seconds of Unix time */
 export function createOnceStore<T>({ lifetime, most }: OnceLimits, now: () => number): OnceStore<T> {
-  const kept = new Map<string, { readonly value: T; readonly until: number }>();
+  const pending = new Map<string, { readonly value: T; readonly until: number }>();
   return {
     put(value: T): string {
-      const [oldest] = kept.keys(); // a map iterates in insertion order
-      if (kept.size >= most && oldest !== undefined) kept.delete(oldest);
+      const [oldest] = pending.keys(); // a map iterates in insertion order
+      if (pending.size >= most && oldest !== undefined) pending.delete(oldest);
       const code = newSecret();
-      kept.set(hashSecret(code), { value, until: now() + lifetime });
+      pending.set(hashSecret(code), { value, until: now() + lifetime });
       return code;
     },
     take(code: string): T | undefined {
       const key = hashSecret(code);
-      const found = kept.get(key);
-      kept.delete(key);
+      const found = pending.get(key);
+      pending.delete(key);
       return found !== undefined && now() < found.until ? found.value : undefined;
     },
   };

@@ -25,19 +25,19 @@ export function createMonitorMap(): MonitorMap {
     map: createStateMap(),
     covered: { size: 0, rootHash: emptyRoot },
   });
-  const kept: MonitorMap = { ...empty(), isFull: false, reset: () => void Object.assign(kept, empty()) };
-  return kept;
+  const monitored: MonitorMap = { ...empty(), isFull: false, reset: () => void Object.assign(monitored, empty()) };
+  return monitored;
 }
 
 /** Adds the entries up to the end of the next bundle. */
-export async function extendMap({ tree, status }: ServedLog, kept: MonitorMap, observed: Observed): Promise<void> {
-  const from = kept.covered.size;
+export async function extendMap({ tree, status }: ServedLog, monitored: MonitorMap, observed: Observed): Promise<void> {
+  const from = monitored.covered.size;
   const entries = await tree.entriesFrom(from);
   const size = from + entries.length;
   const rootHash = await tree.rootAt(size);
   const logKeys = generationsOf(status).flatMap(({ receiptKey }) => parseThumbprintUri(receiptKey) ?? []);
-  const compared = addAndCompare(kept.map, from, entries, logKeys);
-  kept.covered = { size, rootHash };
+  const compared = addAndCompare(monitored.map, from, entries, logKeys);
+  monitored.covered = { size, rootHash };
   observed.map = { size, roots: (observed.map?.roots ?? 0) + compared.length };
   for (const { index, stated, derived } of compared.filter(({ isSame }) => !isSame)) {
     const message = `Entry ${index} states the root ${encodeHex(stated.root)} for the map of current state, and the entries before it give ${encodeHex(derived)}. Status proofs under that root may hide a revocation.`;

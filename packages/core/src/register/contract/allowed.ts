@@ -58,11 +58,11 @@ function checkEntries(
   for (const list of ["rights", "stops"] as const) {
     const had = sources.flatMap((source) => source[list]);
     for (const entry of had) {
-      const kept = next[list].find(({ id }) => id === entry.id);
+      const remaining = next[list].find(({ id }) => id === entry.id);
       const isOver = entry.until > 0 && entry.until <= now;
-      if (kept === undefined && !isOver) check("end", entry);
-      if (kept !== undefined && !isSame(entry, kept, rule, change)) throw new NotTaken("CHANGE");
-      if (change.keeps && list === "rights" && (kept === undefined ? !isOver : kept.rank !== entry.rank))
+      if (remaining === undefined && !isOver) check("end", entry);
+      if (remaining !== undefined && !isSame(entry, remaining, rule, change)) throw new NotTaken("CHANGE");
+      if (change.keeps && list === "rights" && (remaining === undefined ? !isOver : remaining.rank !== entry.rank))
         throw new NotTaken("CHANGE");
     }
     for (const [position, entry] of next[list].entries()) {

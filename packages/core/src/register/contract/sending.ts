@@ -22,10 +22,10 @@ export function ledgerStep(question: Question): LedgerStep {
   const signing = examine(question);
   const { outcome, rule, step } = signing;
   // The records as stored: entries that have expired since are still on the ledger.
-  const kept = outcome.before.map(({ number }) =>
+  const records = outcome.before.map(({ number }) =>
     [record, ...others].find((one) => one?.number === number),
   ) as RecordState[];
-  const before = kept.map((one) => ledgerRecord(rules, one));
+  const before = records.map((one) => ledgerRecord(rules, one));
   const change = ledgerChange({ rules, rule, step, outcome });
   const after = [withoutUsed(signing, outcome.record), ...outcome.closed].map((one) => ledgerRecord(rules, one));
   const dropped = before.flatMap(({ stops }, at) =>

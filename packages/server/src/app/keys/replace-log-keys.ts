@@ -147,7 +147,7 @@ async function prepareKeys(folder: string, given: string | undefined): Promise<L
 async function forgetStolen({ missingCheckpoint }: DataFolder, previousKey: string): Promise<string | undefined> {
   await rm(previousKey, { force: true });
   if (!existsSync(missingCheckpoint)) return undefined;
-  const kept = `${missingCheckpoint}.by-stolen-keys`;
-  await rename(missingCheckpoint, kept);
-  return kept;
+  const movedTo = `${missingCheckpoint}.by-stolen-keys`;
+  await rename(missingCheckpoint, movedTo);
+  return movedTo;
 }

@@ -52,9 +52,9 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
   if (!existsSync(certificates))
     throw new AttestryError("NOT_FOUND", "The notary's time stamp authority has no keys yet: it has made no stamp.");
   for (const name of ["tsa.pem", "tsa-root.pem"]) await rm(join(folder.keys, name), { force: true });
-  const kept = join(folder.keys, `tsa-until-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.crt`);
-  await rename(certificates, kept); // last, so that an interrupted call can be repeated
-  return kept;
+  const movedTo = join(folder.keys, `tsa-until-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.crt`);
+  await rename(certificates, movedTo); // last, so that an interrupted call can be repeated
+  return movedTo;
 }
 
 /**

@@ -69,10 +69,10 @@ export async function issueExtract(
     const record = await describeWholeRecord(context, register, number);
     const pdf = await print(context, record, options);
     const issued = await context.transact(async (tx) => {
-      const kept = await tx.reader.readRecord(register, number);
-      if (kept === undefined) throw noRecord(register, number);
-      return kept.version === record.version
-        ? registerPages(tx, kept, { pdf, shown: record }, options.notary)
+      const stored = await tx.reader.readRecord(register, number);
+      if (stored === undefined) throw noRecord(register, number);
+      return stored.version === record.version
+        ? registerPages(tx, stored, { pdf, shown: record }, options.notary)
         : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
@@ -241,9 +241,9 @@ async function proveOnLedger(
       "UNAVAILABLE_LEDGER",
       "The register's ledger cannot be reached yet. Try again in a moment.",
     );
-  const kept = ledgerRecord(rules, record);
-  if (record.ledger === undefined) await ledgers.adopt(rules, [kept]);
-  return (await ledger.prove(recordSubject(register, number), kept.version, headOf(kept))).proof;
+  const onLedger = ledgerRecord(rules, record);
+  if (record.ledger === undefined) await ledgers.adopt(rules, [onLedger]);
+  return (await ledger.prove(recordSubject(register, number), onLedger.version, headOf(onLedger))).proof;
 }
 
 /** The notary's earlier keys, as far as they are still known. */

@@ -152,7 +152,7 @@ function createOpener(
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
     const sealed: Secret[] = [];
     const change: Change[] = [];
-    const keep = (field: string, value: string): Hash => {
+    const addValue = (field: string, value: string): Hash => {
       const { digest, secret } = secrets.seal(field, tidyText(value));
       sealed.push(secret);
       return digest;
@@ -162,12 +162,12 @@ function createOpener(
      * A holder with a key is identified by the key, and their name is stored for it. Others get a hash of their name.
      */
     const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): Party | undefined => {
-      if (key === undefined) return name === undefined ? undefined : keep(partyField, name);
+      if (key === undefined) return name === undefined ? undefined : addValue(partyField, name);
       if (name !== undefined && !named.has(key)) {
         named.add(key);
         sealed.push(secrets.sealName(key, tidyText(name)));
         const field = nameFieldOf(key);
-        change.push({ verb: "set", field, digest: keep(field, name) });
+        change.push({ verb: "set", field, digest: addValue(field, name) });
       }
       return key;
     };
@@ -181,7 +181,7 @@ function createOpener(
       const end = until === undefined ? undefined : parseEnd(until);
       if (Number.isNaN(end))
         return { reason: "CHANGE", why: `the ${kind} ends on "${until}", which is not a date like 2030-12-31` };
-      const digest = text === undefined ? undefined : keep("name", text); // the same field that the command line uses
+      const digest = text === undefined ? undefined : addValue("name", text); // the same field that the command line uses
       change.push({
         verb: "add",
         kind,
@@ -193,7 +193,7 @@ function createOpener(
       });
     }
     for (const [field, value] of Object.entries(fields))
-      change.push({ verb: "set", field, digest: keep(field, value) });
+      change.push({ verb: "set", field, digest: addValue(field, value) });
     const step: Step = {
       register,
       rules: rules.hash,

@@ -102,7 +102,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const objectors = new Set<string>();
   let total = 0;
   /** Bytes that the networks' reserved space protected from the last deletion. */
-  let kept = 0;
+  let protectedBytes = 0;
 
   function forget(application: Unlisted): void {
     total -= sizeOf(application);
@@ -114,7 +114,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       if (one.time >= now() - longestUnsigned) break;
       forget(one);
     }
-    kept = Math.min(kept, total);
+    protectedBytes = Math.min(protectedBytes, total);
   }
 
   // Loopback is exempt: behind a proxy that is not configured as trusted, all requests come from that address.
@@ -134,7 +134,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     takeExcess() {
       forgetExpired();
       const eighth = limits.unlistedBytes / 8;
-      if (total <= Math.max(limits.unlistedBytes, kept + eighth)) return [];
+      if (total <= Math.max(limits.unlistedBytes, protectedBytes + eighth)) return [];
       const excess: Unlisted[] = [];
       // Drops an eighth at a time, since deleting locks all registers. The newest application is kept, so that its
       // number, the highest, is not given out again.
@@ -143,7 +143,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
         excess.push(one);
         forget(one);
       }
-      kept = total;
+      protectedBytes = total;
       return excess;
     },
     admit(application, changes, bytes) {

@@ -48,10 +48,10 @@ export function newDataKey(): Uint8Array {
  */
 export function createStream(dataKey: Uint8Array, objectId: string, header: Uint8Array = newHeader()): SegmentStream {
   checkHeader(header);
-  const kept = header.slice(); // the caller's may be a view of memory that is reused
-  const key = deriveKey(dataKey, kept.subarray(1, 1 + saltLength), objectId);
-  const noncePrefix = kept.subarray(1 + saltLength);
-  const headerOf = (index: number) => (index === 0 ? kept : kept.subarray(0, 0));
+  const headerCopy = header.slice(); // the caller's may be a view of memory that is reused
+  const key = deriveKey(dataKey, headerCopy.subarray(1, 1 + saltLength), objectId);
+  const noncePrefix = headerCopy.subarray(1 + saltLength);
+  const headerOf = (index: number) => (index === 0 ? headerCopy : headerCopy.subarray(0, 0));
 
   function sealSegment(index: number, plaintext: Uint8Array, isLast: boolean, into?: Uint8Array): Uint8Array {
     if (!fits(index, plaintext.length, isLast)) {
@@ -89,7 +89,7 @@ export function createStream(dataKey: Uint8Array, objectId: string, header: Uint
     return plaintext;
   }
 
-  return { header: kept, sealSegment, openSegment };
+  return { header: headerCopy, sealSegment, openSegment };
 }
 
 /** The header at the start of an object's segment 0. @throws FATAL_CORRUPT */

@@ -63,9 +63,9 @@ function createStore(db: DatabaseSync, folder: string, { origin, readOnly, threa
   if (origin !== undefined && origin !== stored) {
     throw new AttestryError("CONFLICT_EXISTS", `The log in this folder is ${stored}, not ${origin}.`);
   }
-  const kept = readHighWaterMark(folder);
-  const marked = kept && optional(sql.headOf.get(kept.size - 1), toHead);
-  const regression = findRegression(kept, toInteger(sql.head.get()?.[0] ?? 0), marked);
+  const highWater = readHighWaterMark(folder);
+  const marked = highWater && optional(sql.headOf.get(highWater.size - 1), toHead);
+  const regression = findRegression(highWater, toInteger(sql.head.get()?.[0] ?? 0), marked);
   if (regression !== undefined && !readOnly) throw new AttestryError("FATAL_CORRUPT", regression);
   const mark = readOnly ? undefined : openHighWaterMark(folder);
   const writer = readOnly ? readersWriter : createSqliteWriter(folder, thread);
