@@ -1,6 +1,6 @@
 /**
- * The part of the `AttestryAnchors` contract's ABI that the driver uses, typed; `contract.test.ts` compares it with the
- * compiled one.
+ * The part of the `AttestryAnchors` contract's ABI that the driver uses, typed; `contract.full.test.ts` compares it
+ * with the compiled one.
  */
 import { type ParseAbi, parseAbi } from "viem";
 
