@@ -22,6 +22,8 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
   }
   await fill(small, sizes.small);
   await fill(large, sizes.large);
+  await index(small);
+  const indexSeconds = await index(large);
   const notaries = [await startNotary(small, ["--no-ledger"]), await startNotary(large, ["--no-ledger"])] as const;
   try {
     const rounds = quick ? 3 : 5;
@@ -59,6 +61,7 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
         unit: "ms",
         target: { of: "value", atMost: 2000 },
       },
+      { name: `first start after an upgrade at ${words} entries, with all indexes`, value: indexSeconds, unit: "s" },
       {
         name: `resident memory at ${words} entries, after load`,
         value: residentMiB(notaries[1].pid) * 1.048576,
@@ -70,6 +73,22 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
     for (const notary of notaries) await notary.stop();
   }
 };
+
+/**
+ * Lets a notary derive its map and its index of hashes from the filled log, as it does once after an upgrade. Returns
+ * the seconds that it took.
+ */
+async function index(data: string): Promise<number> {
+  const begun = performance.now();
+  const notary = await startNotary(data, ["--no-ledger"]);
+  try {
+    const search = `${notary.url}/v1/entries?hash=${"0".repeat(64)}`;
+    while ((await fetch(search)).status === 503); // each request waits ten seconds for the index
+    return (performance.now() - begun) / 1000;
+  } finally {
+    await notary.stop();
+  }
+}
 
 /** Adds statements with made-up signatures to the log, through the real sequencer, head signer and store. */
 async function fill(data: string, count: number): Promise<void> {
