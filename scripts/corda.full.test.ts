@@ -13,6 +13,7 @@ import { deployFor, notarize, readStatus } from "../packages/cli/test-kit/anchor
 import { type Json, run, startNotary, temporaryHome } from "../packages/cli/test-kit/program.ts";
 import { createFabricSetting, lacksFabric, writeChannelFile } from "../packages/ledger/test-kit/fabric/setting.ts";
 import { findPrograms } from "../packages/network/src/corda/programs.ts";
+import { stopProcess } from "../packages/network/src/process.ts";
 
 const skip = await findPrograms().then(
   () => lacksFabric,
@@ -38,6 +39,9 @@ test("members join, leave, renew and replace a node while a notary anchors", {
   await attestry("network join founders/invitation.json police --member police");
   const upBoth = () => Promise.all([attestry("network up founders"), attestry("network up police")]);
   await upBoth();
+  await stopProcess(join(home, "founders/nodes/county-1-bridge"));
+  assert.match((await run(["network", "status", "founders"], { home })).stdout, /Its bridge does not run/);
+  await attestry("network up founders");
 
   const [chain, fabric] = await Promise.all([startAnvil(), createFabricSetting()]);
   const ordering = setInterval(() => void fabric.network.order(), 1000);

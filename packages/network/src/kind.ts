@@ -30,7 +30,7 @@ export interface NetworkKind extends Membership {
   observe(network: NetworkFolder, node: MemberNode): Promise<Observation>;
 
   /**
-   * Why an anchor sent to this healthy node would not become final, with the fix; undefined if it would.
+   * Why an anchor sent to this healthy node would not become final, or what else its member must do, with the fix.
    * @param url from its `Observation`
    */
   findAnchoringProblem?(network: NetworkFolder, node: MemberNode, url: string): Promise<string | undefined>;

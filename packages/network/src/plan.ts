@@ -29,6 +29,8 @@ export interface Member {
   readonly nodes: readonly PlannedNode[];
   /** Its private addresses on Azure are 10.RANGE.0.0/16. Default: its position among the members, from 0. */
   readonly range?: number;
+  /** Its own copy of Docker Hub, which its containers are pulled from: a host, perhaps with a path. */
+  readonly registry?: string;
 }
 
 /** The kind-specific settings of a plan. */

@@ -106,13 +106,26 @@ function readMayJoin(value: unknown = "anyone"): Pick<Plan, "mayJoin"> {
 /** @throws USAGE */
 export function readMember(value: unknown): Member {
   const member = asObject(value, "a member");
-  refuseUnknown(member, "a member", ["name", "nodes", "range"]);
+  refuseUnknown(member, "a member", ["name", "nodes", "range", "registry"]);
   const name = checkName(String(member["name"]), "member");
   const nodes = asList(member["nodes"], `nodes of ${name}`).map((node) => readNode(node, name));
-  const { range } = member;
-  if (range === undefined) return { name, nodes };
-  if (typeof range === "number" && Number.isInteger(range) && range >= 0 && range < 256) return { name, nodes, range };
-  throw usage(`range of ${name} must be a whole number from 0 to 255.`);
+  const { range, registry } = member;
+  return {
+    name,
+    nodes,
+    ...(range !== undefined && { range: readRange(range, name) }),
+    ...(registry !== undefined && { registry: readRegistry(registry, name) }),
+  };
+}
+
+function readRange(value: unknown, member: string): number {
+  if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value < 256) return value;
+  throw usage(`range of ${member} must be a whole number from 0 to 255.`);
+}
+
+function readRegistry(value: unknown, member: string): string {
+  if (typeof value === "string" && /^[a-z0-9][a-z0-9.-]*(:\d+)?(\/[a-z0-9][a-z0-9._-]*)*$/.test(value)) return value;
+  throw usage(`registry of ${member} must be a host, perhaps with a path, like registry.county.gov/docker-hub.`);
 }
 
 function readNode(value: unknown, member: string): PlannedNode {

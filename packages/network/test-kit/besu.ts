@@ -16,6 +16,8 @@ export const defaultLimits: BesuLimits = { logRange: 5000, connections: 80 };
 
 export interface StartedBesu {
   readonly limits: BesuLimits;
+  /** Seconds between its blocks while there is no transaction (BlockTimer). */
+  readonly idlePeriod: number;
   /** The hosts that it dials. */
   readonly dials: readonly string[];
   /** The hosts that it accepts connections from. It compares address and port, not keys (EnodeURLImpl.sameListeningEndpoint). */
@@ -51,5 +53,7 @@ export function startBesu(read: (name: string) => string): StartedBesu {
     logRange: Number(settings["rpc-max-logs-range"] ?? defaultLimits.logRange),
     connections: Number(settings["rpc-http-max-active-connections"] ?? defaultLimits.connections),
   };
-  return { limits, dials, admits };
+  const { qbft } = JSON.parse(read("genesis.json")).config;
+  const idlePeriod = Math.max(qbft.blockperiodseconds, qbft.emptyblockperiodseconds ?? 0);
+  return { limits, idlePeriod, dials, admits };
 }

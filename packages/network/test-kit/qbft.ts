@@ -21,8 +21,12 @@ export interface QbftChain {
   readonly limits: { logRange: number };
   /** Accounts with a transaction that stays pending, as happens to unfunded accounts on Besu 26.4.0 to 26.7.0. */
   readonly leavesOut: Set<string>;
+  /** Methods whose result is replaced, as a proxy in front of a node might do. */
+  readonly replaced: Map<string, unknown>;
   /** Methods that were called, in order. */
   readonly called: string[];
+  /** The node forgets its votes, which Besu 26.8.0 keeps only in memory (VoteProposer). */
+  restart(validator: string): void;
   stop(validator: string): void;
   close(): Promise<void>;
 }
@@ -44,6 +48,8 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
   const limits = { logRange: defaultLimits.logRange };
   const leavesOut = new Set<string>();
   const called: string[] = [];
+  const replaced = new Map<string, unknown>();
+  const proposals = new Map<string, Record<string, boolean>>();
 
   /** The next block is produced by a validator that has a vote to cast. */
   const advance = async (): Promise<void> => {
@@ -68,9 +74,11 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
     },
     propose(voter, [subject, join]) {
       const vote = { voter, subject: String(subject).toLowerCase(), join: join === true };
+      proposals.set(voter, { ...proposals.get(voter), [vote.subject]: vote.join });
       if (validators.includes(voter) && validators.includes(vote.subject) !== vote.join) waiting.push(vote);
       return program === "besu" ? true : null;
     },
+    pending: (voter) => proposals.get(voter) ?? {},
     snapshot() {
       const count = (subject: string): number => open.filter((one) => one.subject === subject).length;
       const tally = open.map(({ subject, join }) => [subject, { authorize: join, votes: count(subject) }]);
@@ -83,11 +91,13 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
       ? {
           qbft_getValidatorsByBlockNumber: "validators",
           qbft_proposeValidatorVote: "propose",
+          qbft_getPendingVotes: "pending",
           admin_peers: "peers",
         }
       : {
           istanbul_getValidators: "validators",
           istanbul_propose: "propose",
+          istanbul_candidates: "pending",
           istanbul_getSnapshot: "snapshot",
           admin_peers: "peers",
         };
@@ -99,6 +109,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
 
   const answer = async (validator: string, method: string, params: readonly unknown[]): Promise<object> => {
     called.push(method);
+    if (replaced.has(method)) return { result: replaced.get(method) };
     const own = methods[names[method] ?? ""];
     if (own !== undefined) return { result: await own(validator, params) };
     if (method === "eth_getLogs" && (await rangeOf(params[0])) > limits.logRange)
@@ -140,7 +151,9 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
     connected,
     limits,
     leavesOut,
+    replaced,
     called,
+    restart: (validator) => void proposals.delete(validator),
     stop,
     async close() {
       for (const validator of servers.keys()) stop(validator);

@@ -26,12 +26,15 @@ import {
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
 import { ask, findClients } from "../../../network/src/fabric/client.ts";
-import { openFabric } from "../../../network/src/fabric/folder.ts";
-import { openCard } from "../../../network/src/fabric/members.ts";
+import { makeFirstBlock } from "../../../network/src/fabric/first-block.ts";
+import { blockFile, openFabric, writeBlock } from "../../../network/src/fabric/folder.ts";
+import { openCard, saveCard } from "../../../network/src/fabric/members.ts";
 import { findAnchoringProblem } from "../../../network/src/fabric/running.ts";
+import { withPorts } from "../../../network/src/fabric/trial.ts";
 import { readChannel } from "../../../network/src/fabric/vote.ts";
 import { findPlanned } from "../../../network/src/plan.ts";
 import { stopProcess } from "../../../network/src/process.ts";
+import { withLargeRequests } from "../../../network/test-kit/fabric/channel.ts";
 import { standInForFabric } from "../../../network/test-kit/fabric/distribution.ts";
 import { notarize } from "../../test-kit/anchors.ts";
 import { type Json, runJson, startNotary } from "../../test-kit/program.ts";
@@ -79,6 +82,16 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     rmSync(home, { recursive: true, force: true });
   });
 
+  test("a first block from an earlier version, which no orderer can join, is explained with the way out", async (t) => {
+    await createNetwork(at("earlier"), makePlan({ kind: "fabric", members: ["county"] }));
+    t.after(() => stopNetwork(at("earlier")));
+    installLibraries("earlier", "county-1");
+    const [card = assert.fail()] = await withPorts([await openCard(at("earlier"), "county")]);
+    await saveCard(at("earlier"), card);
+    await writeBlock(blockFile(at("earlier"), "trial"), withLargeRequests(makeFirstBlock("records", [card])));
+    await assert.rejects(startNetwork(at("earlier")), /Nothing was recorded on the channel\. Make the network again/);
+  });
+
   test("up starts the nodes, has them join the channel, and commits the chaincode", async () => {
     await createNetwork(at("county"), makePlan({ kind: "fabric", members: ["county"] }));
     installLibraries("county", "county-1");
@@ -108,7 +121,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     assert.match(problem ?? "", /its member has not approved the chaincode/);
     await eventually(
       () => startNetwork(at("court")),
-      ({ next }) => next === undefined,
+      ({ next = "" }) => /no transactions until the new orderers are voted in/.test(next),
     );
     const second = await acceptMember(at("court"), first.ballot ?? "");
     assert.match(second.next ?? "", /another member has to send/);
@@ -117,6 +130,10 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
       ({ decided }) => decided,
     );
     assert.deepEqual(await orderers(), ["CountyMSP", "CourtMSP"]);
+    await eventually(
+      () => startNetwork(at("court")),
+      ({ next }) => next === undefined,
+    );
   });
 
   test("a third member joins with the signatures of both, and orders blocks only once it has caught up", async () => {
@@ -149,6 +166,10 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
   });
 
   test("a peer that is down is reported by its owner and by the others, and recovers after losing its disk", async () => {
+    await stopProcess(at("health/nodes/health-1-chaincode"));
+    const folder = await openFolder(at("health"));
+    const problem = await findAnchoringProblem(folder, findPlanned(folder.plan, "health-1"));
+    assert.match(problem ?? "", /its chaincode does not answer/, "on real machines only the peer can tell");
     await stopProcess(at("health/nodes/health-1-peer"));
     assert.match((await problems("health")).join(), /health-1: Its peer does not run\. Start it/);
     await eventually(

@@ -1,6 +1,6 @@
 /** `attestry network` and `attestry up --network`, as an operator types them. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
@@ -74,6 +74,10 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   if (process.platform === "linux") {
     for (const { name } of nodes) assert.deepEqual(listeningAt(processOf(name).pid), ["0100007F"], "127.0.0.1 alone");
   }
+
+  renameSync(join(home, "n/contract.json"), join(home, "contract.json"));
+  assert.match((await run(["network", "status", "n"], { home })).stdout, /no contract for anchors/);
+  renameSync(join(home, "contract.json"), join(home, "n/contract.json"));
 
   // The two sides are disconnected. The larger one continues, and the other catches up after reconnecting.
   const alone = processOf("state-1").ipc;

@@ -1,9 +1,11 @@
 /** A node's status. Corda has no blocks, so there is no height to compare. */
+import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { Observation } from "../kind.ts";
 import { type MemberNode, nodesOf } from "../plan.ts";
 import { runningProcess } from "../process.ts";
+import { bridgeFolder } from "./bridge.ts";
 import { hasCards, type NodeCard, notaryOf, readCards } from "./cards.ts";
 import { parseCertificate } from "./certificates.ts";
 import { isHere } from "./keys.ts";
@@ -36,7 +38,10 @@ export async function observe(network: NetworkFolder, { name, member, host }: Me
     return { url, failure: "The network's notary does not run. The first member starts it: attestry network up" };
   }
   const local = url === null ? undefined : (await localNodes(network)).find((one) => one.name === name);
-  if (local === undefined || (await hasCurrentMap(network, local))) return { url };
+  if (local === undefined) return { url };
+  if (existsSync(bridgeFolder(local)) && (await runningProcess(bridgeFolder(local))) === undefined)
+    return { url, failure: `Its bridge does not run, so it takes no anchors. Start it: ${up}` };
+  if (await hasCurrentMap(network, local)) return { url };
   return { url, failure: `It runs with an outdated network map. Restart it: ${up}` };
 }
 

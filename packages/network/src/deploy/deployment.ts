@@ -14,6 +14,8 @@ export interface Deployment {
   /** Whether programs dial one another by their names, which each machine then has to resolve. */
   readonly dialsNames?: boolean;
   readonly metrics: Metrics;
+  /** The registry of each member that has its own copy of Docker Hub. */
+  readonly registries?: ReadonlyMap<string, string | undefined>;
   /**
    * More files for the folder that runs these nodes. In a trial, the n-th node's ports are offset by `n * portStep`.
    */
@@ -129,6 +131,11 @@ export interface Configuration {
 export interface Metrics {
   /** PromQL for each node's height, if the programs report it. */
   readonly height?: string;
+  /**
+   * PromQL for the height that each node has heard of from its peers. Without it, a node is compared with the other
+   * programs that the same Prometheus scrapes.
+   */
+  readonly knownHeight?: string;
   /** Additional alerts for this kind of network. */
   readonly alerts?: readonly Alert[];
 }

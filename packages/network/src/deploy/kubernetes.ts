@@ -16,6 +16,7 @@ import {
   inFolder,
   type Machine,
   openPorts,
+  programsAt,
   publicFiles,
   yaml,
 } from "./machines.ts";
@@ -33,7 +34,7 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
     const seen = machines.map((one) =>
       !isTrial && placed.includes(one) ? { ...one, podName: podNameOf(one.name) } : one,
     );
-    const own = placed.map((one) => ({ ...one, programs: deployment.programsOf(one, seen) }));
+    const own = placed.map((one) => ({ ...one, programs: programsAt(deployment, one, seen) }));
     const programs = own.flatMap((machine) => machine.programs);
     const objects = [
       ...own.flatMap((machine) => [
@@ -44,7 +45,7 @@ export function kubernetesFiles(deployment: Deployment): MadeFiles {
         deployment,
         machines.filter((one) => !isTrial && !placed.includes(one)),
       ).flatMap(nameFor),
-      ...snapshotObjects(member, own, machines),
+      ...snapshotObjects(member, own, machines, deployment.registries?.get(member)),
     ];
     const keys = programs.flatMap((one) => one.keys.map(({ name, from }) => ({ node: name, from, path: undefined })));
     return inFolder(

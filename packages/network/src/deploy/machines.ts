@@ -27,7 +27,20 @@ export function assignMachines(deployment: Deployment, hostOf?: (node: MemberNod
     taken.set(host, node.name);
     return { ...node, host };
   });
-  return nodes.map((node) => ({ ...node, programs: deployment.programsOf(node, nodes) }));
+  return nodes.map((node) => ({ ...node, programs: programsAt(deployment, node, nodes) }));
+}
+
+/** A node's programs, with their images in its member's registry. */
+export function programsAt(deployment: Deployment, node: PlacedNode, all: readonly PlacedNode[]): Program[] {
+  const registry = deployment.registries?.get(node.member);
+  return deployment
+    .programsOf(node, all)
+    .map((one) => ({ ...one, container: { ...one.container, image: imageIn(registry, one.container.image) } }));
+}
+
+/** Docker Hub keeps its official images, whose names have no slash, below `library/`. */
+export function imageIn(registry: string | undefined, image: string): string {
+  return registry === undefined ? image : `${registry}/${image.includes("/") ? "" : "library/"}${image}`;
 }
 
 export function containerLayout({ container }: Program): Layout {

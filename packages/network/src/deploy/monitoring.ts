@@ -17,7 +17,7 @@ export function scrapedOf({ programs }: Machine, addressOf: (program: string, po
 }
 
 export function monitoringFiles(
-  { height, alerts = [] }: Metrics,
+  { height, knownHeight, alerts = [] }: Metrics,
   nodes: readonly Scraped[],
   backups: WatchedBackups,
 ): MadeFiles {
@@ -30,7 +30,7 @@ export function monitoringFiles(
   const rules = [
     down(backups),
     ...alerts,
-    ...(height === undefined ? [] : [behind(height)]),
+    ...(height === undefined ? [] : [behind(height, knownHeight)]),
     ...backupAlerts(backups),
   ].map(ruleOf);
   return publicFiles({
@@ -50,9 +50,9 @@ const down = ({ pause }: WatchedBackups): Alert => ({
   summary: "{{ $labels.node }} gives no metrics. See whether it runs.",
 });
 
-const behind = (height: string): Alert => ({
+const behind = (height: string, known = `scalar(max(${height}))`): Alert => ({
   name: "LedgerNodeBehind",
-  when: `scalar(max(${height})) - ${height} > 20`,
+  when: `${known} - ${height} > 20`,
   lasting: "5m",
   severity: "warning",
   summary: "{{ $labels.node }} is {{ $value }} blocks behind. Check its disk, clock and connections.",

@@ -10,8 +10,8 @@ import { applyManifest } from "../../test-kit/cluster.ts";
 import { writeFiles } from "../files.ts";
 import { writePlan } from "../folder.ts";
 import { createNetwork, openFolder } from "../network.ts";
-import { withNodes, withoutMember } from "../plan.ts";
-import { makePlan } from "../read-plan.ts";
+import { shareMember, withNodes, withoutMember } from "../plan.ts";
+import { makePlan, parsePlan } from "../read-plan.ts";
 import { yaml } from "./machines.ts";
 
 const home = mkdtempSync(join(tmpdir(), "attestry-targets-"));
@@ -86,6 +86,23 @@ test("a plan without hosts is a trial in one cluster, which opens nothing to the
   await writeFiles(join(home, "bare"), "kubernetes", join(home, "cluster"));
   assert.match(read("cluster/court/ledger.yaml"), /name: court-1-peer\nspec:\n {2}clusterIP: None/);
   assert.doesNotMatch(read("cluster/court/ledger.yaml"), /LoadBalancer|county-1/);
+});
+
+test("a member's own registry replaces Docker Hub in its files alone, and is not passed on", async () => {
+  const plan = makePlan({ kind: "fabric", members: ["county", "court"], regions: ["usgovtexas"] });
+  const members = plan.members.map((one) => (one.name === "court" ? { ...one, registry: "hub.court.gov/copy" } : one));
+  await createNetwork(join(home, "mirrored"), { ...plan, members });
+  for (const target of ["kubernetes", "azure"]) await writeFiles(join(home, "mirrored"), target, join(home, "mirror"));
+  const prefixes = (member: string): Set<string | undefined> => {
+    const text = ["ledger.yaml", "mainTemplate.json"].map((file) => read(`mirror/${member}/${file}`)).join();
+    return new Set(
+      [...text.matchAll(/ (\S*?)(?:hyperledger\/fabric-\w+|library\/node|node):\d/g)].map(([, prefix]) => prefix),
+    );
+  };
+  assert.deepEqual([prefixes("county"), prefixes("court")], [new Set([""]), new Set(["hub.court.gov/copy/"])]);
+  assert.doesNotMatch(JSON.stringify(members.map(shareMember)), /hub\.court/);
+  const edited = read("mirrored/network.yaml").replace("hub.court.gov/copy", "https://hub.court.gov");
+  assert.throws(() => parsePlan(edited, "network.yaml"), /registry of court must be/);
 });
 
 test("a trial of geth is deployed as Besu, and a member's own folder gives the same files", async () => {
@@ -185,19 +202,28 @@ test("systemd accepts the units, and finds them hardened", { skip: lacks("system
   run("systemd-analyze", "security", "--offline=true", "--threshold=50", "./besu.service");
 });
 
-test("Prometheus accepts the settings, and raises the alarm when blocks stop", { skip: lacks("promtool") }, () => {
+test("Prometheus accepts the settings, and raises the alarm when blocks stop or a node lags", {
+  skip: lacks("promtool"),
+}, () => {
   run("promtool", "check", "config", ...find("*/*/court/**/prometheus.yml"));
-  const firing = (eval_time: string, exp_samples: object[]) => ({
-    expr: 'count(ALERTS{alertname="LedgerStopped",alertstate="firing"})',
+  const firing = (eval_time: string, exp_samples: object[], alert: string) => ({
+    expr: `count(ALERTS{alertname="${alert}",alertstate="firing"})`,
     eval_time,
     exp_samples,
   });
-  const input_series = [{ series: 'ethereum_blockchain_height{node="court-1"}', values: "0+60x10 600+0x10" }];
+  const input_series = [
+    { series: 'ethereum_blockchain_height{node="court-1"}', values: "0+60x10 600+0x10" },
+    // Besu 26.8.0, DefaultSynchronizer. This machine's Prometheus sees no other node.
+    { series: 'ethereum_best_known_block_number{node="court-1"}', values: "0+60x21" },
+  ];
   const tests = [
     {
       interval: "1m",
       input_series,
-      promql_expr_test: [firing("10m", []), firing("18m", [{ labels: "{}", value: 1 }])],
+      promql_expr_test: ["LedgerStopped", "LedgerNodeBehind"].flatMap((alert) => [
+        firing("10m", [], alert),
+        firing("18m", [{ labels: "{}", value: 1 }], alert),
+      ]),
     },
   ];
   writeFileSync(join(home, "alarm.yml"), yaml({ rule_files: find("quorum/systemd/court/**/rules.yml"), tests }));

@@ -21,7 +21,8 @@ export function targetsOf(describe: (network: NetworkFolder) => Promise<Deployme
     Object.entries(makers).map(([target, make]) => [
       target,
       async (network: NetworkFolder, options: FileOptions) => {
-        const deployment = await describe(network);
+        const registries = new Map(network.plan.members.map(({ name, registry }) => [name, registry]));
+        const deployment = { ...(await describe(network)), registries };
         const { beside } = deployment;
         return { ...inFolder("", make(deployment, network.plan, options), beside), note: beside?.note };
       },

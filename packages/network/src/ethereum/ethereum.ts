@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
+import { findAnchoringProblem } from "../evm/anchoring.ts";
 import { type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { createMemberKeys } from "../evm/keys.ts";
@@ -32,6 +33,7 @@ export const ethereum: NetworkKind = {
   check: async (folder) => checkGenesis(await openCards(folder)),
   start,
   observe,
+  findAnchoringProblem,
   openMember: open,
   async invite(folder) {
     const { network, contract } = await open(folder);
@@ -102,7 +104,7 @@ async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const urls = running.map(({ url }) => url);
   const sign = async (): Promise<void> => {
     await Promise.all(running.map(startSigning));
-    await awaitBlocks(network.plan, urls, 1);
+    await awaitBlocks(network.plan, urls);
   };
   const contract = await findContract(network, urls[0] ?? "", { urls: urls.slice(1), start: sign });
   return { contract, nodes: nodes.map(({ node }, at) => ({ name: node.name, url: urls[at] ?? "" })) };

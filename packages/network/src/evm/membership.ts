@@ -65,6 +65,8 @@ export interface Voting {
   readonly voters: readonly Voter[];
   /** Instructions for connecting the newcomer's nodes, if they are not connected. */
   readonly howToConnect: string;
+  /** How long it may take until each validator has made a block. Default: 15 seconds. */
+  readonly roundMs?: number;
 }
 
 /**
@@ -92,7 +94,8 @@ export async function accept(
     (validator) => !card.nodes.some((node) => node.validator === validator),
   );
   await writeJson(pathsOf(network.path).card(member.name), replaced.length === 0 ? card : { ...card, replaced });
-  const { access, voters, howToConnect } = await open();
+  const voting = await open();
+  const { access, voters, howToConnect } = voting;
   const connected = new Set((await Promise.all(voters.map((voter) => voter.peers()))).flat());
   // Validators need not be among the peers: once its nodes are voted in, a newcomer casts the remaining votes itself,
   // and a node is not its own peer.
@@ -103,16 +106,18 @@ export async function accept(
   if (missing !== undefined) return { decided: false, next: `${missing.name} is not connected yet. ${howToConnect}` };
   // The replaced nodes are already down, and one validator fewer lowers the votes needed, so they are voted out first.
   const former = replaced.map((validator) => ({ name: `${member.name}'s former node`, validator }));
-  const leaving = await decide(voters, former, false);
-  const [joining, admitted] = await Promise.all([decide(voters, card.nodes, true), admitAccount(access, card)]);
+  const leaving = await decide(voting, former, false);
+  const [joining, admitted] = await Promise.all([decide(voting, card.nodes, true), admitAccount(access, card)]);
   if (leaving.decided) await writeJson(pathsOf(network.path).card(member.name), card);
   return all(leaving, joining, admitted);
 }
 
-export async function remove(network: EvmNetwork, name: string, { access, voters }: Voting): Promise<Ballot> {
+export async function remove(network: EvmNetwork, name: string, voting: Voting): Promise<Ballot> {
   const card = await readJson<MemberCard>(pathsOf(network.path).card(name));
   const former = (card.replaced ?? []).map((validator) => ({ name: `${name}'s former node`, validator }));
-  return all(...(await Promise.all([decide(voters, [...card.nodes, ...former], false), dismissAccount(access, card)])));
+  return all(
+    ...(await Promise.all([decide(voting, [...card.nodes, ...former], false), dismissAccount(voting.access, card)])),
+  );
 }
 
 const undecided: Ballot = { decided: false };
@@ -122,11 +127,9 @@ function all(...ballots: readonly Ballot[]): Ballot {
   return ballots.every(({ decided }) => decided) ? { decided: true } : { decided: false, votes };
 }
 
-const patienceMs = 15_000;
-
 /** A vote counts when its voter makes the next block: that takes a round of all validators. */
 async function decide(
-  voters: readonly Voter[],
+  { voters, roundMs = 15_000 }: Voting,
   nodes: readonly { readonly name: string; readonly validator: string }[],
   wanted: boolean,
 ): Promise<Ballot> {
@@ -141,7 +144,7 @@ async function decide(
   for (const { validator } of await open()) {
     await Promise.all(voters.map((voter) => voter.propose(validator, wanted)));
   }
-  for (const deadline = Date.now() + patienceMs; ; await sleep(200)) {
+  for (const deadline = Date.now() + roundMs; ; await sleep(200)) {
     const left = await open();
     if (left.length === 0) return { decided: true };
     const needed = votesNeeded((await first.validators()).length);

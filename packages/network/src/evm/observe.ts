@@ -85,17 +85,19 @@ async function readBlock(url: string, which = "latest"): Promise<Block> {
 }
 
 /**
- * Resolves when each node has at least `height` blocks and has produced a new one.
+ * Resolves when each node has a recent block.
  * @throws UNAVAILABLE_LEDGER after a minute
  */
-export async function awaitBlocks(plan: Plan, urls: readonly string[], height = 3): Promise<void> {
+export async function awaitBlocks(plan: Plan, urls: readonly string[]): Promise<void> {
   const deadline = Date.now() + 60_000;
   for (;;) {
     const blocks = await Promise.all(urls.map((url) => readBlock(url)));
     const silence = blocks.map((block) => silenceOf(plan, block)).find((one) => one !== undefined);
-    if (silence === undefined && blocks.every(({ number }) => number >= height)) return;
+    if (silence === undefined && blocks.every(({ number }) => number > 0)) return;
     if (Date.now() > deadline) {
-      const why = silence ?? "They produce no blocks. See node.log in each node's folder.";
+      const why =
+        silence ??
+        "They produce no blocks. If they started minutes apart, restart them together. Otherwise see their logs: in a trial, node.log in each node's folder.";
       throw new AttestryError("UNAVAILABLE_LEDGER", `The nodes run. ${why}`);
     }
     await sleep(100);

@@ -7,6 +7,7 @@ import { channelValues, decode } from "@attestry/ledger/fabric-messages";
 import { buildGroup, encodeUpdate, type Group, withParts } from "./configuration.ts";
 import { type Consenter, consenterOf, mspOf, orderingParts, organisationGroup } from "./first-block.ts";
 import type { FabricCard, FabricNodeCard } from "./members.ts";
+import { quorumOf } from "./quorum.ts";
 
 export interface Change {
   /** A description for users. */
@@ -51,6 +52,17 @@ export function consentersOf(tree: Group): Consenter[] {
       certificate: decodeUtf8(message.getIdentity_asU8(), "UNAVAILABLE_LEDGER"),
       message,
     }));
+}
+
+/**
+ * Whether peers can submit transactions. A gateway needs answers from a quorum of the organizations' endpoints, and
+ * counts those that do not order yet (Fabric's `internal/pkg/gateway/registry.go`).
+ */
+export function takesTransactions(tree: Group): boolean {
+  const endpoints = Object.values(ordering(tree).groups).flatMap(({ values }) =>
+    decode(channelValues.OrdererAddresses, values["Endpoints"]?.content).getAddressesList(),
+  );
+  return consentersOf(tree).length >= quorumOf(endpoints.length);
 }
 
 function withConsenters(tree: Group, consenters: readonly Consenter[]): Group {

@@ -11,16 +11,20 @@ import { waitFor } from "../wait.ts";
 import { nameOf } from "./addresses.ts";
 import { expiryOf } from "./certificates.ts";
 import { chaincodeName, readChaincode } from "./chaincode.ts";
+import { takesTransactions } from "./changes.ts";
 import {
+  ask,
   askAny,
   type Client,
   findClients,
   joinChannel,
   openClients,
+  readConfigurationBlock,
   readHeight,
   readOrderer,
   readPeers,
 } from "./client.ts";
+import { readTree } from "./configuration.ts";
 import { type FabricNetwork, type FabricNode, findNode, latestFile, openFabric, readBlock } from "./folder.ts";
 import { approveChaincode, findMissingApproval, installChaincode } from "./lifecycle.ts";
 import { hasKeys, keyPath } from "./members.ts";
@@ -46,6 +50,11 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   };
   if (first === undefined)
     return { ...started, next: "The channel has yet to accept your organization. Run this again when it has." };
+  if (!takesTransactions(readTree(await readConfigurationBlock(first)))) {
+    const next =
+      "The channel takes no transactions until the new orderers are voted in. Run attestry network accept, then this again.";
+    return { ...started, next };
+  }
   // A peer that has just joined needs a while to find the other endorsing peers.
   await waitFor(async () => (await readPeers(others.at(-1) ?? first)).count >= clients.length, 60_000);
   return { ...started, next: await approveChaincode([first, ...others], chaincode) };
@@ -92,9 +101,15 @@ export async function observe(folder: NetworkFolder, { name }: MemberNode): Prom
 /** `NetworkKind.findAnchoringProblem` */
 export async function findAnchoringProblem(folder: NetworkFolder, { name }: MemberNode): Promise<string | undefined> {
   const client = (await findClients(await openFabric(folder))).find(({ node }) => node.name === name);
+  if (client === undefined) return undefined;
   try {
-    const missing = client && (await findMissingApproval(client));
-    return missing && `It follows the channel, but ${missing}: attestry network up ${folder.path}`;
+    const missing = await findMissingApproval(client);
+    if (missing !== undefined) return `It follows the channel, but ${missing}: attestry network up ${folder.path}`;
+    // Every chaincode that is built on fabric-contract-api has this function.
+    return await ask(client, client.channel, [chaincodeName, "org.hyperledger.fabric:GetMetadata"]).then(
+      () => undefined,
+      (error: Error) => `It follows the channel, but its chaincode does not answer. Start it. ${error.message}`,
+    );
   } catch (error) {
     if (isAttestryError(error)) return error.message;
     throw error;

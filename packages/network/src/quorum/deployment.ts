@@ -26,7 +26,7 @@ export function describeBesu(chain: Chain): Deployment {
     id: String(settingsOf(plan).chainId),
     nodes: nodesOf(plan),
     programsOf: (node, all) => [programOf(node, all, genesis, enodeOf)],
-    metrics: { height, alerts: [stopped] },
+    metrics: { height, knownHeight: "ethereum_best_known_block_number", alerts: [stopped] },
     portStep: 1,
     notaryOf: (member, near) => notaryOf(chain, member, near),
   };

@@ -16,6 +16,7 @@ import { systemdFiles } from "../deploy/systemd.ts";
 import { formatPlan, type PlannedNode, withNodes } from "../plan.ts";
 import { makePlan, parsePlan } from "../read-plan.ts";
 import { describeBesu } from "./deployment.ts";
+import { makeGenesis } from "./genesis.ts";
 
 /** county-1 and county-3 are in Virginia, county-2 is in Texas; court's nodes the other way round. */
 const plan = makePlan({ kind: "quorum", members: ["county", "court"], nodes: 3, regions: ["usgovvirginia", "usgovtexas"] }); // biome-ignore format: one line
@@ -28,7 +29,7 @@ const cards = plan.members.map(({ name, nodes }) => ({
 function deployed(change: (name: string, at: number) => Partial<PlannedNode>): Deployment {
   let at = 0;
   const edited = formatPlan(withNodes(plan, (node) => ({ ...node, ...change(node.name, ++at) })));
-  return describeBesu({ plan: parsePlan(edited, "network.yaml"), cards, genesis: {} });
+  return describeBesu({ plan: parsePlan(edited, "network.yaml"), cards, genesis: makeGenesis(plan, cards) });
 }
 
 const bare = deployed(() => ({}));
@@ -50,12 +51,12 @@ function* everyNode(): Generator<[what: string, read: (name: string) => string]>
   yield ["azure", (name) => written(name).exec(variables["county-1"])?.[1] ?? ""];
 }
 
-test("Besu starts with every target's files, dials all nodes, and answers about blocks past 5,000", () => {
+test("Besu starts with every target's files, dials all nodes, pauses while idle, and answers about blocks past 5,000", () => {
   const nodes = [...everyNode()];
   assert.equal(nodes.length, 8 * 6 + 1);
   for (const [what, read] of nodes) {
-    const { limits, dials } = startBesu(read);
-    assert.deepEqual([limits, dials.length], [{ logRange: 0, connections: 300 }, 6], what);
+    const { limits, dials, idlePeriod } = startBesu(read);
+    assert.deepEqual([limits, dials.length, idlePeriod], [{ logRange: 0, connections: 300 }, 6, 10], what);
   }
 });
 

@@ -6,6 +6,12 @@ import type { Plan } from "../plan.ts";
 /** "Practical Byzantine fault tolerance", in hexadecimal: the mix hash of every QBFT block. */
 const mixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6365";
 
+/**
+ * Seconds between blocks while there is no transaction. A longer pause would save little disk, and votes wait for it,
+ * as does a transaction whose proposer is down (Besu's QbftBlockHeightManager).
+ */
+export const emptyBlockPeriod = 10;
+
 export interface QbftGenesis {
   readonly config: { readonly chainId: number; readonly qbft: { readonly blockperiodseconds: number } };
 }
@@ -25,7 +31,12 @@ export function makeGenesis(plan: Plan, cards: readonly MemberCard[]): QbftGenes
       londonBlock: 0,
       ...{ shanghaiTime: 0, cancunTime: 0, pragueTime: 0, osakaTime: 0 },
       zeroBaseFee: true,
-      qbft: { blockperiodseconds: blockPeriod, epochlength: 30_000, requesttimeoutseconds: 2 * blockPeriod },
+      qbft: {
+        blockperiodseconds: blockPeriod,
+        ...(blockPeriod < emptyBlockPeriod && { emptyblockperiodseconds: emptyBlockPeriod }),
+        epochlength: 30_000,
+        requesttimeoutseconds: 2 * blockPeriod,
+      },
     },
     nonce: "0x0",
     timestamp: "0x0",

@@ -82,6 +82,9 @@ for (const program of ["besu", "goquorum"] as const) {
     const card = await readJson<MemberCard>(pathsOf(at("health")).card("health"));
     chain.connected.add(card.nodes[0]?.id ?? "");
     await fundOnAnvil({ url: [...chain.urls.values()][0] ?? "" }, card.account);
+    chain.replaced.set("admin_peers", "<html>");
+    await assert.rejects(acceptMember(at("county"), request), { code: "UNAVAILABLE_LEDGER", message: /not QBFT's/ });
+    chain.replaced.clear();
     const open = ["health-1", "health in the anchors' contract", "health's right to anchor"];
     assert.deepEqual((await acceptMember(at("county"), request)).votes, open.map(votes(1, 2)));
     const second = await acceptMember(at("court"), request);
@@ -95,6 +98,13 @@ for (const program of ["besu", "goquorum"] as const) {
     assert.deepEqual(last.votes, [votes(2, 3)("health-1"), votes(2, 3)("health out of the anchors' contract")]);
     const status = await readStatus(at("county"));
     assert.deepEqual(status.map(({ name }) => name), ["county-1", "court-1", "police-1", "health-1"]); // biome-ignore format: one line
+
+    assert.equal(status[0]?.problem, null);
+    chain.restart([...chain.urls.keys()][0] ?? "");
+    const problem = async () => (await readStatus(at("county")))[0]?.problem;
+    assert.match((await problem()) ?? "", /forgotten your undecided vote on health.*attestry network remove again/);
+    await removeMember(at("county"), "health");
+    assert.equal(await problem(), null);
   });
 }
 

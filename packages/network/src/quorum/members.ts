@@ -11,9 +11,11 @@ import { awaitBlocks, observeNode, observeOther, observeProcess } from "../evm/o
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import { curedBy } from "../install/install.ts";
 import type { Ballot, Fields, Observation, StartedNetwork } from "../kind.ts";
-import { type Member, type PlannedNode, runsElsewhere } from "../plan.ts";
+import { type Member, nodesOf, type PlannedNode, runsElsewhere } from "../plan.ts";
+import { emptyBlockPeriod } from "./genesis.ts";
 import { startTrial, trialPeers } from "./trial.ts";
 import { openVoter } from "./voter.ts";
+import { remembering } from "./votes.ts";
 
 /** @throws USAGE if none of the member's nodes has a known address */
 async function ownNodes(network: EvmNetwork): Promise<NodeAddress[]> {
@@ -87,7 +89,9 @@ async function vote(network: EvmNetwork, access: EvmAccess, howToConnect: string
   const nodes = await ownNodes(network);
   // The allow list may have been rewritten. GoQuorum lacks this call, and rereads its file by itself.
   await Promise.all(nodes.map(({ url }) => openRpc(url).ask("perm_reloadPermissionsFromFile", [])));
-  return { access, voters: await Promise.all(nodes.map(({ url }) => openVoter(url))), howToConnect };
+  const voters = await Promise.all(nodes.map(async ({ url }) => remembering(network, await openVoter(url))));
+  const roundMs = 1000 * Math.min(emptyBlockPeriod * nodesOf(network.plan).length + 15, 120);
+  return { access, voters, howToConnect, roundMs };
 }
 
 export async function observe(folder: NetworkFolder, node: PlannedNode & { member: string }): Promise<Observation> {

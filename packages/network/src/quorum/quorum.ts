@@ -1,6 +1,7 @@
 /** The kind `quorum`: nodes of Besu that agree by QBFT. */
 
 import { targetsOf } from "../deploy/targets.ts";
+import { findAnchoringProblem } from "../evm/anchoring.ts";
 import { checkFixed, evmPathsOf, openCards } from "../evm/cards.ts";
 import { createMemberKeys } from "../evm/keys.ts";
 import { join, replace, requests } from "../evm/membership.ts";
@@ -8,10 +9,10 @@ import { evmSettings } from "../evm/settings.ts";
 import { pathsOf, writeJson } from "../folder.ts";
 import type { NetworkKind } from "../kind.ts";
 import { stopProcess } from "../process.ts";
-import { findAnchoringProblem } from "./anchoring.ts";
 import { checkBesuVersion, describeBesu } from "./deployment.ts";
-import { makeGenesis, type QbftGenesis } from "./genesis.ts";
+import { emptyBlockPeriod, makeGenesis, type QbftGenesis } from "./genesis.ts";
 import { acceptMember, invite, observe, openMember, removeMember, start } from "./members.ts";
+import { findLapsedVote } from "./votes.ts";
 
 export const quorum: NetworkKind = {
   settings: evmSettings,
@@ -27,7 +28,8 @@ export const quorum: NetworkKind = {
   checkVersion: checkBesuVersion,
   start,
   observe,
-  findAnchoringProblem,
+  findAnchoringProblem: async (network, node, url) =>
+    (await findAnchoringProblem(network, node, url, emptyBlockPeriod)) ?? findLapsedVote(network, url),
   openMember,
   invite,
   join,

@@ -1,20 +1,44 @@
 /** Casts validator votes over JSON-RPC at a Besu node (QBFT), or at a GoQuorum node, whose methods have other names. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { openRpc, type Rpc } from "@attestry/ledger/rpc";
 import { fromRlp, type Hex } from "viem";
 import { blockName, type Voter, votesInSnapshot } from "../evm/voter.ts";
 
-export async function openVoter(url: string): Promise<Voter> {
+export interface QbftVoter extends Voter {
+  /** The votes that the node is casting: for each address, whether it is to join. */
+  pending(): Promise<Map<string, boolean>>;
+}
+
+/** @throws UNAVAILABLE_LEDGER, as do its methods */
+export async function openVoter(url: string): Promise<QbftVoter> {
   const rpc = openRpc(url);
   const besu = await rpc.ask("qbft_getValidatorsByBlockNumber", ["latest"]);
-  if ("result" in besu) return besuVoter(rpc);
+  if ("result" in besu) return blamingNode(rpc, besuVoter(rpc));
   const goQuorum = await rpc.ask("istanbul_getValidators", ["latest"]);
-  if ("result" in goQuorum) return goQuorumVoter(rpc);
+  if ("result" in goQuorum) return blamingNode(rpc, goQuorumVoter(rpc));
   const message = `The node at ${rpc.node} does not accept votes (${besu.error.message}). Its setting rpc-http-api needs "QBFT", "ADMIN" and "PERM".`;
   throw new AttestryError("UNAVAILABLE_LEDGER", message);
 }
 
-function besuVoter(rpc: Rpc): Voter {
+/** Reports an answer that cannot be parsed as the node's fault. It would otherwise be taken for a fault in the request. */
+function blamingNode({ node }: Rpc, voter: QbftVoter): QbftVoter {
+  const blame = (cause: unknown): never => {
+    if (isAttestryError(cause)) throw cause;
+    const message = `The node at ${node} gave an answer that is not QBFT's. Check its address and version.`;
+    throw new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
+  };
+  return {
+    validators: (...given) => voter.validators(...given).catch(blame),
+    propose: (...given) => voter.propose(...given).catch(blame),
+    countVotes: (...given) => voter.countVotes(...given).catch(blame),
+    makerOf: (...given) => voter.makerOf(...given).catch(blame),
+    newest: () => voter.newest().catch(blame),
+    peers: () => voter.peers().catch(blame),
+    pending: () => voter.pending().catch(blame),
+  };
+}
+
+function besuVoter(rpc: Rpc): QbftVoter {
   const blocks = new Map<number, Promise<BlockVote>>(); // final, so each is read once
   const voteIn = (number: number): Promise<BlockVote> => {
     const vote = blocks.get(number) ?? readVote(rpc, number);
@@ -27,12 +51,13 @@ function besuVoter(rpc: Rpc): Voter {
       await rpc.call("qbft_proposeValidatorVote", [validator, join]);
     },
     countVotes: (validator, join) => countInBlocks(rpc, voteIn, validator, join),
+    pending: () => readPending(rpc, "qbft_getPendingVotes"),
     ...readBlocks(rpc),
     peers: () => readPeers(rpc),
   };
 }
 
-function goQuorumVoter(rpc: Rpc): Voter {
+function goQuorumVoter(rpc: Rpc): QbftVoter {
   return {
     validators: async (block) => addressesOf(await rpc.call("istanbul_getValidators", [blockName(block)])),
     async propose(validator, join) {
@@ -41,6 +66,7 @@ function goQuorumVoter(rpc: Rpc): Voter {
     async countVotes(validator, join) {
       return votesInSnapshot(await rpc.call("istanbul_getSnapshot", ["latest"]), validator, join);
     },
+    pending: () => readPending(rpc, "istanbul_candidates"),
     ...readBlocks(rpc),
     peers: () => readPeers(rpc),
   };
@@ -55,6 +81,11 @@ const readBlocks = (rpc: Rpc): Pick<Voter, "newest" | "makerOf"> => ({
     return miner.toLowerCase();
   },
 });
+
+async function readPending(rpc: Rpc, method: string): Promise<Map<string, boolean>> {
+  const votes = Object.entries((await rpc.call(method, [])) as object);
+  return new Map(votes.map(([address, join]) => [address.toLowerCase(), join === true]));
+}
 
 async function readPeers(rpc: Rpc): Promise<string[]> {
   const peers = (await rpc.call("admin_peers", [])) as readonly { enode: string }[];

@@ -53,6 +53,24 @@ function assemble(parts: Map<string, Message>, path = ""): Message {
   return group;
 }
 
+const smartBft = (): Message => load("@hyperledger/fabric-protos/lib/orderer/smartbft/configuration_pb.js");
+
+/** The first block as version 0.1.0 made it: with a limit of 10 MiB for requests. */
+export function withLargeRequests(first: Uint8Array): Uint8Array {
+  const { common, orderer } = protos();
+  const block = common.Block.deserializeBinary(first);
+  const envelope = common.Envelope.deserializeBinary(block.getData().getDataList_asU8()[0]);
+  const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
+  const content = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8());
+  const value = content.getConfig().getChannelGroup().getGroupsMap().get("Orderer").getValuesMap().get("ConsensusType");
+  const consensus = orderer.ConsensusType.deserializeBinary(value.getValue_asU8());
+  const options = smartBft().Options.deserializeBinary(consensus.getMetadata_asU8());
+  value.setValue(consensus.setMetadata(options.setRequestMaxBytes(10 * 2 ** 20).serializeBinary()).serializeBinary());
+  const changed = envelope.setPayload(payload.setData(content.serializeBinary()).serializeBinary()).serializeBinary();
+  block.getHeader().setDataHash(createHash("sha256").update(changed).digest("base64"));
+  return block.setData(new common.BlockData().addData(changed)).serializeBinary();
+}
+
 export class Channel {
   readonly blocks: Uint8Array[];
   /** Each organization's approved package of the chaincode. */
@@ -75,7 +93,7 @@ export class Channel {
   /** SmartBFT's `Config.Validate`, with the size of a block as the limit of a batch (`orderer/consensus/smartbft/util.go`). */
   #checkLimits(): void {
     const { orderer } = protos();
-    const { Options } = load("@hyperledger/fabric-protos/lib/orderer/smartbft/configuration_pb.js");
+    const { Options } = smartBft();
     const value = (name: string) => this.#parts.get(`/Groups:Orderer/Values:${name}`).getValue_asU8();
     const options = Options.deserializeBinary(
       orderer.ConsensusType.deserializeBinary(value("ConsensusType")).getMetadata_asU8(),
@@ -91,6 +109,19 @@ export class Channel {
   consenters(): Message[] {
     const value = this.#parts.get("/Groups:Orderer/Values:Orderers").getValue_asU8();
     return protos().common.Orderers.deserializeBinary(value).getConsenterMappingList();
+  }
+
+  /** Fabric 3.1.5, `submitBFT` in `internal/pkg/gateway/submit.go`: the quorum is that of all organizations' endpoints. */
+  checkSubmission(): void {
+    const endpoints = this.organisations("Orderer").flatMap((name) => {
+      const value = this.#parts.get(`/Groups:Orderer/Groups:${name}/Values:Endpoints`).getValue_asU8();
+      return protos().common.OrdererAddresses.deserializeBinary(value).getAddressesList();
+    }).length;
+    const quorum = Math.ceil((endpoints + Math.floor((endpoints - 1) / 3) + 1) / 2);
+    assert.ok(
+      this.consenters().length >= quorum,
+      "insufficient number of orderers could successfully process transaction",
+    );
   }
 
   isMember({ organisation, certificate }: Signer): boolean {
@@ -140,7 +171,7 @@ export class Channel {
     const root = assemble(new Map([...this.#parts, ...changed]));
     this.#parts = new Map(flatten(root));
     this.#checkConsenters();
-    this.#append(root);
+    this.#append(root, bytes);
   }
 
   #checkConsenters(): void {
@@ -163,10 +194,15 @@ export class Channel {
       );
   }
 
-  #append(root: Message): void {
+  /** A configuration block also holds the update that made it (`common/configtx/validator.go`). */
+  #append(root: Message, update: Uint8Array): void {
     const { common } = protos();
+    const last = new common.Envelope().setPayload(new common.Payload().setData(update).serializeBinary());
     this.#payload.setData(
-      new common.ConfigEnvelope().setConfig(new common.Config().setChannelGroup(root)).serializeBinary(),
+      new common.ConfigEnvelope()
+        .setConfig(new common.Config().setChannelGroup(root))
+        .setLastUpdate(last)
+        .serializeBinary(),
     );
     const envelope = new common.Envelope().setPayload(this.#payload.serializeBinary()).serializeBinary();
     const header = new common.BlockHeader()

@@ -4,9 +4,10 @@
  */
 import assert from "node:assert/strict";
 import { createHash, X509Certificate } from "node:crypto";
+import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer as createHttps } from "node:https";
-import { createServer, type Server } from "node:net";
+import { connect, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { type Serve, standIn } from "../programs.ts";
@@ -124,7 +125,11 @@ const serveOrderer =
       if (request.method === "POST" && request.url === "/participation/v1/channels") {
         const headers = { "content-type": request.headers["content-type"] ?? "" };
         const form = await new Response(Uint8Array.from(await buffer(request)), { headers }).formData();
-        world.channel ??= new Channel(await (form.get("config-block") as File).bytes());
+        try {
+          world.channel ??= new Channel(await (form.get("config-block") as File).bytes());
+        } catch (error) {
+          return void response.writeHead(400).end(JSON.stringify({ error: `cannot join: ${error}` }));
+        }
         writeFileSync(join(node.disk, "joined"), "", { flag: "wx" });
         response.writeHead(201).end("{}");
       } else if (hasJoined(node) && request.url === "/participation/v1/channels/records") {
@@ -149,10 +154,20 @@ const servePeer =
     const server = serveGrpc(get("LISTENADDRESS"), get("TLS_CERT_FILE"), get("TLS_KEY_FILE"));
     const respond = (signed: Message, endorsers: string[] = []): Message =>
       new peer.Response().setStatus(200).setPayload(execute(world.channel, node, signed, endorsers));
+    const asksChaincode = (signed: Message): boolean =>
+      Buffer.from(signed.getProposalBytes_asU8()).includes("org.hyperledger.fabric:GetMetadata");
+    // Fabric 3.1.5 dials the address that the builder wrote (core/chaincode/extcc/extcc_handler.go).
+    const reachChaincode = async (): Promise<Message> => {
+      const { address } = JSON.parse(settings["CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG"] ?? "");
+      const socket = connect(portOf(address), "127.0.0.1");
+      await once(socket, "connect").finally(() => socket.destroy());
+      return new peer.Response().setStatus(200);
+    };
     server.addService(serviceOf(peer.EndorserService), {
       processProposal: unary(async (signed) => {
         const refuse = (error: unknown) => new peer.Response().setStatus(500).setMessage(String(error));
-        return new peer.ProposalResponse().setResponse(await Promise.try(() => respond(signed)).catch(refuse));
+        const answer = asksChaincode(signed) ? reachChaincode() : Promise.try(() => respond(signed));
+        return new peer.ProposalResponse().setResponse(await answer.catch(refuse));
       }),
     });
     const endorsed = new Map<string, Message>();
@@ -168,6 +183,7 @@ const servePeer =
       }),
       submit: unary((request) => {
         openEnvelope(request.getPreparedTransaction());
+        world.channel.checkSubmission();
         const asked = endorsed.get(request.getTransactionId());
         respond(asked.getProposedTransaction(), asked.getEndorsingOrganizationsList());
         return new gateway.SubmitResponse();

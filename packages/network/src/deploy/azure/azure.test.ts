@@ -91,6 +91,20 @@ test("storage is zone-redundant only where Azure Government has zones", () => {
 
 const { variables, resources: deployed } = makeFiles(true)["county/mainTemplate.json"] as Schema;
 
+// learn.microsoft.com/azure/key-vault/general/rbac-guide: a role on a vault covers all of its secrets.
+test("a node's machine may read its own key, and no other node's", () => {
+  const roles = deployed.filter(({ type }: Schema) => type.endsWith("roleAssignments"));
+  for (const node of ["county-1", "county-2", "county-3"]) {
+    const machine = deployed.find(({ type, name }: Schema) => type.endsWith("virtualMachines") && name === node);
+    const [identity = ""] = Object.keys(machine.identity.userAssignedIdentities);
+    const granted = roles.filter(({ properties }: Schema) => properties.principalId.includes(identity.slice(1, -1)));
+    assert.deepEqual(
+      granted.map(({ scope }: Schema) => scope),
+      [`[resourceId('Microsoft.KeyVault/vaults/secrets', parameters('vaultName'), '${node}')]`],
+    );
+  }
+});
+
 test("the deployment fills in every placeholder in the notary's script", () => {
   const { source } = deployed.find(({ name }: Schema) => name === "notary/configure").properties;
   for (const [mark] of variables.notaryScript.matchAll(/__[A-Z]+__/g)) assert.ok(source.script.includes(mark), mark);

@@ -13,6 +13,7 @@ import {
   filled,
   groupId,
   groupResource,
+  identityId,
   identityResource,
   idOf,
   operatorRule,
@@ -73,25 +74,59 @@ const parameters = {
 };
 
 const vault = "parameters('vaultName')";
-const identity = "ledger-nodes";
+
+/** The identity that all nodes had in earlier templates. Only the machines of `earlierMachines` still use it. */
+const sharedIdentity = "ledger-nodes";
+const isEarlier = (name: string): string => `contains(parameters('earlierMachines'), '${name}')`;
+
+const secretId = (name: string): string => idOf("Microsoft.KeyVault/vaults/secrets", vault, name);
+
+/** A node's identity may read that node's keys, and no others. */
+function accessOf(identity: string, { programs }: Machine): object[] {
+  const names = new Set(programs.flatMap(({ keys }) => keys.map(({ name }) => name)));
+  return [
+    identityResource(identity, "[parameters('location')]"),
+    ...[...names].map((name) => roleResource(identity, roles.secrets, secretId(name))),
+  ];
+}
+
+/** The identity always exists, since Azure evaluates a reference to it even in a resource whose condition is false. */
+function sharedAccess(): object[] {
+  const role = roleResource(
+    sharedIdentity,
+    roles.secrets,
+    vaultId(vault),
+    `guid(${vaultId(vault)}, '${sharedIdentity}')`,
+  );
+  return [
+    identityResource(sharedIdentity, "[parameters('location')]"),
+    { condition: "[not(empty(parameters('earlierMachines')))]", ...role },
+  ];
+}
 
 export function makeTemplate(member: MemberOnAzure): object {
   const { nodes, keys, notary } = member;
   const regions = [...new Set(nodes.map(({ region }) => region))];
-  const secrets = keys.map(({ name }) => idOf("Microsoft.KeyVault/vaults/secrets", vault, name));
+  const secrets = keys.map(({ name }) => secretId(name));
   const machines = nodes.flatMap((node, at) => {
     const before = nodes[at - 1]; // one machine at a time, so that the network keeps running
     const disk = node.programs.reduce((sum, { needs }) => sum + needs.disk, 0);
-    return machineResources({
+    const identity = `node-${node.name}`;
+    const client = `if(${isEarlier(node.name)}, ${clientOf(sharedIdentity)}, ${clientOf(identity)})`;
+    const machine = machineResources({
       ...node,
       subnet: "nodes",
       label: node.host.split(".")[0] ?? "",
       identity,
       disk,
       backupDisk: 4 * disk,
-      script: filled(node.name, { [vaultMark]: vaultUri(vault), [identityMark]: clientOf(identity) }),
-      after: before === undefined ? [vaultId(vault), ...secrets] : [scriptId(before.name)],
+      script: filled(node.name, { [vaultMark]: vaultUri(vault), [identityMark]: client }),
+      after: [
+        ...[identity, sharedIdentity].map(identityId),
+        ...(before === undefined ? [vaultId(vault), ...secrets] : [scriptId(before.name)]),
+      ],
     });
+    return [...accessOf(identity, node), ...machine];
   });
   return {
     $schema: "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
@@ -104,10 +139,9 @@ export function makeTemplate(member: MemberOnAzure): object {
       ...(notary && { notaryScript: notaryScript(notary) }),
     },
     resources: [
-      identityResource(identity, "[parameters('location')]"),
       vaultResource(vault, "[parameters('location')]"),
       ...keys.map(({ name }) => secretResource(vault, name, `[parameters('nodeKeys')['${name}']]`)),
-      roleResource(identity, roles.secrets, vaultId(vault), `guid(${vaultId(vault)}, '${identity}')`),
+      ...sharedAccess(),
       ...regions.flatMap((region, at) => networkIn(region, at, member)),
       ...machines,
       ...(notary === undefined ? [] : notaryResources(regions[0] ?? "", notary)),

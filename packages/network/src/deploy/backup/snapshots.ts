@@ -1,10 +1,10 @@
 /** Backups in a cluster: a CronJob for each node takes snapshots of its disks while it runs (snapshot.storage.k8s.io/v1). */
-import type { Machine } from "../machines.ts";
+import { imageIn, type Machine } from "../machines.ts";
 import { cronJobOf } from "./alerts.ts";
 import { backupTimeOf, retainedBackups } from "./slots.ts";
 
 /** Kubernetes publishes kubectl without a shell, so the job speaks to the API itself. */
-const image = "node:26.10.0-slim";
+const nodeImage = "node:26.10.0-slim";
 
 const account = "/var/run/secrets/kubernetes.io/serviceaccount";
 
@@ -49,7 +49,12 @@ for (const program of process.argv.slice(2)) {
 `;
 
 /** @param own The nodes of one member; a subset of `all`. */
-export function snapshotObjects(member: string, own: readonly Machine[], all: readonly Machine[]): object[] {
+export function snapshotObjects(
+  member: string,
+  own: readonly Machine[],
+  all: readonly Machine[],
+  registry?: string,
+): object[] {
   const metadata = { name: `${member}-snapshots` };
   const group = "rbac.authorization.k8s.io";
   const verbs = ["create", "get", "list", "delete"];
@@ -69,12 +74,12 @@ export function snapshotObjects(member: string, own: readonly Machine[], all: re
       roleRef: { apiGroup: group, kind: "Role", ...metadata },
       subjects: [{ kind: "ServiceAccount", ...metadata }],
     },
-    ...own.map((machine) => cronJob(machine, all, metadata.name)),
+    ...own.map((machine) => cronJob(machine, all, metadata.name, imageIn(registry, nodeImage))),
   ];
 }
 
 /** @param shared The name of the service account and of the script. */
-function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: string): object {
+function cronJob({ name, programs }: Machine, all: readonly Machine[], shared: string, image: string): object {
   const { hour, minute } = backupTimeOf(all, name);
   const container = {
     name: "snapshot",

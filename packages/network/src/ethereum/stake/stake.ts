@@ -1,6 +1,7 @@
 /** The kind `ethereum` with `consensus: stake`: geth and Lodestar, whose beacon chain finalizes the blocks. For trials on one machine. */
 import { AttestryError } from "@attestry/core";
 import { openAccess } from "../../evm/access.ts";
+import { findAnchoringProblem } from "../../evm/anchoring.ts";
 import { evmPathsOf, openCards } from "../../evm/cards.ts";
 import { createMemberKeys } from "../../evm/keys.ts";
 import { observeProcess } from "../../evm/observe.ts";
@@ -30,6 +31,7 @@ export const stake: NetworkKind = {
   check: async (folder) => checkGenesis(await openCards(folder)),
   start: async (folder) => start(await openCards(folder)),
   observe,
+  findAnchoringProblem,
   openMember: async (folder, member) => openAccess(await openCards(folder), member),
   invite: refuse,
   join: refuse,

@@ -15,6 +15,7 @@ public final class Bridge {
     }
     Settings settings = Settings.read(Paths.get(arguments[0]));
     Node node = new Node(settings);
+    node.resume();
     Anchoring anchoring = new Anchoring(node, settings.quorum());
     String address = new AnchorServer(settings, node, anchoring).start();
     if (settings.metrics().isPresent()) Metrics.serve(settings.metrics().get(), node, anchoring);

@@ -17,9 +17,15 @@ import net.corda.core.messaging.FlowHandle;
 final class Node {
   private final Settings settings;
   private CordaRPCConnection connection;
+  private boolean mayBeDraining;
 
   Node(Settings settings) {
     this.settings = settings;
+  }
+
+  /** Ends the draining mode at the next connection. A drain that was cut off leaves it on, also after a restart. */
+  synchronized void resume() {
+    mayBeDraining = true;
   }
 
   /** @throws NodeException when the node cannot be reached */
@@ -31,6 +37,10 @@ final class Node {
       }
       if (connection == null) {
         connection = new CordaRPCClient(settings.node()).start(settings.user(), settings.password());
+      }
+      if (mayBeDraining) {
+        connection.getProxy().setFlowsDrainingModeEnabled(false);
+        mayBeDraining = false;
       }
       return connection.getProxy();
     } catch (RuntimeException cause) {

@@ -1,20 +1,22 @@
-/**
- * Whether a member's anchors become final. A QBFT block is final at once, but a chain may produce only empty blocks.
- */
+/** Whether a member's anchors get into blocks. A chain may produce only empty ones, or lack the contract. */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { connect, isWriter } from "@attestry/ledger/evm";
 import type { Rpc } from "@attestry/ledger/rpc";
-import { evmPathsOf, type MemberCard, settingsOf } from "../evm/cards.ts";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
 import type { MemberNode } from "../plan.ts";
 import { waitFor } from "../wait.ts";
+import { evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
 
-/** `NetworkKind.findAnchoringProblem` */
+/**
+ * `NetworkKind.findAnchoringProblem`
+ * @param pause Seconds for which the chain may wait for a proposer that is down.
+ */
 export async function findAnchoringProblem(
   { path, plan }: NetworkFolder,
   { member }: MemberNode,
   url: string,
+  pause = 0,
 ): Promise<string | undefined> {
   const file = evmPathsOf(path).contract;
   if (!existsSync(file))
@@ -26,7 +28,7 @@ export async function findAnchoringProblem(
     const at = await connect({ url, chainId, contract });
     if (!(await isWriter(at, account)))
       return `It makes blocks, but ${member} may not anchor yet. The members run attestry network accept.`;
-    const seconds = Math.min(5 * blockPeriod + 5, 60);
+    const seconds = Math.min(pause + 5 * blockPeriod + 5, 60);
     if (await includesTransactions(at.rpc, account, 1000 * seconds)) return undefined;
     return `It makes blocks, but a transaction of ${member} has been in none for ${seconds} s. Check the validators' versions and logs.`;
   } catch (error) {

@@ -1,0 +1,60 @@
+/**
+ * A member's votes on validators. Besu keeps them only in memory (VoteProposer), so they lapse when a node restarts, as
+ * it does for its daily backup. The folder remembers them, so that `status` can say so.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { isAttestryError } from "@attestry/core";
+import { openCards } from "../evm/cards.ts";
+import type { Voter } from "../evm/voter.ts";
+import { type NetworkFolder, readJson, writeJson } from "../folder.ts";
+import { openVoter } from "./voter.ts";
+
+/** By the validator's address. `made` is in milliseconds since 1970. */
+type Votes = Record<string, { readonly isToJoin: boolean; readonly made: number }>;
+
+/** As long as the contract keeps the proposal that belongs to a vote. */
+const lifeMs = 30 * 86_400_000;
+
+const fileOf = ({ path }: NetworkFolder): string => join(path, "votes.json");
+
+async function readVotes(folder: NetworkFolder): Promise<Votes> {
+  const all = existsSync(fileOf(folder)) ? await readJson<Votes>(fileOf(folder)) : {};
+  return Object.fromEntries(Object.entries(all).filter(([, { made }]) => Date.now() - made < lifeMs));
+}
+
+/** The same voter, whose votes are also written to the folder. */
+export function remembering(folder: NetworkFolder, voter: Voter): Voter {
+  return {
+    ...voter,
+    async propose(validator, isToJoin) {
+      await voter.propose(validator, isToJoin);
+      await writeJson(fileOf(folder), { ...(await readVotes(folder)), [validator]: { isToJoin, made: Date.now() } });
+    },
+  };
+}
+
+/** Describes an undecided vote that the node at this address no longer casts, if there is one. */
+export async function findLapsedVote(folder: NetworkFolder, url: string): Promise<string | undefined> {
+  const votes = await readVotes(folder);
+  const { cards } = await openCards(folder);
+  const known = cards.flatMap(({ name, nodes, replaced = [] }) => [
+    ...nodes.map(({ validator }) => ({ member: name, validator: validator.toLowerCase(), isReplaced: false })),
+    ...replaced.map((validator) => ({ member: name, validator: validator.toLowerCase(), isReplaced: true })),
+  ]);
+  const voted = known.flatMap((node) => (votes[node.validator] ? [{ ...node, ...votes[node.validator] }] : []));
+  if (voted.length === 0) return undefined;
+  try {
+    const voter = await openVoter(url);
+    const [validators, pending] = await Promise.all([voter.validators(), voter.pending()]);
+    const lapsed = voted.find(
+      ({ validator, isToJoin }) => validators.includes(validator) !== isToJoin && pending.get(validator) !== isToJoin,
+    );
+    if (lapsed === undefined) return undefined;
+    const command = lapsed.isToJoin || lapsed.isReplaced ? "accept" : "remove";
+    return `It makes blocks, but has forgotten your undecided vote on ${lapsed.member}, as it does when it restarts. Run attestry network ${command} again.`;
+  } catch (error) {
+    if (isAttestryError(error)) return error.message;
+    throw error;
+  }
+}
