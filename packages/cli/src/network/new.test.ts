@@ -29,7 +29,7 @@ test("on a terminal, new asks for what the options leave open, and again after a
     region: "west",
     host: "county-court-2.ledger.invalid",
   };
-  assert.deepEqual([plan.kind, plan.mayJoin, nodesOf(plan)[1]], ["quorum", ["health"], second]);
+  assert.deepEqual([plan.kind, plan.mayJoin, nodesOf(plan)[1]], ["ethereum", ["health"], second]);
 });
 
 test("without a terminal, new names the options that it needs", async (t) => {

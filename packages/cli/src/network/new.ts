@@ -70,7 +70,7 @@ function planOptions({
 }
 
 const questions = [
-  ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "quorum"],
+  ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric or corda?", "ethereum"],
   ["members", "Which organization is yours? For a trial, name several with commas.", ""],
   ["nodes", "How many nodes per member?", "1"],
   ["regions", "In which regions (comma-separated)?", "local"],
@@ -81,8 +81,7 @@ const questions = [
 async function askForRest(given: Options, dir: string): Promise<Options> {
   if (!canAsk()) throw new AttestryError("USAGE", "Give --kind and --members. Prompts require a terminal.");
   const { checkEmpty, makePlan } = await load();
-  const kind = given.consensus === undefined ? "quorum" : "ethereum";
-  const check = (options: Options) => makePlan(planOptions({ kind, members: "first", ...options }));
+  const check = (options: Options) => makePlan(planOptions({ kind: "ethereum", members: "first", ...options }));
   check(given);
   await checkEmpty(resolve(dir));
   return withQuestions(async (ask) => {
@@ -116,7 +115,7 @@ async function newNetwork({ output }: Context, given: Options, dir: string): Pro
   if (plan.kind === "quorum" || plan.kind === "fabric") {
     const maker = plan.kind === "quorum" ? "Besu" : "Fabric";
     output.note(
-      `This kind is a preview: it was checked against ${maker}'s source and mocks, and never run on ${maker} itself.`,
+      `This kind is a preview: it was checked against ${maker}'s source and mocks, and never run on ${maker} itself. To try that, see docs/test-real.md.`,
     );
   }
   if (plan.members.length > 1) {

@@ -1,0 +1,34 @@
+/** Docker's command line. */
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+
+export interface DockerOptions {
+  /** More variables, so that no password is in a command line. */
+  readonly env?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal;
+}
+
+/** Long enough to pull an image over a slow line. */
+const timeout = 1_800_000;
+
+/** Returns what it prints. @throws with what it printed, unless it ends with 0 */
+export async function docker(args: readonly string[], { env, signal }: DockerOptions = {}): Promise<string> {
+  const options = { env: { ...process.env, ...env }, timeout, maxBuffer: 2 ** 26, ...(signal && { signal }) };
+  const { stdout, stderr } = await promisify(execFile)("docker", args, options);
+  return `${stdout}${stderr}`.trim();
+}
+
+/** Returns the versions, for the report. @throws with the cure */
+export async function checkDocker(): Promise<string[]> {
+  const engine = await docker(["version", "--format", "{{.Server.Version}}"]).catch((cause) => {
+    const message =
+      cause.code === "ENOENT"
+        ? "Docker is not installed. This test needs it, with Compose: https://docs.docker.com/get-docker/"
+        : `Docker's engine does not answer. Start it, and check that you may use it.\n${cause.stderr}`.trim();
+    throw new Error(message, { cause });
+  });
+  const compose = await docker(["compose", "version", "--short"]).catch((cause) => {
+    throw new Error("Docker has no Compose. Install its plugin: https://docs.docker.com/compose/install/", { cause });
+  });
+  return [`Docker ${engine}, Compose ${compose}`];
+}

@@ -1,0 +1,171 @@
+/** The story of a ledger network: four members found it, a fifth joins, a node dies, and proofs verify offline. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { openRpc } from "@attestry/ledger/rpc";
+import { openFolder } from "@attestry/network";
+import type { Json } from "../../packages/cli/test-kit/program.ts";
+import { evmPathsOf, openCards } from "../../packages/network/src/evm/cards.ts";
+import { readJson, writeJson } from "../../packages/network/src/folder.ts";
+import { inContainers, inTrial, type Machines, type Product } from "./machines.ts";
+import { type Office, openOffice, verifyOffline } from "./notary.ts";
+import type { Play, Story } from "./story.ts";
+
+const members = ["county", "court", "police", "state"];
+const founding = members.map((name) => `${name}-1`);
+const anchoring = ["--network", "founders", "--anchor-every", "1"];
+
+interface Ledger {
+  readonly kind: string;
+  /** The ledger's entry in a trust file, if `attestry trust new` cannot know it. @param anchor as `attestry inspect` shows it */
+  trusted?(story: Story, anchor: Json): Promise<object>;
+}
+
+interface Scene {
+  readonly story: Story;
+  readonly machines: Machines;
+  readonly ledger: Ledger;
+}
+
+export const besuProduct: Product = { ports: [8545], scheme: "http", environment: { BESU_OPTS: "-Xmx1g" } };
+export const fabricProduct: Product = { ports: [7051, 7050, 7053], scheme: "https" };
+
+export const besuStory: Play = async (story) => {
+  const trusted = async (_: Story, { chainId, contract }: Json): Promise<object> => {
+    const { cards } = await openCards(await openFolder(join(story.home, "founders")));
+    const validators = cards.flatMap(({ nodes }) => nodes.map(({ validator }) => validator));
+    return { kind: "evm", name: "the network", chainId, contract, consensus: "qbft", validators };
+  };
+  const scene = { story, machines: await inContainers(story, besuProduct), ledger: { kind: "quorum", trusted } };
+  await liveThrough(scene);
+  await story.step("The chain passes block 5,000", () => lengthenChain(scene));
+  await story.step("A restarted notary anchors on the long chain, and its proof verifies offline", () => prove(scene));
+  await story.step("The members vote on the long chain: one leaves", () =>
+    decide(story, "remove", "founders", "state"),
+  );
+};
+
+export const fabricStory: Play = async (story) =>
+  liveThrough({ story, machines: await inContainers(story, fabricProduct), ledger: { kind: "fabric" } });
+
+export const gethStory: Play = (story) => {
+  const trusted = async (_: Story, { chainId, contract, block }: Json): Promise<object> => {
+    const [{ url }] = await readNodes(story);
+    const { hash }: Json = await openRpc(url).call("eth_getBlockByNumber", [`0x${block.toString(16)}`, false]);
+    return { kind: "evm", name: "the network", chainId, contract, blockHashes: [hash] };
+  };
+  story.env["ATTESTRY_GETH"] = process.env["ATTESTRY_GETH"] ?? "";
+  return liveThrough({ story, machines: inTrial(story), ledger: { kind: "ethereum", trusted } });
+};
+
+async function liveThrough(scene: Scene): Promise<void> {
+  const { story, machines } = scene;
+  await story.step("Four members' nodes start, and take anchors", async () => {
+    const domain = machines.domain === undefined ? [] : ["--domain", machines.domain];
+    await story.attestry(
+      "network",
+      "new",
+      "founders",
+      "--kind",
+      scene.ledger.kind,
+      "--members",
+      members.join(),
+      ...domain,
+    );
+    await machines.start("founders", founding);
+    await awaitUp(story, "founders");
+    await awaitHealth(story, founding);
+  });
+  await story.step("A notary anchors, and its proof verifies offline", () => prove(scene));
+  await story.step("A fifth member joins", () => admit(scene));
+  await story.step("The notary's own node dies, status names it, and anchors go on", async () => {
+    const office = await openOffice(story, anchoring);
+    await office.notarize();
+    await office.awaitAnchor();
+    await machines.kill("founders", "county-1");
+    await story.until(async () => assert.equal((await readNodes(story))[0].healthy, false));
+    await prove(scene, office);
+  });
+  await story.step("The node comes back, and catches up", async () => {
+    await machines.start("founders", ["county-1"]);
+    await awaitHealth(story, [...founding, "health-1"]);
+  });
+}
+
+async function admit({ story, machines }: Scene): Promise<void> {
+  const host = machines.domain === undefined ? [] : ["--host", `health-1.${machines.domain}`];
+  await story.attestry("network", "invite", "founders");
+  await story.attestry("network", "join", "founders/invitation.json", "newcomer", "--member", "health", ...host);
+  await machines.start("newcomer", ["health-1"]);
+  // The first vote puts the newcomer into the plan. The nodes learn its address from their next files.
+  await story.attestry("network", "accept", "founders", "newcomer/request.json");
+  for (const node of founding) {
+    await machines.start("founders", [node]);
+    await awaitHealth(story, [node]);
+  }
+  await awaitUp(story, "newcomer");
+  await decide(story, "accept", "founders", "newcomer/request.json");
+  await awaitHealth(story, [...founding, "health-1"]);
+}
+
+/** Anchors a new file, stops the notary, and verifies the file's proof. */
+async function prove({ story, ledger }: Scene, running?: Office): Promise<void> {
+  const office = running ?? (await openOffice(story, anchoring));
+  const file = await office.notarize();
+  await office.awaitAnchor();
+  await story.attestry("proof", "refresh", file, "--no-status", ...office.named);
+  const anchor = (await story.attestry("inspect", `${file}.proof`)).receipts[0].anchors[0];
+  const entry = await ledger.trusted?.(story, anchor);
+  if (entry !== undefined) await writeJson(join(story.home, "ledger.json"), entry);
+  await story.attestry("trust", "new", "--force", ...(entry ? ["--ledger-file", "ledger.json"] : []), ...office.named);
+  await office.stop();
+  const check = (await verifyOffline(story, file)).find(({ name }) => name === "anchors");
+  assert.equal(check?.status, "pass", `The anchor does not count: ${JSON.stringify(check)}`);
+}
+
+/**
+ * Restarts all nodes with a block period that Besu offers for tests; the period is no part of the first block's hash.
+ * So the earlier steps ran with the settings of a real network.
+ */
+async function lengthenChain({ story, machines }: Scene): Promise<void> {
+  for (const folder of ["founders", "newcomer"]) {
+    const file = evmPathsOf(join(story.home, folder)).genesis;
+    const genesis = await readJson<Json>(file);
+    Object.assign(genesis.config.qbft, { xblockperiodmilliseconds: 50, emptyblockperiodseconds: 0 });
+    await writeJson(file, genesis);
+  }
+  await machines.start("founders", founding);
+  await machines.start("newcomer", ["health-1"]);
+  const [{ url }] = await readNodes(story);
+  const readHeight = async (): Promise<number> => Number(await openRpc(url).call("eth_blockNumber", []));
+  // More than 5,000 blocks must lie after the contract's last event.
+  const start = await story.until(readHeight);
+  for (let next = start + 100; next <= start + 5100; next += 100)
+    await story.until(async () => assert.ok((await readHeight()) >= next, `The chain does not reach block ${next}.`));
+}
+
+const readNodes = async (story: Story): Promise<Json> => (await story.ask("network", "status", "founders")).nodes;
+
+function awaitHealth(story: Story, names: readonly string[]): Promise<void> {
+  return story.until(async () => {
+    const nodes: Json[] = await readNodes(story);
+    for (const name of names) {
+      const node = nodes.find((one) => one.name === name);
+      assert.ok(node?.healthy, `${name}: ${node?.problem ?? "It is not in the plan."}`);
+    }
+  });
+}
+
+/** Runs `network up` until nothing is left to do. */
+function awaitUp(story: Story, folder: string): Promise<void> {
+  return story.until(async () => {
+    const { next } = await story.attestry("network", "up", folder);
+    assert.ok(next === undefined, next);
+  });
+}
+
+function decide(story: Story, ...command: string[]): Promise<void> {
+  return story.until(async () => {
+    const vote = await story.attestry("network", ...command);
+    assert.ok(vote.decided, `The vote is not decided: ${JSON.stringify(vote)}`);
+  });
+}

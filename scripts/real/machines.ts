@@ -1,0 +1,110 @@
+/** Where a story's nodes run: in containers, from the files that `attestry network files` writes, or as a trial. */
+import { randomBytes } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { openFolder, stopNetwork } from "@attestry/network";
+import { checkPorts, findPorts } from "../../packages/network/src/checks.ts";
+import { pathsOf, writePlan } from "../../packages/network/src/folder.ts";
+import { findPlanned, withNodes } from "../../packages/network/src/plan.ts";
+import { runningProcess } from "../../packages/network/src/process.ts";
+import { onOneMachine } from "../../packages/network/test-kit/one-machine.ts";
+import { docker } from "./docker.ts";
+import type { Story } from "./story.ts";
+
+export interface Machines {
+  /** The domain of the nodes' hosts; undefined in a trial. */
+  readonly domain: string | undefined;
+  /** Starts these nodes of a network's folder, or restarts them with its present plan. They may not answer yet. */
+  start(folder: string, nodes: readonly string[]): Promise<void>;
+  /** Ends a node as a power cut would. */
+  kill(folder: string, node: string): Promise<void>;
+}
+
+export interface Product {
+  /** The ports that a member's commands use. The first is the plan's `rpc`; the others keep their distance from it. */
+  readonly ports: readonly [number, ...number[]];
+  readonly scheme: "http" | "https";
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
+/** Each node is a Compose project, as on a machine of its own. */
+export async function inContainers(story: Story, product: Product): Promise<Machines> {
+  const network = `attestry-real-${randomBytes(4).toString("hex")}`;
+  await docker(["network", "create", network]);
+  story.after(async () => void (await docker(["network", "rm", network])));
+  const placed = new Map<string, ReadonlyMap<number, number>>();
+  const files = new Map<string, string>();
+  const compose = (node: string, args: readonly string[], signal?: AbortSignal): Promise<string> =>
+    docker(
+      ["compose", "--project-name", `${network}-${node}`, "--file", files.get(node) ?? "", ...args],
+      signal && { signal },
+    );
+
+  async function writeProject(folder: string, node: string): Promise<void> {
+    const opened = await openFolder(join(story.home, folder));
+    const { member, host = "" } = findPlanned(opened.plan, node);
+    const taken = [...placed.values()].flatMap((one) => [...one.values()]);
+    const ports = placed.get(node) ?? (await story.until(() => placePorts(product, taken)));
+    const rpc = `${product.scheme}://127.0.0.1:${ports.get(product.ports[0])}`;
+    await writePlan(
+      opened,
+      withNodes(opened.plan, (one) => (one.name === node ? { ...one, rpc } : one)),
+    );
+    const own = join(story.home, `${folder}-files`, member, host);
+    const placement = { node, host, network, ports, environment: product.environment ?? {} };
+    const project = onOneMachine(await readFile(join(own, "compose.yaml"), "utf8"), placement);
+    await writeFile(join(own, "one-machine.json"), JSON.stringify(project));
+    if (placed.has(node)) return;
+    placed.set(node, ports);
+    files.set(node, join(own, "one-machine.json"));
+    for (const { image } of Object.values<{ image: string }>(project.services)) story.note(`Image ${image}`);
+    story.onFailure(node, () => compose(node, ["logs", "--no-color", "--tail", "60"]));
+    story.after(async () => void (await compose(node, ["down", "--volumes", "--timeout", "1"])));
+  }
+
+  return {
+    domain: "ledger.test",
+    async start(folder, nodes) {
+      await story.attestry("network", "files", folder, "--for", "compose", "--out", `${folder}-files`);
+      for (const node of nodes) await writeProject(folder, node);
+      // All must have ended before a failure removes them.
+      const started = await Promise.allSettled(
+        nodes.map((node) => compose(node, ["up", "--detach", "--force-recreate"], story.signal)),
+      );
+      for (const one of started) if (one.status === "rejected") throw one.reason;
+    },
+    kill: async (_, node) => void (await compose(node, ["kill"])),
+  };
+}
+
+/** @throws if a neighbour of the free port is taken */
+async function placePorts({ ports }: Product, taken: readonly number[]): Promise<Map<number, number>> {
+  const [{ first } = { first: 0 }] = await findPorts(["first"], 1);
+  const placed = new Map(ports.map((port) => [port, port - ports[0] + first]));
+  if ([...placed.values()].some((port) => taken.includes(port))) throw new Error("The ports belong to another node.");
+  await checkPorts("a node", [...placed.values()]);
+  return placed;
+}
+
+/** Each node is a process that `attestry network up` starts. */
+export function inTrial(story: Story): Machines {
+  const folderOf = (folder: string, node: string): string => pathsOf(join(story.home, folder)).node(node);
+  const known = new Set<string>();
+  return {
+    domain: undefined,
+    async start(folder, nodes) {
+      if (!known.has(folder)) story.after(async () => void (await stopNetwork(join(story.home, folder))));
+      known.add(folder);
+      for (const node of nodes)
+        story.onFailure(node, async () =>
+          (await readFile(join(folderOf(folder, node), "node.log"), "utf8")).slice(-6000),
+        );
+      await story.attestry("network", "up", folder);
+    },
+    async kill(folder, node) {
+      const running = await runningProcess(folderOf(folder, node));
+      if (running === undefined) throw new Error(`${node} has already ended.`);
+      process.kill(running.pid, "SIGKILL");
+    },
+  };
+}

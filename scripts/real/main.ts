@@ -1,0 +1,64 @@
+// `npm run test:real -- besu|fabric|sqlserver|geth`: runs a whole story on the real programs, and prints a report to
+// send in (docs/test-real.md). Exit code 1: a step failed. 2: it could not begin.
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { writeAtomically } from "@attestry/files";
+import { type AddOnName, findAddOn } from "@attestry/server/add-ons";
+import { findGeth } from "../../packages/network/src/ethereum/geth.ts";
+import { checkDocker } from "./docker.ts";
+import { besuStory, fabricStory, gethStory } from "./ledgers.ts";
+import { sqlServerStory } from "./sql-server.ts";
+import { type Play, runStory } from "./story.ts";
+
+const root = join(import.meta.dirname, "../..");
+
+interface Subject {
+  readonly play: Play;
+  /** Returns facts for the report. @throws with the cure, if the story cannot begin */
+  prepare(): Promise<string[]>;
+}
+
+async function withDocker(addOn?: AddOnName, library = ""): Promise<string[]> {
+  const facts = await checkDocker();
+  if (addOn !== undefined && findAddOn(addOn, library) === undefined)
+    execFileSync(join(root, "packages/cli/bin/attestry"), ["install", addOn], { stdio: "inherit" });
+  return facts;
+}
+
+const subjects: Readonly<Record<string, Subject>> = {
+  besu: { play: besuStory, prepare: withDocker },
+  fabric: { play: fabricStory, prepare: () => withDocker("fabric", "@hyperledger/fabric-gateway") },
+  sqlserver: {
+    play: sqlServerStory,
+    async prepare() {
+      if (process.env["ACCEPT_EULA"] === "Y") return withDocker("azure", "tedious");
+      throw new Error("Microsoft's image of SQL Server needs you to accept its licence. If you do, set ACCEPT_EULA=Y.");
+    },
+  },
+  geth: {
+    play: gethStory,
+    async prepare() {
+      process.env["ATTESTRY_GETH"] = await findGeth(); // the story's commands have another home, and so another cache
+      return [];
+    },
+  },
+};
+
+function giveUp(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
+const [name = "", ...more] = process.argv.slice(2);
+const subject = Object.hasOwn(subjects, name) && more.length === 0 ? subjects[name] : undefined;
+if (subject === undefined) giveUp(`Usage: npm run test:real -- ${Object.keys(subjects).join("|")}`);
+const facts = await subject.prepare().catch((error: Error) => giveUp(error.message));
+
+process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // each command is the real binary
+const interrupted = new AbortController();
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort(new Error("Interrupted.")));
+const { passed, text } = await runStory(name, subject.play, { facts, signal: interrupted.signal, print: console.log });
+const file = join(root, `.tmp/real-${name}.txt`);
+await writeAtomically(file, text, { folderMode: 0o755 });
+console.log(`\n${text}\nThis report is in ${file}. Please send it in, whether it passed or not.`);
+process.exit(passed ? 0 : 1);

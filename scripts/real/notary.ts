@@ -1,0 +1,51 @@
+/** What every story asks of its notary. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type Json, type RunningNotary, startNotary } from "../../packages/cli/test-kit/program.ts";
+import type { Story } from "./story.ts";
+
+export interface Office {
+  /** The options that name the running notary. */
+  readonly named: readonly string[];
+  /** Registers a new file, and returns its name. */
+  notarize(...options: string[]): Promise<string>;
+  /** Resolves when a final anchor covers the whole log. */
+  awaitAnchor(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+let deeds = 0;
+
+/** Starts the notary, or starts it again with the same data. */
+export async function openOffice(story: Story, options: readonly string[]): Promise<Office> {
+  const notary: RunningNotary = await startNotary(story, story.home, options, story.env);
+  let log = "";
+  notary.process.stderr?.on("data", (piece) => {
+    log = (log + piece).slice(-6000);
+  });
+  story.onFailure("the notary", async () => log);
+  const named = ["--server", notary.url, "--data", notary.data];
+  return {
+    named,
+    async notarize(...more) {
+      const file = `deed-${++deeds}.txt`;
+      await writeFile(join(story.home, file), `${file}\n`);
+      await story.attestry("notarize", file, ...more, ...named);
+      return file;
+    },
+    awaitAnchor: () =>
+      story.until(async () => {
+        const { treeSize, anchoring }: Json = await (await fetch(`${notary.url}/v1/status`)).json();
+        assert.ok(anchoring.places[0]?.finalSize >= treeSize, `No final anchor: ${JSON.stringify(anchoring)}`);
+      }),
+    stop: async () => assert.equal(await notary.stop(), 0, "The notary does not stop in order."),
+  };
+}
+
+/** Verifies a file with trust.json and no network. Returns the verdict's checks. */
+export async function verifyOffline(story: Story, file: string): Promise<Json[]> {
+  const { verdict, checks } = await story.attestry("verify", file, "--offline", "--trust", "trust.json");
+  assert.equal(verdict, "verified");
+  return checks;
+}

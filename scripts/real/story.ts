@@ -1,0 +1,117 @@
+/** Runs a story step by step in a temporary folder, removes what it started, and writes its report. */
+import { spawnSync } from "node:child_process";
+import { availableParallelism, totalmem } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import manifest from "../../package.json" with { type: "json" };
+import { type Json, runJson, type Scope, temporaryHome } from "../../packages/cli/test-kit/program.ts";
+
+export interface Story extends Scope {
+  /** The working folder of its commands. */
+  readonly home: string;
+  /** Variables for its commands. */
+  readonly env: Record<string, string>;
+  /** Aborts when the run is interrupted. */
+  readonly signal: AbortSignal;
+  /** The story ends at the first step that throws. */
+  step<T>(title: string, act: () => Promise<T>): Promise<T>;
+  /** Runs a command, and returns what it prints with `--json`. @throws unless it ends with 0 */
+  attestry(...args: string[]): Promise<Json>;
+  /** The same, whatever its exit code. */
+  ask(...args: string[]): Promise<Json>;
+  /** Repeats `act` until it does not throw. @throws its last error after ten minutes */
+  until<T>(act: () => Promise<T>): Promise<T>;
+  /** Adds a line to the report's head. */
+  note(fact: string): void;
+  /** Keeps this text out of the report. */
+  hide(secret: string): void;
+  /** Adds to the report of a failed story, before anything is removed. */
+  onFailure(title: string, read: () => Promise<string>): void;
+}
+
+export type Play = (story: Story) => Promise<void>;
+
+export interface StoryOptions {
+  readonly facts: readonly string[];
+  readonly signal: AbortSignal;
+  print(line: string): void;
+}
+
+const patienceMs = 600_000;
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+export async function runStory(
+  name: string,
+  play: Play,
+  { facts, signal, print }: StoryOptions,
+): Promise<{ readonly passed: boolean; readonly text: string }> {
+  const ends: (() => void | Promise<void>)[] = [];
+  const after: Scope["after"] = (done) => void ends.unshift(done);
+  const home = temporaryHome({ after });
+  const [head, lines, secrets] = [[...describeMachine(), ...facts], [] as string[], [home]];
+  const sources = new Map<string, () => Promise<string>>();
+  const env: Record<string, string> = {};
+  const command = (args: readonly string[]) => {
+    signal.throwIfAborted();
+    return runJson(args, { home, env });
+  };
+  const story: Story = {
+    home,
+    env,
+    signal,
+    after,
+    async step(title, act) {
+      signal.throwIfAborted();
+      print(`${title} …`);
+      const start = performance.now();
+      const record = (mark: string) =>
+        lines.push(`${mark} ${title} (${Math.round((performance.now() - start) / 1000)} s)`);
+      try {
+        const result = await act();
+        record("ok    ");
+        return result;
+      } catch (error) {
+        record("FAILED");
+        throw error;
+      }
+    },
+    async attestry(...args) {
+      const { code, stdout, stderr, values } = await command(args);
+      if (code === 0) return values[0];
+      throw new Error(`attestry ${args.join(" ")} ends with ${code}:\n${stdout}${stderr}`);
+    },
+    ask: async (...args) => (await command(args)).values[0],
+    async until(act) {
+      for (const deadline = Date.now() + patienceMs; ; await sleep(1000, undefined, { signal })) {
+        try {
+          return await act();
+        } catch (error) {
+          if (Date.now() > deadline) throw error;
+        }
+      }
+    },
+    note: (fact) => void (head.includes(fact) || head.push(fact)),
+    hide: (secret) => void secrets.push(secret),
+    onFailure: (title, read) => void sources.set(title, read),
+  };
+  let passed = true;
+  try {
+    await play(story);
+  } catch (error) {
+    passed = false;
+    lines.push("", messageOf(signal.aborted ? signal.reason : error));
+    for (const [title, read] of sources) lines.push("", `--- ${title}`, (await read().catch(messageOf)).trimEnd());
+  }
+  for (const end of ends) await Promise.try(end).catch((error) => lines.push(`Not removed: ${messageOf(error)}`));
+  const text = [`test:real ${name}: ${passed ? "passed" : "FAILED"}`, ...head, "", ...lines, ""].join("\n");
+  return { passed, text: secrets.reduce((all, secret) => all.replaceAll(secret, "…"), text) };
+}
+
+function describeMachine(): string[] {
+  const git = spawnSync("git", ["rev-parse", "--short", "HEAD"], { cwd: import.meta.dirname, encoding: "utf8" });
+  const memory = Math.round(totalmem() / 2 ** 30);
+  return [
+    `Attestry ${manifest.version}${git.status === 0 ? ` (${git.stdout.trim()})` : ""}, ${new Date().toISOString()}`,
+    `Node ${process.version} on ${process.platform}-${process.arch}, ${availableParallelism()} cores, ${memory} GiB`,
+  ];
+}
