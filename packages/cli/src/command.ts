@@ -6,6 +6,8 @@ import { createOutput, type Output } from "./terminal/output.ts";
 /** What a command receives beside its own arguments. */
 export interface Context {
   readonly output: Output;
+  /** Set if it runs inside another command, whose terminal it must not ask on. */
+  readonly isCaptured?: boolean;
   /** Resolves at the first Ctrl-C or SIGTERM, which then does not end the process; a second one does. */
   untilInterrupted(): Promise<void>;
 }

@@ -27,7 +27,7 @@ test("the demo", async (t) => {
   const first = await startDemo(t, options);
   await t.test("makes the county anew if it was killed while making it", () => assert.ok(!existsSync(stray)));
 
-  await t.test("lets a visitor do all five things", (t) => takeTour(t, first));
+  await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
 
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
     const { view } = await first.ask("chapters/sale");
@@ -96,8 +96,15 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   assert.equal(await page.locator('.chain [data-status="pass"]').count(), 5);
   await take("offline/stop", /^Verified/);
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);
-  await page.locator('.contents [href="#offline"][data-done="true"]').waitFor();
-  assert.equal(await page.locator('.contents [data-done="true"]').count(), 5);
+
+  await page.getByLabel("Regions").selectOption("3");
+  await page.locator("#network .terminal__commands").getByText("usgovarizona").waitFor();
+  await take("network/plan", /^It can lose 1 nodeIt stops if its largest region is lost/);
+  assert.equal(await page.locator(".region").count(), 3);
+  await take("network/files", /^\d+ files written/);
+  await take("network/run", /^4 nodes made blocks|^The nodes did not start.*attestry install geth/);
+  await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
+  assert.equal(await page.locator('.contents [data-done="true"]').count(), 6);
   await look(page, "tour-desktop");
 
   await page.setViewportSize(widths.phone);

@@ -3,7 +3,7 @@ import type { Ran } from "@attestry/demo";
 import { Command } from "commander";
 import { type CommandModule, type ExitCode, runsWith } from "./command.ts";
 import { asAttestryError } from "./errors.ts";
-import { type Output, plain } from "./terminal/output.ts";
+import { errorValue, type Output, plain } from "./terminal/output.ts";
 
 export type CommandList = readonly { readonly name: string; load(): Promise<CommandModule> }[];
 
@@ -26,14 +26,14 @@ export async function runCaptured(commands: CommandList, [name, ...args]: readon
     if (entry === undefined) throw new TypeError(`There is no command ${name}.`);
     const command = new Command(entry.name).exitOverride();
     (await entry.load()).configure(command);
-    runsWith(command, { output, untilInterrupted: () => new Promise(() => {}) }, (exit) => {
+    runsWith(command, { output, isCaptured: true, untilInterrupted: () => new Promise(() => {}) }, (exit) => {
       code = exit;
     });
     await command.parseAsync(args, { from: "user" });
   } catch (thrown) {
     const error = asAttestryError(thrown);
     lines.push(`attestry: ${plain(error.message)}`);
-    value = { error: { code: error.code, message: error.message } };
+    value = errorValue(error);
     code = error.facts.exit;
   }
   return { code, printed: lines.join("\n"), value };

@@ -42,7 +42,7 @@ export async function withProgram<T>(context: Context, start: () => Promise<T>):
     return await start();
   } catch (error) {
     const name = isAttestryError(error) ? error.data["install"] : undefined;
-    if (!isProgram(name) || !canAsk()) throw error;
+    if (!isProgram(name) || !canAsk() || context.isCaptured) throw error;
     context.output.note(plain((error as Error).message));
     const answer = await withQuestions((ask) => ask(`Download ${programs[name].about}?`, "yes", () => {}));
     if (!/^y(es)?$/i.test(answer)) throw error;

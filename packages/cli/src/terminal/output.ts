@@ -72,10 +72,11 @@ export function quoted(path: string): string {
 }
 
 export function printError(error: AttestryError, output: Output): void {
-  if (output.json) output.value({ error: { code: error.code, message: error.message, ...withData(error) } });
+  if (output.json) output.value(errorValue(error));
   else process.stderr.write(`attestry: ${plain(error.message)}\n`);
 }
 
-function withData(error: AttestryError): { data?: unknown } {
-  return Object.keys(error.data).length === 0 ? {} : { data: error.data };
+/** An error as `--json` prints it. */
+export function errorValue({ code, message, data }: AttestryError): object {
+  return { error: { code, message, ...(Object.keys(data).length > 0 && { data }) } };
 }

@@ -2,8 +2,9 @@
 import type { Chapter } from "./chapter.ts";
 import { deed } from "./deed.ts";
 import { insider } from "./insider.ts";
+import { network } from "./network.ts";
 import { offline } from "./offline.ts";
 import { sale } from "./sale.ts";
 import { video } from "./video.ts";
 
-export const chapters: readonly Chapter[] = [deed, sale, insider, video, offline];
+export const chapters: readonly Chapter[] = [deed, sale, insider, video, offline, network];

@@ -1,0 +1,187 @@
+/** Plan a ledger network of several agencies, write its files for Azure Government, and run it if geth is installed. */
+import type { VNode } from "preact";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useWords } from "../parts/language.ts";
+import { Outcome, Unexpected } from "../parts/outcome.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+import { useSaved } from "../parts/use-saved.ts";
+
+const en = {
+  short: "Share a ledger",
+  title: "Make a ledger with other agencies",
+  promise: "No agency can rewrite a chain that several run together. Plan one, and see what it would survive.",
+  plan: { title: "Choose agencies and regions", button: "Make plan and keys" },
+  files: { title: "Write what runs it in Azure Government", button: "Write the files" },
+  run: { title: "Run it on this computer", button: "Start, check and stop" },
+  members: "Agencies",
+  regions: "Regions",
+  planFirst: "Make a plan first.",
+  empty: "No plan yet",
+  spare: (count: number) =>
+    count === 0 ? "It can lose no node" : `It can lose ${count} ${count === 1 ? "node" : "nodes"}`,
+  region: { survives: "It also survives the loss of any region.", stops: "It stops if its largest region is lost." },
+  written: (count: number) => (count === 0 ? "The files are up to date" : `${count} files written`),
+  preview:
+    "Each agency has its own folder in azure/. These templates run Besu, and are a preview. Nothing was deployed.",
+  ran: (count: number) => `${count} ${count === 1 ? "node" : "nodes"} made blocks`,
+  stopped: "They were real geth nodes, with the contract for anchors. They are stopped again.",
+  notRun: "The nodes did not start",
+  install: "This step needs geth, which the demo does not download. To get it, run",
+  block: (height: number) => `reached block ${height}`,
+  caveat: "All keys are in the demo’s folder. In real use, each agency makes its own.",
+};
+const es: typeof en = {
+  short: "Comparta una cadena",
+  title: "Cree una cadena con otros organismos",
+  promise: "Ningún organismo puede reescribir una cadena que operan varios. Planifique una y vea qué resistiría.",
+  plan: { title: "Elija organismos y regiones", button: "Crear plan y claves" },
+  files: { title: "Escriba lo que la ejecuta en Azure Government", button: "Escribir los archivos" },
+  run: { title: "Ejecútela en este equipo", button: "Iniciar, comprobar y detener" },
+  members: "Organismos",
+  regions: "Regiones",
+  planFirst: "Cree primero un plan.",
+  empty: "Aún no hay plan",
+  spare: (count) =>
+    count === 0 ? "No puede perder ningún nodo" : `Puede perder ${count} ${count === 1 ? "nodo" : "nodos"}`,
+  region: {
+    survives: "También resiste la pérdida de cualquier región.",
+    stops: "Se detiene si pierde su mayor región.",
+  },
+  written: (count) => (count === 0 ? "Los archivos están al día" : `${count} archivos escritos`),
+  preview:
+    "Cada organismo tiene su carpeta en azure/. Estas plantillas ejecutan Besu y son preliminares. No se desplegó nada.",
+  ran: (count) => `${count} ${count === 1 ? "nodo creó" : "nodos crearon"} bloques`,
+  stopped: "Eran nodos reales de geth, con el contrato de los anclajes. Ya están detenidos.",
+  notRun: "Los nodos no se iniciaron",
+  install: "Este paso necesita geth, que la demo no descarga. Para obtenerlo, ejecute",
+  block: (height) => `llegó al bloque ${height}`,
+  caveat: "Todas las claves están en la carpeta de la demo. En un uso real, cada organismo crea las suyas.",
+};
+
+interface PlannedNode {
+  readonly name: string;
+  readonly region: string;
+}
+
+/** The members of `attestry network new --json` that the tour shows. */
+interface Planned {
+  readonly plan: { readonly members: readonly { readonly nodes: readonly PlannedNode[] }[] };
+  readonly spareNodes: number;
+  readonly survivesRegion?: boolean;
+}
+
+/** The same of `attestry network status --json`. */
+interface Status {
+  readonly nodes: readonly { readonly name: string; readonly height: number }[];
+}
+
+/** What a line printed with `--json`, if it succeeded. */
+const resultOf = <Value,>(line: RanLine | undefined): Value | undefined =>
+  line?.code === 0 ? (line.value as Value) : undefined;
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const [choice, setChoice] = useSaved("network choice", { members: "4", regions: "2" });
+  const chapter = useChapter("network", choice);
+  const { results, forget } = chapter;
+  const planned = resultOf<Planned>(results["plan"]?.at(-1));
+  const files = resultOf<{ readonly written: readonly string[] }>(results["files"]?.at(-1));
+  const status = resultOf<Status>(results["run"]?.[1]);
+  useFinish("network", files !== undefined || status !== undefined);
+
+  const survival = (lines: readonly RanLine[]): VNode =>
+    planned === undefined ? (
+      <Unexpected lines={lines} />
+    ) : (
+      <Outcome tone={planned.survivesRegion === true ? "good" : "caution"} title={words.spare(planned.spareNodes)}>
+        <p>{planned.survivesRegion === true ? words.region.survives : words.region.stops}</p>
+      </Outcome>
+    );
+  const written = (lines: readonly RanLine[]): VNode =>
+    files === undefined ? (
+      <Unexpected lines={lines} />
+    ) : (
+      <Outcome tone="open" title={words.written(files.written.length)}>
+        <p>{words.preview}</p>
+      </Outcome>
+    );
+  const ran = (lines: readonly RanLine[]): VNode => {
+    const { error } = (lines[0]?.value ?? {}) as { error?: { data?: { install?: string } } };
+    if (error?.data?.install === "geth")
+      return (
+        <Outcome tone="caution" title={words.notRun}>
+          <p>
+            {words.install} <code>./attestry install geth</code>
+          </p>
+        </Outcome>
+      );
+    if (status === undefined || lines.at(-1)?.code !== 0) return <Unexpected lines={lines} />;
+    return (
+      <Outcome tone="good" title={words.ran(status.nodes.length)}>
+        <p>{words.stopped}</p>
+      </Outcome>
+    );
+  };
+  const field = (name: keyof typeof choice, most: number): VNode => (
+    <label class="field">
+      {words[name]}
+      <select
+        value={choice[name]}
+        onChange={({ currentTarget: { value } }) => setChoice((before) => ({ ...before, [name]: value }))}
+      >
+        {Array.from({ length: most }, (_, at) => String(at + 1)).map((count) => (
+          <option key={count}>{count}</option>
+        ))}
+      </select>
+    </label>
+  );
+  const picture = (
+    <>
+      <Regions nodes={planned?.plan.members.flatMap(({ nodes }) => nodes) ?? []} status={status} />
+      <p class="aside">{words.caveat}</p>
+    </>
+  );
+  return (
+    <Scene picture={picture}>
+      <Step chapter={chapter} name="plan" {...words.plan} outcome={survival} onTake={() => forget("files", "run")}>
+        {field("members", 6)}
+        {field("regions", 3)}
+      </Step>
+      <Step chapter={chapter} name="files" {...words.files} hint={words.planFirst} outcome={written} />
+      <Step chapter={chapter} name="run" {...words.run} hint={words.planFirst} outcome={ran} />
+    </Scene>
+  );
+}
+
+function Regions({
+  nodes,
+  status,
+}: {
+  readonly nodes: readonly PlannedNode[];
+  readonly status: Status | undefined;
+}): VNode {
+  const words = useWords({ en, es });
+  const heights = new Map(status?.nodes.map(({ name, height }) => [name, words.block(height)]));
+  return (
+    <div class="card regions">
+      {nodes.length === 0 && <p>{words.empty}</p>}
+      {[...new Set(nodes.map(({ region }) => region))].map((region) => (
+        <div key={region} class="region">
+          <code>{region}</code>
+          <ol>
+            {nodes
+              .filter((node) => node.region === region)
+              .map(({ name }) => (
+                <li key={name}>
+                  <strong>{name}</strong> {heights.get(name)}
+                </li>
+              ))}
+          </ol>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export const network: ChapterPage = { name: "network", words: { en, es }, Body };
