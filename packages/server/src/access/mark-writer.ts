@@ -3,6 +3,7 @@
 import type { PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
+import { joinRuns } from "../log/head-run.ts";
 import type { Issuer } from "../log/issuers/issuer-store.ts";
 import type { Notary } from "../notary/notary.ts";
 import { replacePrivateFile } from "../system/private-file.ts";
@@ -11,7 +12,7 @@ import type { NotaryIssuer } from "./notary-issuer.ts";
 import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
 
 export interface MarkWriter {
-  /** As last written. */
+  /** As last written, but with the heads signed since. */
   readonly mark: NotaryMark;
   /** Records when these issuers were enrolled. Their rows must be proved. */
   noteEnrollments(issuers: readonly Issuer[]): Promise<void>;
@@ -24,7 +25,7 @@ export interface MarkWriterParts {
   readonly issuer: Pick<NotaryIssuer, "sign">;
   /** The notary's own keys, including earlier ones. */
   readonly keys: readonly PublicKey[];
-  readonly notary: Pick<Notary, "issuers" | "status" | "newestCosigned">;
+  readonly notary: Pick<Notary, "issuers" | "status" | "newestCosigned" | "signedHeads">;
   readonly logger: Logger;
 }
 
@@ -50,6 +51,9 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }
   const lock = createLock();
+  // Heads are written only on closing, or each registration would rewrite the file. Every action records them too.
+  const { heads: earlierHeads } = mark;
+  const withHeads = (): NotaryMark => ({ ...mark, heads: joinRuns(earlierHeads, notary.signedHeads) });
 
   /** One write at a time; a failed one is repeated with the next check. */
   function note(change: () => NotaryMark | Promise<NotaryMark>): Promise<void> {
@@ -91,12 +95,13 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
   const timer = setInterval(() => void look(), interval).unref();
   return {
     get mark(): NotaryMark {
-      return mark;
+      return withHeads();
     },
     noteEnrollments: (issuers) => note(() => withTimes(issuers)),
     async close(): Promise<void> {
       clearInterval(timer);
       await look();
+      await note(withHeads);
     },
   };
 }

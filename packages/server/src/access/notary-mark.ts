@@ -1,8 +1,8 @@
 /**
  * `DIR/notary.mark`: data that the notary stores beside its log and that no entry covers, signed with its own key: the
- * issuers that it enrolled, the number of final anchors, the newest cosigned size. So changes to the databases can be
- * detected. The file is deterministic CBOR (RFC 8949 §4.2.1): the data, and a signed statement with the data's hash.
- * That statement is not registered in any log.
+ * issuers that it enrolled, the number of final anchors, the newest cosigned size, the number of heads. So changes to
+ * the databases can be detected. The file is deterministic CBOR (RFC 8949 §4.2.1): the data, and a signed statement
+ * with the data's hash. That statement is not registered in any log.
  */
 import { readFile } from "node:fs/promises";
 import {
@@ -19,6 +19,7 @@ import {
   thumbprintUri,
   verifySignature,
 } from "@attestry/core";
+import type { HeadRun } from "../log/head-run.ts";
 
 /** Counts of what is stored beside the log. They only grow. */
 export interface MarkCounts {
@@ -28,6 +29,8 @@ export interface MarkCounts {
   readonly anchors: ReadonlyMap<string, number>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. */
   readonly cosigned: number;
+  /** The newest heads that this notary signed in a row. */
+  readonly heads?: HeadRun | undefined;
 }
 
 export interface NotaryMark extends MarkCounts {
@@ -46,11 +49,12 @@ export interface MarkedIssuer {
 export const markContentType = "application/vnd.attestry.mark+cbor";
 
 /** Encodes the counts, which administrative events contain too. */
-export function encodeCounts({ isWhole, anchors, cosigned }: MarkCounts): CborMap {
+export function encodeCounts({ isWhole, anchors, cosigned, heads }: MarkCounts): CborMap {
   return new Map<string, CborValue>([
     ["whole", isWhole],
     ["anchors", new Map(anchors)],
     ["cosigned", cosigned],
+    ...(heads === undefined ? [] : [["heads", [heads.from, heads.size, heads.count]] as [string, CborValue]]),
   ]);
 }
 
@@ -65,7 +69,14 @@ export function parseCounts(value: CborValue | undefined): MarkCounts {
     if (typeof name !== "string" || typeof count !== "number") throw damaged();
     return [name, count];
   });
-  return { isWhole, anchors: new Map(counts), cosigned };
+  const heads = value.get("heads");
+  return { isWhole, anchors: new Map(counts), cosigned, ...(heads !== undefined && { heads: parseRun(heads) }) };
+}
+
+function parseRun(value: CborValue): HeadRun {
+  const [from, size, count] = Array.isArray(value) ? value : [];
+  if (typeof from !== "number" || typeof size !== "number" || typeof count !== "number") throw damaged();
+  return { from, size, count };
 }
 
 /** The data whose hash is in the signed statement. */

@@ -56,7 +56,7 @@ export interface ActionLogParts {
   readonly history: () => Promise<History>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** Returns the counts of anchors and cosignatures that each event includes. */
+  /** Returns the counts of anchors, cosignatures and heads that each event includes. */
   readonly kept: () => MarkCounts;
 }
 

@@ -15,6 +15,7 @@ import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
 import { createCurrency } from "../log/currency.ts";
 import { createEntries } from "../log/entries.ts";
+import { type HeadRun, joinRuns } from "../log/head-run.ts";
 import { checkOrigin, type HeadSigner } from "../log/heads.ts";
 import { createIssuers, localUserName } from "../log/issuers/issuers.ts";
 import { readInheritedChanges } from "../log/key-changes.ts";
@@ -94,6 +95,7 @@ async function compose(
   if (witnesses !== undefined) opening.defer(() => witnesses.client.close());
   const metrics = createMetrics(() => ({ ...gaugesOf(status()), writeAhead: writeAheadFiles(folder.folder) }));
   let published = 0;
+  let signedHeads: HeadRun | undefined;
   let state: OpenLogState | undefined; // opened with the first head
   let digests: OpenDigestIndex | undefined;
   const clockCheck = options.clock === undefined ? checkOfClock(folder, store, options, logger) : undefined;
@@ -119,6 +121,7 @@ async function compose(
     onAppend({ expectedSize, entries, head }): void {
       state?.appended({ from: expectedSize, entries: entries.map(({ entry }) => entry), covered: head });
       digests?.appended(expectedSize, entries, head);
+      if (entries.length > 0) signedHeads = joinRuns(signedHeads, { from: expectedSize, size: head.size, count: 1 });
     },
     onHead(head: CurrentHead): void {
       if (head.size > published) metrics.batchEntries.observe(head.size - published);
@@ -239,6 +242,9 @@ async function compose(
     async newestCosigned() {
       const row = await store.readLatestCosigned(); // only a size that the log has signed is trusted
       return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0;
+    },
+    get signedHeads(): HeadRun | undefined {
+      return signedHeads;
     },
     history: createHistory({ store, latency, covering: anchoring.covering, now: clock }),
     readTile: (address) => readProvedTile({ store, reader }, address, sequencer.head),

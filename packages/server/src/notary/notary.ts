@@ -9,6 +9,7 @@ import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
 import type { Letterhead } from "../documents/opening.ts";
 import type { LedgerDoubts } from "../log/currency.ts";
+import type { HeadRun } from "../log/head-run.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
 import type { Prover } from "../log/proofs.ts";
@@ -160,6 +161,8 @@ export interface Notary
   anchors(limit: number): Promise<AnchorSummary[]>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   newestCosigned(): Promise<number>;
+  /** The newest heads that this process has signed in a row; undefined before its first. */
+  readonly signedHeads: HeadRun | undefined;
   /** The notary's figures over time. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   history(span: HistorySpan): Promise<StatusHistory>;
   /** A tile or entry bundle; undefined when the tree is too small for it. */

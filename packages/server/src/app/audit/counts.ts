@@ -1,6 +1,6 @@
 /**
- * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, and `notary.mark`
- * itself. Their counts are recorded in that signed file and in each administrative action.
+ * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, heads, and
+ * `notary.mark` itself. Their counts are recorded in that signed file and in each administrative action.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import type { AnchorCounts } from "../../anchoring/audit.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { reasonOf } from "../../log/audit/scan.ts";
+import { checkRuns } from "../../log/head-run.ts";
 import { highWaterPath } from "../../log/store/high-water.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 
@@ -31,7 +32,9 @@ export async function readMark(
 
 export interface CountsAuditOptions {
   readonly folder: DataFolder;
-  readonly log: Pick<LogStore, "readHead" | "readLatestCosigned">;
+  readonly log: LogStore;
+  /** Whether the log's own audit passed. Otherwise it has named the heads that are plainly missing. */
+  readonly isLogWhole: boolean;
   /** Whether the log is in the data folder. */
   readonly isEmbedded: boolean;
   readonly mark: NotaryMark | undefined;
@@ -58,6 +61,12 @@ export async function checkCounts(options: CountsAuditOptions, found: Finding[])
       "No anchors are stored, although this notary has a ledger to anchor on: an earlier version did not record their number.",
     );
   await checkCosigned(log, known, found);
+  if (options.isLogWhole)
+    await checkRuns(
+      log,
+      known.flatMap(({ heads }) => heads ?? []),
+      found,
+    );
   if (options.isEmbedded) await checkLogMark(options, found);
   return unknown;
 }

@@ -126,10 +126,8 @@ async function* auditAll(
   const inherited = yield* auditPredecessors({ data: folder.folder, log: store, own: issuers, isShared });
   const damage = await checkFiles(storage, schemas);
   yield* damage;
-  const beside = (yield* auditPart(parts.beside, damage, auditBeside(folder, storage, store, certificates))) ?? {
-    unknown: [],
-    limits: [],
-  };
+  const besideSteps = auditBeside(folder, storage, store, { certificates, isLogWhole: summary.findings === 0 });
+  const beside = (yield* auditPart(parts.beside, damage, besideSteps)) ?? { unknown: [], limits: [] };
   const { auditVaultData } = await import("../../vault/audit/open.ts");
   const vaultSteps = auditVaultData({ folder, storage, passphrase, log: store, onProgress: onObjects });
   const vault = yield* auditPart(parts.vault, damage, vaultSteps);
@@ -155,7 +153,7 @@ async function* auditBeside(
   folder: DataFolder,
   storage: Storage,
   store: LogStore,
-  certificates: ReadonlySet<string>,
+  { certificates, isLogWhole }: { readonly certificates: ReadonlySet<string>; readonly isLogWhole: boolean },
 ): AsyncGenerator<Finding, { readonly unknown: readonly string[]; readonly limits: readonly string[] }> {
   const found: Finding[] = [];
   const keys = await readOwnKeys(folder);
@@ -178,7 +176,8 @@ async function* auditBeside(
   // entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);
   const acts = settings.acts.filter(({ entryIndex }) => entryIndex >= inherited);
-  const unknown = await checkCounts({ folder, log: store, isEmbedded: !storage.isShared, mark, acts, anchors }, found);
+  const isEmbedded = !storage.isShared;
+  const unknown = await checkCounts({ folder, log: store, isLogWhole, isEmbedded, mark, acts, anchors }, found);
   yield* found;
   return { unknown: [...settings.unknown, ...unknown], limits: [anchorLimit(anchors), settingsLimit] };
 }

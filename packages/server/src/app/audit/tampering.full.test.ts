@@ -22,6 +22,10 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["UPDATE tile SET hashes = zeroblob(length(hashes))", /leaf hash of entry 0 in its tile/],
     ["UPDATE head SET time = time - 86400 WHERE size = 1", /signature of the head of size 1 is not valid/],
     ["DELETE FROM head WHERE size = 1", /head of size 1, .* is missing/],
+    [
+      "DELETE FROM head WHERE size = 1; UPDATE head SET previous_size = 0 WHERE previous_size = 1",
+      /Heads are missing \(1\) among those of the entries from 0 to/,
+    ],
     ["DELETE FROM head WHERE size = (SELECT max(size) FROM head)", /The log had \d+ entries and now has/],
     ["DELETE FROM look_up WHERE idx = 2", /look-up row of entry 2 .* is missing/],
     ["UPDATE seen SET idx = 3 WHERE idx = 2", /duplicate of entry 2 names entry 3/],

@@ -1,0 +1,57 @@
+/**
+ * A head's signatures do not name the head before it. So a head could be deleted and the next one adjusted, which gives
+ * its entries a later time. Nobody can add a head, so their number shows that.
+ */
+import type { Finding } from "./audit/finding.ts";
+import { scanPages } from "./audit/scan.ts";
+import type { LogStore } from "./store/log-store.ts";
+
+/** One notary signed `count` heads in a row, which took the log from the size `from` to `size`. */
+export interface HeadRun {
+  readonly from: number;
+  readonly size: number;
+  readonly count: number;
+}
+
+/** Both as one run, or only the later if somebody else wrote in between. */
+export function joinRuns(earlier: HeadRun | undefined, later: HeadRun | undefined): HeadRun | undefined {
+  if (earlier === undefined || later?.from !== earlier.size) return later ?? earlier;
+  return { from: earlier.from, size: later.size, count: earlier.count + later.count };
+}
+
+/** Reports the runs that lack heads. The log's own audit must have passed. */
+export async function checkRuns(store: LogStore, runs: readonly HeadRun[], found: Finding[]): Promise<void> {
+  const counts = await countHeads(
+    store,
+    runs.flatMap(({ from, size }) => [from, size]),
+    found,
+  );
+  let before = { from: -1, size: 0, lacking: 0 };
+  for (const { from, size, count } of runs.toSorted((a, b) => a.from - b.from || a.size - b.size)) {
+    const [first, last] = [counts.get(from), counts.get(size)];
+    if (first === undefined || last === undefined) continue; // that the log is shorter shows in other ways
+    // A run is recorded again as it grows, which narrows down where heads are missing.
+    if (before.from !== from) before = { from, size: from, lacking: 0 };
+    const lacking = count - (last - first);
+    if (lacking > before.lacking) {
+      const at = { from: before.size, to: size - 1 };
+      const message = `Heads are missing (${lacking - before.lacking}) among those of the entries from ${at.from} to ${at.to}, so some of these are shown with a later time. Run attestry repair --from BACKUP.`;
+      found.push({ record: "head", problem: "missing", at, message });
+    }
+    before = { from, size, lacking };
+  }
+}
+
+/** The number of heads up to each of these sizes, as far as the log has reached them. */
+async function countHeads(store: LogStore, sizes: readonly number[], found: Finding[]): Promise<Map<number, number>> {
+  const left = [...new Set(sizes)].sort((a, b) => b - a);
+  const counts = new Map<number, number>();
+  let count = 0;
+  for await (const page of left.length === 0 ? [] : scanPages({ store, found }, "heads", 1024))
+    for (const { size } of page) {
+      while ((left.at(-1) ?? size) < size) counts.set(left.pop() as number, count);
+      count += 1;
+      if (left.at(-1) === size) counts.set(left.pop() as number, count);
+    }
+  return counts;
+}
