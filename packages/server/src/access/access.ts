@@ -18,7 +18,7 @@ import { startMarkWriter } from "./mark-writer.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
-import { completeAction, findInterrupted } from "./recovery.ts";
+import { adoptTokens, completeAction, findInterrupted } from "./recovery.ts";
 import { createSessions, type Sessions } from "./sessions.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { readSignInConfig } from "./sign-in-config.ts";
@@ -99,6 +99,11 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   );
   opening.defer(await guardIssuers(guardParts, new Set(revoked)));
   for (const action of interrupted) await completeAction({ store, history: await history(), actions, now }, action);
+  if (known !== undefined)
+    await adoptTokens({ store, history: known, actions, now }, ownIssuer.state).catch((err: unknown) => {
+      if (!isAttestryError(err)) throw err;
+      logger.error({ err }, "the secrets of an earlier version's tokens are not in the log yet");
+    });
   const credentials = createCredentials({ store, reader, actions, now });
   const sessions = createSessions({ store, reader, issuer: ownIssuer, actions, now });
   const address: PublicAddress = { publicUrl };

@@ -11,6 +11,7 @@ import type { Action } from "./store.ts";
 export type ActionName =
   | "token-added"
   | "token-revoked"
+  | "token-adopted"
   | "session-ended"
   | "issuer-added"
   | "issuer-revoked"
@@ -48,7 +49,7 @@ export interface RecordedAction {
   readonly facts: Readonly<Record<string, CborValue>>;
   /** Further details for the audit. Empty in events of earlier versions, which also lack `kept`. */
   readonly details: Readonly<Record<string, CborValue>>;
-  /** Counts of what the notary stored beside its log at that time: anchors and cosignatures. */
+  /** Counts of what the notary stored beside its log at that time: anchors, cosignatures and heads. */
   readonly kept: MarkCounts | undefined;
 }
 

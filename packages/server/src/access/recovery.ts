@@ -1,12 +1,13 @@
 /**
- * Completes the administrative actions that a crash left between the log and their rows. Such a difference is not
- * tampering.
+ * Completes the administrative actions that a crash left between the log and their rows, or that an earlier version
+ * recorded only in part. Such a difference is not tampering.
  */
 import { equalBytes, isAttestryError } from "@attestry/core";
+import type { OwnState } from "../log/map/own-state.ts";
 import type { RecordedAction } from "./action-event.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
-import { stateEnding } from "./state/endings.ts";
+import { readEnding, stateEnding } from "./state/endings.ts";
 import type { History } from "./state/history.ts";
 import type { AccessStore } from "./store.ts";
 
@@ -50,6 +51,21 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
       await actions.perform(start, { action: "token-revoked", facts: { id, kind, name }, states }, async () => {});
   }
   await store.setActionEntry(sequence, entryIndex);
+}
+
+/**
+ * The first release logged no hash of a token's secret. This records the one in the row, so that it cannot be replaced
+ * from now on.
+ * @throws as `ActionLog.record`
+ */
+export async function adoptTokens({ store, history, actions, now }: RecoveryParts, own: OwnState): Promise<void> {
+  for (const [id, { key: known, kind, name, revokedBy }] of history.expected.tokens) {
+    if (known !== undefined || revokedBy !== undefined || (await readEnding(own, `unrecorded ${id}`))) continue;
+    const key = (await store.listCredentials()).find((row) => row.id === id)?.key ?? "";
+    const states = [stateEnding(`unrecorded ${id}`, now(), key)];
+    const action = { action: "token-adopted", facts: { id, kind, name }, details: { key }, states } as const;
+    await actions.perform(start, action, async () => {});
+  }
 }
 
 /** Ignores NOT_FOUND, which means that the row is gone or already revoked. The log has the revocation either way. */

@@ -321,6 +321,7 @@ export const words = {
     older: "Show older ones",
     names: {
       "token-added": "Token created or certificate enrolled",
+      "token-adopted": "Token of an earlier version recorded",
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",
       "issuer-added": "Issuer enrolled",

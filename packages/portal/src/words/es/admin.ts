@@ -328,6 +328,7 @@ export const words: typeof en = {
     older: "Mostrar anteriores",
     names: {
       "token-added": "Clave de acceso creada o certificado inscrito",
+      "token-adopted": "Clave de acceso de una versión anterior registrada",
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",
       "issuer-added": "Emisor inscrito",

@@ -24,7 +24,7 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
       continue;
     }
     checkToken(token, expected, isWhole, found);
-    if (expected.key === undefined && token.revokedAt === undefined) unknown.push(token.name);
+    if ((expected.key === undefined || expected.isAdopted) && token.revokedAt === undefined) unknown.push(token.name);
   }
   const ids = new Set(stored.map(({ id }) => id));
   for (const [id, { name, addedBy, revokedBy }] of acts) {

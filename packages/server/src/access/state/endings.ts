@@ -9,9 +9,9 @@ import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 
 /**
  * What can end. Tokens, certificates and issuers are identified by their ids; sessions and enrollment codes by their
- * keys.
+ * keys. `unrecorded` is the time in which the log lacked a token's hash; the reason of its end is that hash.
  */
-export type Ended = `${"token" | "issuer" | "session" | "code"} ${string}`;
+export type Ended = `${"token" | "issuer" | "session" | "code" | "unrecorded"} ${string}`;
 
 export interface Ending {
   /** The entry of the action. */

@@ -31,6 +31,8 @@ export interface ExpectedToken {
   readonly expiresAt: number | undefined;
   /** As `Credential.key`; undefined when an earlier version recorded the action. */
   readonly key: string | undefined;
+  /** Whether `key` was taken from the row at an upgrade. */
+  readonly isAdopted?: boolean;
   readonly addedBy: number;
   readonly revokedBy: number | undefined;
   /** The times of the actions in `addedBy` and `revokedBy`. */
@@ -86,6 +88,9 @@ export function applyAction({ issuers, tokens, classes }: Expected, act: Recorde
       revokedBy: undefined,
       revokedAt: undefined,
     });
+  } else if (action === "token-adopted") {
+    const known = tokens.get(id);
+    if (known !== undefined) tokens.set(id, { ...known, key: known.key ?? textOf(details["key"]), isAdopted: true });
   } else if (action === "token-revoked") {
     const known = tokens.get(id);
     if (known !== undefined && known.revokedBy === undefined)

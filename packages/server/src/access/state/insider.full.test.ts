@@ -3,10 +3,14 @@ import assert from "node:assert/strict";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { encodeBase64Url, encodeCoseKey, keyThumbprint } from "@attestry/core";
+import { encodeBase64Url, encodeCoseKey, encodeHex, keyThumbprint } from "@attestry/core";
 import { findingsOf } from "../../../test-kit/backup.ts";
-import { createIssuer, type Issuer, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { createIssuer, type Issuer, now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { edit } from "../../../test-kit/tampering.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { actionContentType, actionSubject, encodeAction } from "../action-event.ts";
+import { openNotaryIssuer } from "../notary-issuer.ts";
+import { localPrincipal } from "../roles.ts";
 import { hashSecret, newSecret } from "../secrets.ts";
 
 const keyOf = ({ signer }: Issuer): string => encodeBase64Url(encodeCoseKey(signer.publicKey));
@@ -83,6 +87,30 @@ test("a token has the roles and the secret that the log has, and stays revoked",
   await putBack(); // without the revocation's event
   assert.deepEqual(await Promise.all([camera.token, former.token, chief.token].map(statusOf)), [403, 401, 200]);
   assert.ok(mismatches().includes("the action of entry 3"));
+});
+
+test("a token of the first release keeps the secret that it had at the upgrade", async (t) => {
+  const { data, ask, bearer, sql, whileStopped, server } = await setScene(t);
+  const [token, own] = [`atk_${newSecret()}`, `atk_${newSecret()}`];
+  const issuer = await openNotaryIssuer({ notary: server().notary, path: dataFolder(data).custodyKey, now });
+  const facts = { id: "A", kind: "token", name: "chief", roles: ["administrator"] };
+  const kept = { isWhole: false, anchors: new Map(), cosigned: 0 };
+  const event = encodeAction({ action: "token-added", who: localPrincipal, time: now(), facts, details: {}, kept });
+  const { index } = await issuer.register(event, { contentType: actionContentType, subject: actionSubject });
+  await whileStopped(() =>
+    sql(
+      "access.db",
+      `INSERT INTO actions VALUES (1, x'${encodeHex(event)}', ${index});
+       INSERT INTO credentials VALUES (1, 'A', 'token', '${hashSecret(token)}', 'chief', 'administrator', ${now()}, NULL, NULL, NULL)`,
+    ),
+  );
+  const statusOf = async (one: string) => (await ask("/v1/tokens", bearer(one))).status;
+  assert.equal(await statusOf(token), 200);
+  sql("access.db", `UPDATE credentials SET key = '${hashSecret(own)}'`);
+  assert.equal(await statusOf(own), 503);
+  assert.match((await findingsOf({ data })).join(), /"chief" was changed .* its secret/);
+  await whileStopped(() => sql("access.db", "DELETE FROM actions WHERE sequence > 1"));
+  assert.equal(await statusOf(own), 503, "also without the action that adopted it");
 });
 
 test("no issuer is planted or renamed, and a revoked one stays revoked when all files are put back", async (t) => {
