@@ -31,7 +31,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const reader = createReader({ catalogue, issuer });
   const recorder = createRecorder({ catalogue, reader, issuer, now, logger });
   const uploadReader = createUploadReader(catalogue, issuer, reader);
-  const lookUp = createLookUp(reader);
+  const lookUp = createLookUp(reader, options.notary);
   const parts = {
     ...options,
     objects: guardObjects(objects, reader),

@@ -1,11 +1,11 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
 
-import { AttestryError, decodeHex } from "@attestry/core";
+import { AttestryError, decodeHex, equalBytes } from "@attestry/core";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
-import type { FoundObjects, Vault, VaultObject } from "./vault.ts";
+import type { FoundObjects, Vault, VaultObject, VaultOptions } from "./vault.ts";
 
 /** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxSame = 1000;
@@ -24,7 +24,19 @@ export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
   only(ref: string): Promise<ProvedObject>;
 }
 
-export function createLookUp(reader: Reader): LookUp {
+export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): LookUp {
+  /** The objects with that content according to the log: each has the record number of a statement about it. */
+  async function findLogged(digest: Uint8Array): Promise<ProvedObject[]> {
+    const { entries } = await notary.find({ digest, limit: maxSame });
+    const objects: ProvedObject[] = [];
+    for (const subject of new Set(entries.map(({ statement }) => statement.subject)))
+      for (const [id, { facts }] of await reader.histories.of(subject)) {
+        const object = equalBytes(facts.contentHash, digest) ? await reader.object(id) : undefined;
+        if (object !== undefined) objects.push(object);
+      }
+    return objects.sort((a, b) => b.storedIndex - a.storedIndex);
+  }
+
   /** The objects with that id or hash: those that are not erased first, and newest first within each group. */
   async function named(ref: string): Promise<ProvedObject[]> {
     if (isObjectId(ref)) {
@@ -33,8 +45,12 @@ export function createLookUp(reader: Reader): LookUp {
     }
     if (!/^[0-9a-f]{64}$/.test(ref))
       throw new AttestryError("MALFORMED_REQUEST", "This is neither an object's id nor a hash.");
-    const { objects: found, refusals } = await reader.find({ contentHash: decodeHex(ref), limit: maxSame });
+    const contentHash = decodeHex(ref);
+    const { objects, refusals } = await reader.find({ contentHash, limit: maxSame });
     if (refusals.length > 0) throw refusals[0]; // the refused row may be the requested object
+    // Only the log can say that the content was never stored, or is erased: a row may have been deleted.
+    const logged = objects.some(({ state }) => state === "whole") ? [] : await findLogged(contentHash);
+    const found = logged.length > objects.length ? logged : objects;
     return [...found.filter(({ state }) => state === "whole"), ...found.filter(({ state }) => state !== "whole")];
   }
 

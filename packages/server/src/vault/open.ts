@@ -26,7 +26,7 @@ export interface VaultLocation {
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "issuers" | "state">;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state">;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set. */
   readonly loggedClasses?: RecordClasses;

@@ -208,7 +208,7 @@ export interface VaultOptions {
   readonly keys: KeyWrapper;
   /** Whether other notaries use the catalogue too, and may rotate the key. */
   readonly isShared?: boolean;
-  readonly notary: Pick<Notary, "register" | "entry" | "state">;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;
   /** Default: only "general", without retention. */

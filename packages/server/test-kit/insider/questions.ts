@@ -46,6 +46,7 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
     ...[registers.charge, ...registers.waiting].map(({ application }) => land(`applications/${application}`)),
     ...[land("orders/17"), "/v1/registers/births/records/B1", "/v1/record-classes"],
     ...objects.flatMap((path) => [path, `${path}/custody`]),
+    `/v1/objects/${encodeHex(sha256(vault.free.content))}`,
   ];
   const searches = [
     ...["records?parcel=P1", "records?holder=A.+Moreau", "search?q=Mill+Lane+3", "applications", "news"].map(land),

@@ -40,6 +40,7 @@ test("no edit of a held record's rows is trusted, while the notary runs or after
     "the retention is changed": set("retain_until = 1"),
     "the content type is changed": set("content_type = 'text/html'"),
     "the record number is another's": set("subject = 'record B'"),
+    "its hash is changed": set("content_hash = lower(hex(zeroblob(32)))"),
     "it is marked as erased": set("state = 'erased', erased_at = 1"),
     "it names another's ciphertext": set(`place = '${other.id}'`),
     "its header is changed": set("header = zeroblob(40)"),
@@ -55,6 +56,7 @@ test("no edit of a held record's rows is trusted, while the notary runs or after
       if (isRestarted) vault = await vault.reopen();
       const { size } = vault.notary.status.head;
       await assert.rejects(vault.object(held.id), mismatch, name);
+      await assert.rejects(vault.object(encodeHex(held.contentHash)), mismatch, name);
       await assert.rejects(vault.erase(held.id, "order 1", access), mismatch, name);
       await assert.rejects(vault.read(held.id, access), mismatch, name);
       assert.deepEqual((await vault.find({ subject: "record A", limit: 10 })).objects, [], name);
