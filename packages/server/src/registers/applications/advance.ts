@@ -192,11 +192,18 @@ export async function approveAsNotary({ issuer }: ReadContext, application: Appl
 }
 
 /** When a holder who was known only by name is identified by a key, stores that name for the key. */
-async function carryNames(context: ReadContext, rules: Rules, { name, change }: Step): Promise<Secret[]> {
+async function carryNames(context: ReadContext, rules: Rules, step: Step): Promise<Secret[]> {
+  const { register, name, change } = step;
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();
   const moves = change.filter((one) => one.verb === "move");
-  const opened = await secrets.open(moves.map(({ from }) => from.party));
+  // With the records, a deleted name is refused. Otherwise the step would hide its loss.
+  const records = await context.reader.readRecords(register, recordsOf(step));
+  const opened = await secrets.open(
+    moves.map(({ from }) => from.party),
+    undefined,
+    records,
+  );
   return moves.flatMap(({ from, to }) => {
     const known = opened(from.party)?.value;
     return known === undefined ? [] : [secrets.sealName(to.party, known)];

@@ -221,7 +221,7 @@ test("with an older registers.db the seller cannot sell again, and the other rec
 });
 
 test("names, parcels and extracts: deletions are detected, and erased data does not return", async (t) => {
-  const { server, registrar, apply, ownTitle, officer } = await startRegister(t);
+  const { server, registrar, apply, ownTitle, officer, senior } = await startRegister(t);
   const { data } = server;
   const title = (number: string, name: string, parcel = `P${number}`) => ({
     number,
@@ -257,6 +257,8 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
   assert.deepEqual(await registrar.find("land", { holder: "Ben Diaz" }), []);
   edit(data, `DELETE FROM secrets WHERE digest = x'${ana}'`);
   await assert.rejects(registrar.extract("land", "1"), mismatch);
+  const identify = { ...sale("1", { ...owner, party: ana }, buyer), name: "identify", version: 1 };
+  await assert.rejects(apply(identify, buyer, officer, senior), mismatch, "the title would lose the name for good");
   const exporter = createRegisterDataClient({ url: server.url, token: server.token });
   const { records, damaged } = await exporter.exportRecords("land", undefined, { skipDamaged: true });
   assert.deepEqual([records.length, damaged], [3, ["1"]]);
