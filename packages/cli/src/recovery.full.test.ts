@@ -125,6 +125,8 @@ describe("a log restored from an older copy", () => {
     assert.match(status.stdout, /^Registration is unavailable\. .*--serve-only/m);
     const notaryArgs = ["--server", old.url, "--data", old.data];
     assert.equal((await run(["verify", "a.txt", ...notaryArgs], { home })).code, 0);
+    const found = await run(["find", "b.txt", ...notaryArgs], { home });
+    assert.match(found.stderr, /^attestry: This may be out of date\. .*--serve-only\.\n$/);
     assert.match((await run(["verify", "b.txt", ...notaryArgs], { home })).stderr, /no longer has it/);
     const begun = await startNotary(t, home, ["--no-ledger", "--data", "new"]);
     const missing = join(old.data, "missing.checkpoint");

@@ -1,10 +1,12 @@
 /** `attestry custody`: who did what to a stored record, when and why, with each event checked against the log. */
+
 import { type CheckedEvent, type CustodyProblem, checkCustody, emptyTrust, encodeHex } from "@attestry/core";
 import { createVaultClient, trustedLog } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { addAdministratorOptions, bearerToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { objectRef } from "../settings/object-ref.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
@@ -44,7 +46,7 @@ async function custody({ output }: Context, options: Options, what: string): Pro
   const ref = await objectRef(what);
   const { notary, status, pins } = await contactNotary(server, dataFolder(options.data));
   const { origin } = status;
-  const listed = await createVaultClient({ url: server, token }).custody(ref);
+  const listed = await createVaultClient({ ...notaryAt(server), token }).custody(ref);
   const trust = { ...emptyTrust, logs: [trustedLog(pins.find(origin) ?? status, "the log's pinned keys")] };
   const checked = await checkCustody(ref, listed, { notary, trust, origin });
   output.value({ issuer: listed.issuer, events: checked.map(toJson) });

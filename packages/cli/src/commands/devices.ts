@@ -1,4 +1,5 @@
 /** `attestry devices`: enrolls recorders with a code, and shows their status. */
+
 import { existsSync } from "node:fs";
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import {
@@ -13,6 +14,7 @@ import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { deviceTokenPath } from "../settings/device.ts";
 import { issuerKeyPath } from "../settings/identity.ts";
@@ -85,7 +87,7 @@ function asAdministrator(options: Options): { readonly url: string; readonly tok
 }
 
 async function listDevices(options: Options, output: Output): Promise<ExitCode> {
-  const devices = await createDeviceClient(asAdministrator(options)).list();
+  const devices = await createDeviceClient({ ...notaryAt(options.server), token: administratorToken(options) }).list();
   output.value({ devices });
   if (devices.length === 0) output.line("No devices. To add one: attestry devices add NAME");
   for (const device of devices) for (const line of describe(device)) output.line(plain(line));

@@ -1,4 +1,5 @@
 /** `attestry find`: searches the notary's entries by content, issuer, record or time. */
+
 import { statSync } from "node:fs";
 import { AttestryError, decodeHex, sha256, spellingsOf } from "@attestry/core";
 import {
@@ -16,6 +17,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { readSealedPdf } from "../files/pdf.ts";
 import { saveCopy, writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { checkText, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { parseTime } from "../settings/time.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
@@ -70,7 +72,7 @@ async function find({ output }: Context, options: Options, what: string | undefi
   const limit = wholeNumber(options.limit, "--limit", 1, 1_000_000);
   const queries = await queriesOf(options, what);
   const url = serverUrl(options.server);
-  const notary = createNotaryClient({ url });
+  const notary = createNotaryClient(notaryAt(url));
   const restores = what !== undefined && options.save !== undefined;
   const wanted = restores ? Math.max(limit, maxEntriesOfFile) : limit;
   const found = await Promise.all(queries.map((query) => collectEntries(notary, query, wanted)));

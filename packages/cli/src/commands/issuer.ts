@@ -1,4 +1,5 @@
 /** `attestry issuer`: manages the issuers whose statements a notary accepts. */
+
 import {
   AttestryError,
   encodeBase64Url,
@@ -13,6 +14,7 @@ import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { publicKeyFrom } from "../settings/public-key.ts";
 import { checkForm, checkText, optionValue, readCertificates, refusedValue, serverUrl } from "../settings/settings.ts";
 import { pastTime, sinceOption } from "../settings/since.ts";
@@ -94,7 +96,7 @@ function readRoot(file: string): string {
 }
 
 async function listIssuers(options: Options, output: Output): Promise<ExitCode> {
-  const issuers = await createNotaryClient({ url: serverUrl(options.server) }).listIssuers();
+  const issuers = await createNotaryClient(notaryAt(options.server)).listIssuers();
   output.value({ issuers });
   if (issuers.length === 0) output.line("There are no issuers.");
   for (const issuer of issuers) print(issuer, output);

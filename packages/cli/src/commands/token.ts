@@ -1,4 +1,5 @@
 /** `attestry token`: manages access to a notary, and opens the portal. */
+
 import { AttestryError } from "@attestry/core";
 import {
   type AccessClient,
@@ -12,6 +13,7 @@ import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { checkForm, forBrowsers, refusedValue, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
@@ -64,7 +66,7 @@ function common(command: Command): Command {
 }
 
 function asAdministrator(options: Options): AccessClient {
-  return createAccessClient({ url: serverUrl(options.server), token: administratorToken(options) });
+  return createAccessClient({ ...notaryAt(options.server), token: administratorToken(options) });
 }
 
 async function addToken(options: Options, name: string, output: Output): Promise<ExitCode> {

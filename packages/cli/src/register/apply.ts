@@ -15,10 +15,10 @@ import {
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
+import { warnIfBehind } from "../settings/behind.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
 import { openSigner, readApplication, type SigningOptions } from "./pass.ts";
-import { warnIfBehind } from "./show.ts";
 import { type ApplicationWords, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {

@@ -8,7 +8,7 @@ import { encodeCell, type OwnRow, ownColumns, rowsOf } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../errors.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
-import { serverUrl } from "../settings/settings.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { type Output, plain, writeOut } from "../terminal/output.ts";
 import { count, createProgress } from "../terminal/progress.ts";
 
@@ -22,7 +22,7 @@ export async function exportTable(register: string, options: ExportOptions, outp
   const { out } = options;
   const write = writerFor(out, output);
   const say = out === undefined ? output.note : output.line;
-  const connection = { url: serverUrl(options.server), token: bearerToken(options, "a token with the role registrar") };
+  const connection = { ...notaryAt(options.server), token: bearerToken(options, "a token with the role registrar") };
   const { text } = await createRegisterClient(connection).rules(register);
   const inForce = parseRules(text).steps["take-over"]?.to;
   const progress = createProgress("Exporting", !output.json, "records");

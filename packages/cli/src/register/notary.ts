@@ -1,9 +1,10 @@
 /** How the commands of `attestry register` reach the notary, and the options that they share. */
+
 import { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "@attestry/core/client";
 import type { Command } from "commander";
 import { type AdministratorOptions, addAdministratorOptions, bearerToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
-import { serverUrl } from "../settings/settings.ts";
 
 export interface RegisterOptions extends AdministratorOptions {
   readonly server?: string;
@@ -33,7 +34,7 @@ export function addSigner(command: Command): Command {
 /** Without a token or a pass, the client reads public data. @throws as `bearerToken` for a file that was named */
 export function reader(options: RegisterOptions, pass?: RegisterClientOptions["pass"]): RegisterClient {
   const token = tokenIfAny(options);
-  return createRegisterClient({ url: serverUrl(options.server), ...(token !== undefined && { token }), pass });
+  return createRegisterClient({ ...notaryAt(options.server), ...(token !== undefined && { token }), pass });
 }
 
 /** @throws as `bearerToken` for a file that was named */
@@ -51,5 +52,5 @@ export function tokenIfAny(options: AdministratorOptions): string | undefined {
  * @throws POLICY_UNAUTHORISED when there is none
  */
 export function withRole(options: RegisterOptions, what: string = "a token with the role registrar"): RegisterClient {
-  return createRegisterClient({ url: serverUrl(options.server), token: bearerToken(options, what) });
+  return createRegisterClient({ ...notaryAt(options.server), token: bearerToken(options, what) });
 }

@@ -1,6 +1,8 @@
 /** Prints a register's record on a terminal. */
+
 import type { RecordLink, RegisterEntry, RegisterRecord } from "@attestry/core/client";
 import { frozenBy } from "@attestry/core/register";
+import { warnIfBehind } from "../settings/behind.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 import { moneyText } from "./money.ts";
@@ -38,10 +40,6 @@ export function printRecord(record: RegisterRecord, output: Output): void {
       `  pending     ${plain(`${name}, application ${application} of ${lodgedAt.slice(0, 10)}. ${message}`)}`,
     );
   output.line(`  Decided by ${plain(decidedBy)}.`);
-}
-
-export function warnIfBehind({ behind }: { readonly behind?: string }, output: Output): void {
-  if (behind !== undefined) output.line(output.style("yellow", `This may be out of date. ${plain(behind)}`));
 }
 
 function freezeText(

@@ -6,13 +6,13 @@ import { type AnswerKind, answerHash, signApproval } from "@attestry/core/regist
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
+import { warnIfBehind } from "../settings/behind.ts";
 import { checkText, wholeNumber } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { print } from "./apply.ts";
 import { partyFrom } from "./change.ts";
 import { addSigner, common } from "./notary.ts";
 import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
-import { warnIfBehind } from "./show.ts";
 
 interface WorkOptions extends ReadingOptions {
   readonly record?: string;

@@ -1,7 +1,8 @@
 /** The options of `attestry vault`, and the notary that they name. */
+
 import { createVaultClient, type VaultClient } from "@attestry/core/client";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
-import { serverUrl } from "../settings/settings.ts";
+import { notaryAt } from "../settings/behind.ts";
 
 export interface VaultOptions extends AdministratorOptions {
   readonly server?: string;
@@ -20,5 +21,5 @@ export interface VaultOptions extends AdministratorOptions {
 
 /** @param role the required token, for the error when there is none */
 export function openVault(options: VaultOptions, role = "a token with the role custodian"): VaultClient {
-  return createVaultClient({ url: serverUrl(options.server), token: bearerToken(options, role), timeout: 120_000 });
+  return createVaultClient({ ...notaryAt(options.server), token: bearerToken(options, role), timeout: 120_000 });
 }

@@ -10,6 +10,8 @@ export interface HttpOptions {
   readonly timeout?: number;
   /** Instead of the runtime's own `fetch`. */
   readonly fetch?: typeof fetch;
+  /** Called with the reason for each answer of a notary that may lack entries of its log, and so may be out of date. */
+  readonly onBehind?: (reason: string) => void;
 }
 
 export interface Exchange {
@@ -81,6 +83,8 @@ function createOpen(options: HttpOptions): (exchange: Exchange, signal: AbortSig
         ...(body === undefined ? {} : { body: body as BodyInit }),
       };
       const response = await send(new URL(path.replace(/^\//, ""), base), init);
+      const behind = response.headers.get("x-attestry-behind");
+      if (behind !== null) options.onBehind?.(behind);
       if (!response.ok) throw refusal(response, await readBody(response, 1024 * 1024));
       return { response, signal, base };
     } catch (cause) {

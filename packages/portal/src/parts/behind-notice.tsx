@@ -1,4 +1,4 @@
-/** A warning for everybody, in the header of the registers' pages, that the notary may have lost entries of its log. */
+/** A warning for everybody, on the pages that show stored data, that the notary may have lost entries of its log. */
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";

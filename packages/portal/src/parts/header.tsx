@@ -35,6 +35,9 @@ const links: readonly Link[] = [
   { name: "help", href: "/help" },
 ];
 
+/** The pages that show stored data. A verdict has its own warning. */
+const pagesOfRecords = ["search", "registers", "vault", "admin"];
+
 function isFor({ needs }: Link, session: Session | undefined): boolean {
   return needs === undefined || needs.some((permission) => session?.permissions.includes(permission));
 }
@@ -93,7 +96,7 @@ export function Header(): VNode {
       </div>
       <UnderWay />
       {(session?.signedIn === true || page === "status") && <RepairNotice />}
-      {page === "registers" && <BehindNotice />}
+      {pagesOfRecords.includes(page) && <BehindNotice />}
     </header>
   );
 }

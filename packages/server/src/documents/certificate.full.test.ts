@@ -231,6 +231,14 @@ test("a revocation or a replacement comes first", { skip: noPoppler }, async () 
   assertInOrder(replaced, ["Replaced", "The record"]);
 });
 
+test("a notary that may lack later entries certifies nothing as in force", { skip: noPoppler }, async () => {
+  const log = testLog("log.example.gov/1", time);
+  const evidence = { coseKey: issuer.publicKey, laterUnknown: "This copy is old." };
+  const text = textOf(await certify(await log.proof(await registered(log), { evidence }), log.trust));
+  assert.match(text, /May have been revoked or replaced/);
+  assert.doesNotMatch(text, /In force|held no later statement/);
+});
+
 test("a Spanish certificate declares its language, and links to the Spanish page", {
   skip: noPoppler,
 }, async () => {

@@ -76,7 +76,11 @@ function openingOf(facts: CertificateFacts, { words, time }: Text, link: string,
     },
   );
   if (boxes.length === 0 && relation?.kind !== "revokes")
-    boxes.push({ tone: "good", heading: words.inForce.heading, text: words.inForce.text(time(now)) });
+    boxes.push(
+      facts.mayLackLater
+        ? { tone: "warn", ...words.unconfirmed }
+        : { tone: "good", heading: words.inForce.heading, text: words.inForce.text(time(now)) },
+    );
   if (relation !== undefined) {
     const said = words[relation.kind];
     const about = said.text(encodeHex(relation.target), relation.reason);

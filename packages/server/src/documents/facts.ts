@@ -52,6 +52,8 @@ export interface CertificateFacts {
   readonly timeStamps: readonly TimeStampFact[];
   /** The newest last. */
   readonly later: readonly LaterStatement[];
+  /** Whether the notary may lack further ones: it is behind, or entries were lost. */
+  readonly mayLackLater: boolean;
   /** The log's Ed25519 key as a C2SP verifier key, and its receipt key as an RFC 9679 thumbprint URI. */
   readonly verifierKey: string;
   readonly receiptKey: string;
@@ -119,6 +121,7 @@ export async function gatherFacts(bytes: Uint8Array, trust: Trust, registeredAt:
     anchors: anchors.filter((anchor) => anchor !== undefined),
     timeStamps,
     later: report.later.toSorted((a, b) => a.index - b.index),
+    mayLackLater: proof.evidence.laterUnknown !== undefined,
     verifierKey: receipt.evidence.verifierKeys?.[0] ?? "",
     receiptKey: receipt.evidence.receiptKey ? thumbprintUri(keyThumbprint(receipt.evidence.receiptKey)) : "",
   };

@@ -11,6 +11,7 @@ export interface CertificateWords {
   readonly checkHere: string;
   readonly qrAlt: (url: string) => string;
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
+  readonly unconfirmed: { readonly heading: string; readonly text: string };
   readonly revoked: { readonly heading: string; readonly text: LaterText };
   readonly superseded: { readonly heading: string; readonly text: LaterText };
   readonly revokes: { readonly heading: string; readonly text: (target: string, reason: string) => string };

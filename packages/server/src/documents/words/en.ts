@@ -15,6 +15,10 @@ export const en: CertificateWords = {
     text: (time) =>
       `On ${time} the log held no later statement by the issuer that replaces or revokes this one. The address in the QR code says whether that is still so.`,
   },
+  unconfirmed: {
+    heading: "May have been revoked or replaced",
+    text: "This notary may lack later registrations, so it cannot tell whether one replaces or revokes this statement. Ask the issuer.",
+  },
   revoked: {
     heading: "Revoked",
     text: (issuer, time, entry, reason) =>

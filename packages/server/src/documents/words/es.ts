@@ -15,6 +15,10 @@ export const es: CertificateWords = {
     text: (time) =>
       `El ${time} la bitácora no contenía ninguna declaración posterior del emisor que reemplace esta o la retire. La dirección del código QR dice si sigue siendo así.`,
   },
+  unconfirmed: {
+    heading: "Puede haber sido revocado o reemplazado",
+    text: "A este servicio pueden faltarle asientos posteriores, por lo que no sabe si alguno reemplaza esta declaración o la retira. Pregunte al emisor.",
+  },
   revoked: {
     heading: "Revocado",
     text: (issuer, time, entry, reason) =>

@@ -1,13 +1,8 @@
-/**
- * Routes for status proofs (docs/format/map.md), and a hook that keeps older clients from trusting a notary that is
- * behind.
- */
-import { AttestryError } from "@attestry/core";
+/** Routes for status proofs (docs/format/map.md). */
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { failures, type IndexParams, indexParams } from "../../http/schemas.ts";
 import { leastAge } from "../../log/status/roots.ts";
-import type { Notary } from "../notary.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 const maxAge = Type.Optional(
@@ -53,21 +48,5 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
       reply.type("application/cbor").header("cache-control", "no-store");
       return proof;
     },
-  });
-}
-
-/**
- * Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
- * that they received and say that others were not checked. So a notary that is behind fails that request: it is the
- * only way to make them warn.
- */
-export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "checkBehind">): void {
-  app.addHook("onRequest", (request, _reply, done) => {
-    if (request.url !== "/v1/issuers" || request.method !== "GET" || request.headers.authorization !== undefined)
-      return done();
-    notary.checkBehind().then((behind) => {
-      const message = `${behind} It cannot tell what is current. For its list of issuers add ?behind=accepted.`;
-      done(behind === undefined ? undefined : new AttestryError("UNAVAILABLE_LOG", message));
-    }, done);
   });
 }

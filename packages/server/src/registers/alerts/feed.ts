@@ -14,6 +14,8 @@ export interface Feed {
   readonly next?: string | undefined;
   /** The newest first. */
   readonly news: readonly Shown<RegisterNews>[];
+  /** Why the notary may lack events. */
+  readonly behind?: string | undefined;
 }
 
 const happened: Readonly<Record<RegisterNews["type"], string>> = {
@@ -22,12 +24,13 @@ const happened: Readonly<Record<RegisterNews["type"], string>> = {
   refused: "refused or withdrawn",
 };
 
-export function writeFeed({ title, origin, self, page, next, news }: Feed): string {
+export function writeFeed({ title, origin, self, page, next, news, behind }: Feed): string {
   const [newest] = news;
   const lines = [
     `<?xml version="1.0" encoding="utf-8"?>`,
     `<feed xmlns="http://www.w3.org/2005/Atom">`,
     `<title>${xml(title)}</title>`,
+    ...(behind === undefined ? [] : [`<subtitle>This may be out of date. ${xml(behind)}</subtitle>`]),
     `<id>${idOf(origin, new URL(self).pathname)}</id>`,
     `<updated>${newest?.time ?? "1970-01-01T00:00:00Z"}</updated>`,
     `<author><name>${xml(origin)}</name></author>`,

@@ -1,5 +1,6 @@
 /** Reasons to doubt an answer that is current according to the log: a register's ledger may have later steps. */
 import { isAttestryError, type Statement } from "@attestry/core";
+import { credentialContentType } from "@attestry/core/credential";
 import type { RecordName } from "@attestry/core/map";
 import { recordSubject } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
@@ -28,8 +29,16 @@ export async function doubtOfRecord(context: ReadContext, name: RecordName): Pro
 }
 
 /** The doubt about the record of an extract or credential of this notary. */
-export async function doubtOfEntry(context: ReadContext, { extract, key }: Statement): Promise<string | undefined> {
-  return extract && context.issuer.state.isOwnKey(key.thumbprint) ? doubtOfRecord(context, extract) : undefined;
+export async function doubtOfEntry(context: ReadContext, statement: Statement): Promise<string | undefined> {
+  const name = statement.extract ?? recordOfCredential(statement);
+  return name && context.issuer.state.isOwnKey(statement.key.thumbprint) ? doubtOfRecord(context, name) : undefined;
+}
+
+/** A credential's entry names its record only in the subject. */
+function recordOfCredential({ contentType, subject }: Statement): RecordName | undefined {
+  const [, register, record] =
+    (contentType === credentialContentType && /^register:([^/]+)\/(.+)$/.exec(subject)) || [];
+  return register === undefined || record === undefined ? undefined : { register, record };
 }
 
 /** The doubt about a register's searches and lists, from the mismatches found at start-up or by later requests. */

@@ -5,6 +5,7 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Notary } from "../../notary/notary.ts";
+import { sayBehind } from "../../notary/routes/behind.ts";
 import type { Registers } from "../registers.ts";
 
 export interface BehindParts {
@@ -17,15 +18,20 @@ interface Params {
   readonly number?: unknown;
 }
 
-/** Adds `behind` to the JSON answers whose schema has it. */
-export function markWhenBehind(app: FastifyInstance, { notary, registers }: BehindParts): void {
-  app.addHook("preSerialization", async ({ method, params }, { statusCode }, answer: object) => {
-    if (method !== "GET" || statusCode !== 200) return answer; // writes fail anyway if the log lacks entries
+/** Why a register's lists and searches may lack something. */
+export async function doubtList({ notary, registers }: BehindParts, register?: string): Promise<string | undefined> {
+  return (await notary.checkBehind()) ?? (register === undefined ? undefined : registers.ledgerDoubt(register));
+}
+
+/** Sets the header, and adds `behind` to the JSON answers whose schema has it. */
+export function markWhenBehind(app: FastifyInstance, parts: BehindParts): void {
+  app.addHook("preSerialization", async ({ method, params }, reply, answer: object) => {
+    if (method !== "GET" || reply.statusCode !== 200) return answer; // writes fail anyway if the log lacks entries
     const { register, number } = params as Params;
     // The answer about one record has that record's own state on the ledger.
-    const isList = register !== undefined && number === undefined;
-    const behind = (await notary.checkBehind()) ?? (isList ? registers.ledgerDoubt(register) : undefined);
+    const behind = await doubtList(parts, number === undefined ? register : undefined);
     if (behind === undefined) return answer;
+    sayBehind(reply, behind);
     const isCurrent = "standing" in answer && answer.standing === "current";
     return { ...answer, behind, ...(isCurrent && { standing: "unknown" }) };
   });
@@ -33,11 +39,10 @@ export function markWhenBehind(app: FastifyInstance, { notary, registers }: Behi
 
 /** The error to send instead of "not found" when the notary may be behind, and so cannot be sure. */
 export async function doubtAbsence(
-  { notary, registers }: BehindParts,
+  parts: BehindParts,
   { method, params }: FastifyRequest,
 ): Promise<AttestryError | undefined> {
   if (method !== "GET") return undefined;
-  const { register } = params as Params;
-  const behind = (await notary.checkBehind()) ?? (register && registers.ledgerDoubt(register));
+  const behind = await doubtList(parts, (params as Params).register);
   return behind ? new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell whether that exists.`) : undefined;
 }

@@ -10,8 +10,10 @@ import { anybody } from "../audience/viewer.ts";
 import type { Registers } from "../registers.ts";
 import { mostNews } from "../view/queries.ts";
 import { tags, viewerOf } from "./access.ts";
+import { doubtList } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import {
+  behind,
   name,
   number,
   type RecordParams,
@@ -48,7 +50,7 @@ const item = resource("RegisterNews", "What has become of an application; ids co
   time,
   link: Type.String(),
 });
-const newsList: TSchema = Type.Object({ news: Type.Array(item) });
+const newsList: TSchema = Type.Object({ news: Type.Array(item), behind });
 
 interface FollowBody {
   readonly url: string;
@@ -104,6 +106,7 @@ export function addRegisterNews(
     const base = baseOf(request);
     const { before } = request.query as { readonly before?: number };
     const news = await registers.news(register, { record, before }, base, anybody);
+    const doubt = await doubtList({ notary, registers }, register);
     const title = registers.title(register);
     const page = `${base}/registers${record === undefined ? `?in=${encodeURIComponent(register)}` : `/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}`}`;
     const own = new URL(request.url, base);
@@ -115,8 +118,9 @@ export function addRegisterNews(
       page,
       next: news.length < mostNews ? undefined : `${own.href}?before=${news.at(-1)?.id}`,
       news,
+      behind: doubt,
     });
-    const tag = `W/"${news[0]?.id ?? 0}-${before ?? ""}"`;
+    const tag = `W/"${news[0]?.id ?? 0}-${before ?? ""}${doubt === undefined ? "" : "-behind"}"`;
     reply.header("etag", tag);
     if (request.headers["if-none-match"] === tag) return reply.code(304).send();
     return reply.type("application/atom+xml; charset=utf-8").send(feed);

@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { encodeHex, parseProofFile, sha256, verify } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type RegisterClient } from "@attestry/core/client";
+import { credentialContentType } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
 import { now, startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 import { person, phone, startRegister } from "../../../test-kit/register.ts";
@@ -21,12 +22,13 @@ async function awaitVersion(client: RegisterClient, version: number): Promise<vo
   while ((await client.record("land", "4711")).version < version) await setTimeout(50);
 }
 
-/** The entry of an extract that the notary would have issued before it knew of the ledger's steps. */
-async function registerExtract({ notary, data }: TestServer, record: string): Promise<number> {
+/** The entries of an extract and a credential that the notary would have issued before it knew of the ledger's steps. */
+async function registerDocuments({ notary, data }: TestServer, record: string): Promise<number[]> {
   const issuer = await openNotaryIssuer({ notary, path: dataFolder(data).custodyKey, now });
   const extract = { register: "land", record, version: 2, step: new Uint8Array(32) };
-  const about = { contentType: "application/pdf", subject: recordSubject("land", record), extract };
-  return (await issuer.register(new Uint8Array(1), about)).index;
+  const subject = recordSubject("land", record);
+  const kinds = [{ contentType: "application/pdf", extract }, { contentType: credentialContentType }];
+  return Promise.all(kinds.map(async (kind) => (await issuer.register(new Uint8Array(1), { ...kind, subject })).index));
 }
 
 test("a successor never calls the former owner current", { timeout: 900_000 }, async (t) => {
@@ -95,17 +97,22 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
     await assert.rejects(moveTitle(client, "transfer", seller.party, person(), seller, officer), refused);
     const unnamed = { code: "UNAVAILABLE_MISMATCH", message: /^\D+$/ }; // only staff are told which record
     await assert.rejects(moveTitle(anybody, "transfer", seller.party, person(), seller, officer), unnamed);
-    // Other records are unaffected. The doubtful extract is registered in the successor log, so only the ledger shows
-    // that it may be outdated.
-    const [whole, doubted] = [await client.extract("land", "1"), await registerExtract(server, "4711")];
+    // Other records are unaffected. The doubtful documents are registered in the successor log, so only the ledger shows
+    // that they may be outdated.
+    const [whole, doubted] = [await client.extract("land", "1"), await registerDocuments(server, "4711")];
     const indexOf = (proof: Uint8Array): number => parseProofFile(proof).receipts[0]?.index ?? -1;
     const { notary } = server;
     assert.equal(parseProofFile(whole.proof).evidence.laterUnknown, undefined);
-    assert.match(parseProofFile(await notary.proofFile(doubted)).evidence.laterUnknown ?? "", /ledger has steps/);
-    const states = await notary.entryStates([indexOf(whole.proof), doubted]);
-    assert.deepEqual([states[0]?.hasLater, states[1]?.hasLater], [false, true]);
+    const states = await notary.entryStates([indexOf(whole.proof), ...doubted]);
+    assert.deepEqual(
+      states.map(({ hasLater }) => hasLater),
+      [false, true, true],
+    );
     await notary.statusProof(indexOf(whole.proof), 10);
-    await assert.rejects(notary.statusProof(doubted, 10), /ledger has steps/);
+    for (const index of doubted) {
+      assert.match(parseProofFile(await notary.proofFile(index)).evidence.laterUnknown ?? "", /ledger has steps/);
+      await assert.rejects(notary.statusProof(index, 10), /ledger has steps/);
+    }
     await assert.rejects(notary.recordStatusProof({ register: "land", record: "4711" }, 10), /ledger has steps/);
     assert.match(
       await (await server.fetch("/v1/registers/land/search?q=47")).text(),

@@ -1,0 +1,28 @@
+/** A notary that may lack entries of its log says so in the answer to every request that reads. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance, FastifyReply } from "fastify";
+import type { Notary } from "../notary.ts";
+
+/** An empty result is taken as proof of absence, so a search first waits for what the ledgers have seen. */
+const searches: ReadonlySet<string | undefined> = new Set(["/v1/entries", "/v1/search"]);
+
+export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "behind" | "checkBehind">): void {
+  app.addHook("onRequest", ({ method, url, headers, routeOptions }, reply, done) => {
+    if (method !== "GET" && method !== "HEAD") return done();
+    // Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
+    // that they received and say that others were not checked. So failing it is the only way to make them warn.
+    const isOlderVerifier = url === "/v1/issuers" && method === "GET" && headers.authorization === undefined;
+    function answer(behind: string | undefined): void {
+      if (behind !== undefined) sayBehind(reply, behind);
+      const message = `${behind} It cannot tell what is current. For its list of issuers add ?behind=accepted.`;
+      done(behind !== undefined && isOlderVerifier ? new AttestryError("UNAVAILABLE_LOG", message) : undefined);
+    }
+    if (isOlderVerifier || searches.has(routeOptions.url)) notary.checkBehind().then(answer, done);
+    else answer(notary.behind);
+  });
+}
+
+/** A header can hold only printable ASCII. */
+export function sayBehind(reply: FastifyReply, reason: string): void {
+  reply.header("x-attestry-behind", reason.replace(/[^ -~]+/g, " ").slice(0, 500));
+}
