@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -27,9 +27,13 @@ import {
   createVaultClient,
 } from "@attestry/core/client";
 import { type Change, changeHash, encodeStep, orderHash } from "@attestry/core/register";
-import { openSqliteAnchorStore } from "@attestry/ledger";
+import { type AnchorRecord, openSqliteAnchorStore } from "@attestry/ledger";
 import { issue, pem } from "../../../core/test-kit/certificates.ts";
+import { actionSubject } from "../../src/access/action-event.ts";
+import { openNotaryIssuer } from "../../src/access/notary-issuer.ts";
+import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../../src/access/notary-mark.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
+import { dataFolder } from "../../src/folder/data-folder.ts";
 import { createNotary } from "../../src/notary/create-notary.ts";
 import { startWitness } from "../../src/witness/server.ts";
 import { createBrowser } from "../access/browser.ts";
@@ -106,14 +110,25 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   const access = await fillAccess(server);
   const { files, root } = await fillLog(server, time);
   await checkStatusProof(server, files[0], witnessKeys);
-  await server.close();
-  const store = openSqliteAnchorStore(data);
-  for (const anchor of anchors) await store.put(anchor);
-  await store.close();
+  await stopWithAnchors(server, anchors, time);
   rmSync(join(data, "reserve"), { force: true }); // not worth copying
   const earlier = new Map([...versions].map(([name, rows]) => [name, [...rows.values()]]));
   const trust = { ...trustIn(notary), issuerRoots: [root] };
   return { data, database, options, witnessKeys, trust, earlier, registers, vault, access, files };
+}
+
+/** Stores the anchors and their number, as a notary with a ledger does. */
+async function stopWithAnchors(server: TestServer, anchors: readonly AnchorRecord[], time: number): Promise<void> {
+  const folder = dataFolder(server.data);
+  const issuer = await openNotaryIssuer({ notary: server.notary, path: folder.custodyKey, now: () => time });
+  await server.close();
+  const store = openSqliteAnchorStore(server.data);
+  for (const anchor of anchors) await store.put(anchor);
+  await store.close();
+  const mark = (await readNotaryMark(folder.mark, [issuer.publicKey])) ?? assert.fail();
+  const bytes = encodeMark({ ...mark, anchors: new Map(anchors.map(({ ledger }) => [ledger, anchors.length])) });
+  const statement = await issuer.sign(bytes, { contentType: markContentType, subject: actionSubject });
+  writeFileSync(folder.mark, encodeMarkFile(bytes, statement));
 }
 
 const textOf = (value: Value): string => (Buffer.isBuffer(value) ? value.toString("latin1") : String(value));
