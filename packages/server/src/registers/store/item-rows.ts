@@ -66,15 +66,15 @@ export async function writeProposals(on: RegisterSql, register: string, proposal
   await putRows(on, "proposals", ["register", "id"], rows);
 }
 
-/** Stores the record's current extracts, and marks all its others as outdated. */
+/** Stores the record's current extracts, and deletes its others: the log has that they are outdated. */
 export async function writeOpenExtracts(
   on: RegisterSql,
   register: string,
   record: string,
   open: readonly Extract[],
 ): Promise<void> {
-  const own = on.db.updateTable("extracts").where("register", "=", register).where("record", "=", record);
-  await own.where("is_outdated", "=", 0).set({ is_outdated: 1 }).execute();
+  const own = on.db.deleteFrom("extracts").where("register", "=", register).where("record", "=", record);
+  await own.where("is_outdated", "=", 0).execute();
   const rows = open.map(({ entry, leafHash, version }) => ({
     entry,
     leaf_hash: leafHash,

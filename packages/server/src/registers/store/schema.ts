@@ -47,6 +47,7 @@ export interface RegisterTables {
     register: string;
     record: string;
     version: number;
+    /** 1 only in rows of earlier versions, which nothing reads. */
     is_outdated: number;
   };
   erasures: { entry: number; register: string; record: string; body: Uint8Array };
