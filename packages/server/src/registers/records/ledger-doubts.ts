@@ -2,7 +2,7 @@
 import { isAttestryError, type Statement } from "@attestry/core";
 import { credentialContentType } from "@attestry/core/credential";
 import type { RecordName } from "@attestry/core/map";
-import { recordSubject } from "@attestry/core/register";
+import { ledgerName } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { compareWithLedger, hasLedgerMismatch, isConfirmed } from "./ledger-check.ts";
 
@@ -19,7 +19,7 @@ export async function doubtOfRecord(context: ReadContext, name: RecordName): Pro
   try {
     const [ledger, record] = [context.ledgers.of(register), await context.reader.readRecord(register, number)];
     if (ledger === undefined) return unreachable;
-    if (record === undefined) return (await ledger.read(recordSubject(register, number), 1)) && differs;
+    if (record === undefined) return (await ledger.read(ledgerName({ register, number }), 1)) && differs;
     const { state } = (await compareWithLedger(context, record)) ?? {};
     return isConfirmed(state) ? undefined : state === "unreachable" ? unreachable : differs;
   } catch (error) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { encodeHex, parseProofFile, sha256, verify } from "@attestry/core";
+import { encodeHex, parseProofFile, sha256, verify, verifyRecordStatus } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type RegisterClient } from "@attestry/core/client";
 import { credentialContentType } from "@attestry/core/credential";
 import { recordSubject } from "@attestry/core/register";
@@ -58,6 +58,13 @@ test("a successor never calls the former owner current", { timeout: 900_000 }, a
   await approve(pending, officer);
   await awaitVersion(registrar, 3);
   assert.equal((await moveTitle(registrar, "transfer", buyer.party, last, buyer, officer)).state, "registered");
+  const absent = { register: "land", record: "9999" };
+  const question = {
+    ...absent,
+    proof: await server.notary.recordStatusProof(absent, 10),
+    trust: trustIn(server.notary),
+  };
+  assert.equal((await verifyRecordStatus(question)).verdict, "verified");
   await server.close();
 
   await t.test(
