@@ -139,9 +139,14 @@ export async function diverge(
       },
       judge,
     );
+  const linkTo = (record: string): Change => ({ verb: "link", kind: "appeal", record });
   expect("registered", await make(order, "existence"));
-  expect("registered", await make("C-1", "no"));
-  expect("registered", await make("C-2", "content", { verb: "link", kind: "appeal", record: order }));
+  expect("registered", await make("C-1", "no", ...[order, `births/${born}`, "C-2", "land/1"].map(linkTo)));
+  expect("registered", await make("C-2", "content", linkTo(order)));
+  const linksOf = async (reader: typeof admin): Promise<unknown> =>
+    (await reader.record("court-orders", "C-1")).links?.map(({ record }) => record);
+  assert.deepEqual(await linksOf(anybody), ["C-2", "land/1"]);
+  assert.deepEqual(await linksOf(admin), [order, `births/${born}`, "C-2", "land/1"]);
   const sealing = expect("waiting", await apply({ about: ["court-orders", "C-1", "seal"] }, judge));
   await admin.refuse("court-orders", sealing.application, reason);
   for (const [register, record] of [

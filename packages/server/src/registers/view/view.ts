@@ -12,6 +12,7 @@ import type {
   ExtractStatus,
   FoundRecord,
   MappedRecord,
+  RecordLink,
   RegisterNews,
   RegisterRecord,
   RegisterSummary,
@@ -22,6 +23,7 @@ import type { Outcome } from "../applications/advance.ts";
 import { createDescriber, describeOutcome } from "../applications/describe.ts";
 import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
 import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { mayKnowLinked } from "../audience/links.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { noOrder, readOrder } from "../orders/orders.ts";
 import { describeRecord, openOutline, showState } from "../records/describe.ts";
@@ -124,6 +126,13 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number).catch(skipMismatch(true)));
   }
 
+  /** Those who keep the register see all of its links. */
+  async function showLinks(links: readonly RecordLink[]): Promise<readonly RecordLink[]> {
+    if (isGranted(own, "record")) return links;
+    const mayKnow = await Promise.all(links.map(({ record }) => mayKnowLinked(context, viewer, register, record)));
+    return links.filter((_, at) => mayKnow[at]);
+  }
+
   return {
     rules,
     viewer,
@@ -153,7 +162,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     async record(record) {
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
-      const [described, waiting = []] = await Promise.all([
+      const [{ links: all = [], ...described }, waiting = []] = await Promise.all([
         describeRecord(context, record, granted),
         hidingDamage("application", reader.listWaiting(register, [record.number])),
       ]);
@@ -161,8 +170,10 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const entries = described.entries.map(async ({ order, ...entry }) =>
         order !== undefined && (await mayKnowOrder(order, [record])) ? { ...entry, order } : entry,
       );
+      const links = await showLinks(all);
       return shown({
         ...described,
+        ...(links.length > 0 && { links }),
         entries: await Promise.all(entries),
         applications: applications.filter((one) => one !== undefined),
       });

@@ -1,0 +1,29 @@
+/** A link names another record, and so would reveal one that the viewer may not know of. */
+import { isGranted, isPublicRegister } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+import { publicGrants } from "./confidential.ts";
+import { ownGrants } from "./grants.ts";
+import type { Viewer } from "./viewer.ts";
+
+/**
+ * In a register that is not public, a link to a record that does not exist is treated like one to a hidden record.
+ * @param from the register of the record that has the link
+ * @param link a number in that register, or `REGISTER/NUMBER`
+ */
+export async function mayKnowLinked(
+  context: ReadContext,
+  viewer: Viewer,
+  from: string,
+  link: string,
+): Promise<boolean> {
+  const other = context.rules.registers.find((name) => link.startsWith(`${name}/`));
+  const { rules } = context.rules.current(other ?? from);
+  if (isPublicRegister(rules)) return true;
+  const isVisible = async (): Promise<boolean> => {
+    const record = await context.reader.readRecord(rules.register, link.slice(other ? other.length + 1 : 0));
+    if (record === undefined) return false;
+    return isGranted([...(await publicGrants(context, record)), ...ownGrants(rules, viewer, [record])], "record");
+  };
+  return isVisible().catch(skipMismatch(false));
+}
