@@ -6,6 +6,7 @@
 import { AttestryError, decodeBase64Url, sha256 } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import {
+  type Approval,
   checkApprovals,
   commitStep,
   encodeStep,
@@ -13,6 +14,8 @@ import {
   hashesIn,
   isPublicRegister,
   parseStep,
+  partyOf,
+  type Rules,
   readApproval,
   recordsOf,
   type Step,
@@ -21,6 +24,7 @@ import {
 import { isoTime } from "../../system/iso-time.ts";
 import { readRights } from "../audience/damage.ts";
 import { mayExamine } from "../audience/grants.ts";
+import { standInHash } from "../audience/stand-in.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import { findFault, newNumbersOf, newParcelsOf } from "../fields/form.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
@@ -140,7 +144,7 @@ export async function approve(
   const { step, bytes } = found;
   const { rules } = context.rules.current(register);
   const approval = readApproval(given);
-  await checkApprovals(hashOf(found), [approval], rules.page);
+  await checkApproval(found, approval, rules);
   if (step.ledger !== undefined && context.ledgers.of(register)?.canCheck(rules, sha256(bytes), approval) === false)
     throw new AttestryError(
       "POLICY_LEDGER",
@@ -159,6 +163,15 @@ export async function approve(
   }
   if (isDecided(outcome.application)) await reconsiderWaiting(context, step);
   return outcome;
+}
+
+/** A program that shows no pass gets the stand-in of a stranger's step, and signs that. Its user is told what to do. */
+async function checkApproval(application: Application, approval: Approval, { page }: Rules): Promise<void> {
+  await checkApprovals(hashOf(application), [approval], page).catch(async (error: unknown) => {
+    await checkApprovals(standInHash(application.step), [approval], page).catch(() => Promise.reject(error));
+    const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that from version 0.2.0 on.`;
+    throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
+  });
 }
 
 /** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */

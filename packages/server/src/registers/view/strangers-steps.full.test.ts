@@ -38,7 +38,7 @@ test("applications that no official or holder has signed", async (t) => {
     }
     for (const client of [registrar, ...[owner, thief, officer].map((who) => clientOf(server, who))])
       assert.equal((await client.application("land", number)).step, theft.step);
-    await assert.rejects(approve(shown, owner), { code: "VERIFY_SIGNATURE" });
+    await assert.rejects(approve(shown, owner), { code: "VERIFY_SIGNATURE", message: /stand-in.*pass/ });
 
     await anybody.object("land", number, await answer(person(), "objection", hashOf(shown), "Stop"));
     const withdrawal = await answer(objector, "withdrawal", hashOf(shown), "Go on");
