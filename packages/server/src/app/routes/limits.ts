@@ -24,12 +24,12 @@ const application = `${register}/applications/:application`;
 const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET ${path}`);
 const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
 
-type Group = "read" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
+type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
 type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow";
 
 export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
-    what: "reading, such as records, maps and status proofs; every other request counts here too, except statements, health checks and the portal's files",
+    what: "reading, such as records and status proofs; every other request counts here too, except statements, health checks and the portal's files",
     routes: [
       ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session", "/tsa/certificates"),
       ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
@@ -37,13 +37,22 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get("/entries/:index", "/.well-known/scitt-keys", "/.well-known/scitt-keys/:kid"),
       ...get("/log/checkpoint", "/log/tile/*", "/log/tile/:level/:index"),
       ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
-      ...get(`${register}/search`, `${register}/records/:number`, `${register}/orders/:number`),
-      ...get(`${register}/applications`, application, `${register}/news`),
+      ...get(`${register}/records/:number`, `${register}/orders/:number`, application),
       ...get(`${register}/records/:number/extracts/:version`),
-      ...get(`${register}/feed.atom`, `${register}/records/:number/feed.atom`, `${register}/records/:number/map`),
     ],
     body: 0,
     requests: rate(100, 1000),
+  },
+  // Each checks up to thousands of rows against the log.
+  lookUp: {
+    what: "searches, maps, feeds and lists of applications in registers",
+    routes: [
+      ...get(`${register}/search`, `${register}/records/:number/map`, `${register}/applications`),
+      ...get(`${register}/news`, `${register}/feed.atom`, `${register}/records/:number/feed.atom`),
+    ],
+    body: 0,
+    requests: rate(10, 200),
+    applies: "strangers",
   },
   // One search is up to a hundred look-ups.
   search: {
