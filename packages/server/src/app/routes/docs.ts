@@ -14,7 +14,7 @@ export async function docsRoutes(app: FastifyInstance): Promise<void> {
     return JSON.stringify(app.swagger());
   });
   app.get("/docs", { schema: hide }, async (_request, reply) => {
-    page ??= docsPage(app.swagger() as Document);
+    page ??= docsPage(app.swagger() as Document, app.hasRoute({ method: "GET", url: "/manual/*" }));
     return sendPage(reply, page);
   });
 }
@@ -84,7 +84,7 @@ interface Document {
   readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
 }
 
-function docsPage(document: Document): string {
+function docsPage(document: Document, hasManual: boolean): string {
   const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), operation })),
   );
@@ -95,7 +95,9 @@ function docsPage(document: Document): string {
   });
   const intro = `<h1>Attestry notary: HTTP interface</h1>
 <p>The same as <a href="/openapi.json">OpenAPI 3.1</a>. Errors are RFC 9457 problem documents with a stable <code>code</code>; under
-<code>/entries</code> and <code>/.well-known</code> they are RFC 9290 in CBOR. Repeating a registration is safe.</p>`;
+<code>/entries</code> and <code>/.well-known</code> they are RFC 9290 in CBOR. Repeating a registration is safe.</p>
+<p>Try <a href="/v1/status"><code>GET /v1/status</code></a> or <a href="/v1/registers"><code>GET /v1/registers</code></a>.
+${hasManual ? `<a href="/manual/http">The manual</a>` : "The manual's page <code>http.md</code>"} has examples with curl, and shows how to generate a client.</p>`;
   return layout("Attestry notary: HTTP interface", intro + sections.join("\n"));
 }
 
