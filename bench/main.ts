@@ -15,6 +15,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   hashing: async () => (await import("./hashing.ts")).benchHashing,
   verify: async () => (await import("./verify.ts")).benchVerify,
   "verify-many": async () => (await import("./verify-many.ts")).benchVerifyMany,
+  seal: async () => (await import("./seal.ts")).benchSeal,
   anchoring: async () => (await import("./anchoring.ts")).benchAnchoring,
   fabric: async () => (await import("./ledgers.ts")).benchFabric,
   corda: async () => (await import("./ledgers.ts")).benchCorda,

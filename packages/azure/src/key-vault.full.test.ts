@@ -1,11 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inspect } from "node:util";
+import { noOpenssl } from "../../core/test-kit/openssl.ts";
+import { testPdf } from "../../core/test-kit/pdf.ts";
+import { temporaryFolder } from "../../files/test-kit/folder.ts";
+import { addToPdf, createPdfSigner } from "../../server/src/pades/index.ts";
 import { newDataKey } from "../../server/src/vault/format/stream.ts";
+import { startCertificateAuthority } from "../../server/test-kit/certificate-authority.ts";
+import { checkedSigner, testStamper } from "../../server/test-kit/pdf-signatures.ts";
 import { testKeyWrapper } from "../../server/test-kit/vault/key-wrapper.contract.ts";
 import { missing } from "../test-kit/emulators.ts";
 import { createFakeVault, type FakeVault, fakeCredential } from "../test-kit/key-vault.ts";
 import { type KeyVaultOptions, openKeyVault } from "./key-vault.ts";
+import { openKeyVaultSigner } from "./key-vault-signer.ts";
 
 let vaults = 0;
 
@@ -62,4 +69,23 @@ test("Azure Key Vault: the data key itself is never sent", async (t) => {
   assert.ok(fake.requests.some(({ url }) => url.includes("/wrapkey")));
   assert.ok(fake.requests.every(({ url }) => url.startsWith(options.vault)));
   await assert.rejects(openKeyVault({ ...options, key: "another" }), { code: "UNAVAILABLE_KEYS" });
+});
+
+test("Azure Key Vault: a key signs a PDF, and stays the same version after a rotation", async (t) => {
+  if (missing !== undefined || noOpenssl) return t.skip(missing ?? String(noOpenssl));
+  const { fake, options } = createFixture();
+  fake.set({ operations: ["sign"] });
+  const key = await openKeyVaultSigner({ ...options, address: `${options.vault}/keys/records` });
+  fake.rotate();
+  const folder = temporaryFolder(t);
+  const ca = await startCertificateAuthority(t, folder);
+  const jwk = { kty: "RSA", n: Buffer.from(key.publicKey.bytes).toString("base64url"), e: "AQAB" };
+  const rsa = { name: "RSASSA-PKCS1-v1_5", hash: "SHA-256" };
+  const keys = { ...ca.issuing.keys, publicKey: await crypto.subtle.importKey("jwk", jwk, rsa, true, ["verify"]) };
+  const { certificates } = await ca.certify("Deeds", { keys });
+  const signer = createPdfSigner({ key, certificates }, testStamper(folder));
+  assert.equal(checkedSigner((await addToPdf(testPdf("Deed"), { signer })).pdf, ca.rootFile, folder), "Deeds");
+  fake.fail(403);
+  await assert.rejects(addToPdf(testPdf("Deed"), { signer }), { code: "UNAVAILABLE_KEYS" });
+  await assert.rejects(openKeyVaultSigner({ ...options, address: options.vault }), { code: "USAGE" });
 });

@@ -1,5 +1,5 @@
 /**
- * A small stand-in for the REST API of Azure Key Vault (api-version 7.x: Get Key, wrapKey, unwrapKey, and the challenge
+ * A small stand-in for the REST API of Azure Key Vault (api-version 7.x: Get Key, wrapKey, unwrapKey, sign, and the challenge
  * for a token), as a transport of Microsoft's library or behind a server. It tests our use of the library, not the real
  * service.
  */
@@ -8,6 +8,7 @@ import {
   generateKeyPairSync,
   type KeyObject,
   privateDecrypt,
+  privateEncrypt,
   publicEncrypt,
   randomBytes,
 } from "node:crypto";
@@ -82,6 +83,13 @@ export function createFakeVault(name: string, resource: string): FakeVault {
     // Outside its dates a key still decrypts, unwraps and verifies ("Date-time controlled operations" in Microsoft's page About keys).
     if (operation === "wrapkey" && exp !== undefined && exp * 1000 <= Date.now()) return forbidden("KeyExpired");
     const { alg, value } = JSON.parse(body);
+    if (operation === "sign") {
+      // The service signs a digest; RS256 puts it into a DigestInfo (RFC 8017 §9.2).
+      const digest = Buffer.from(value, "base64url");
+      if (alg !== "RS256" || digest.length !== 32) return [400, { error: { code: "BadParameter" } }];
+      const info = Buffer.concat([Buffer.from("3031300d060960864801650304020105000420", "hex"), digest]);
+      return [200, { kid, value: privateEncrypt(key, info).toString("base64url") }];
+    }
     const options = { key, padding: constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha256" };
     if (alg !== "RSA-OAEP-256") return [400, { error: { code: "BadParameter" } }];
     try {

@@ -88,7 +88,14 @@ export {
   parseCustodyEvent,
 } from "./custody/event.ts";
 export { isContainerName, maxContainerLength } from "./document/container-name.ts";
-export { checkSealable, maxSealedPdfLength, openSealedPdf, type SealRefusal, sealPdf } from "./document/seal.ts";
+export {
+  checkSealable,
+  encodeSeal,
+  maxSealedPdfLength,
+  openSealedPdf,
+  type SealRefusal,
+  sealPdf,
+} from "./document/seal.ts";
 export { beginsLikePdf } from "./document/search.ts";
 export * from "./errors.ts";
 export {

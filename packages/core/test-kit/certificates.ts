@@ -108,6 +108,40 @@ export function generateKeys(kind: KeyKind): Promise<CryptoKeyPair> {
   return webcrypto.subtle.generateKey(keyKinds[kind], true, ["sign", "verify"]) as Promise<CryptoKeyPair>;
 }
 
+/** A revocation list, DER, that is valid for a day. @param from seconds since the epoch */
+export async function revocationList(
+  by: Issued,
+  serialNumbers: readonly string[],
+  from: number,
+  extensions: readonly x509.Extension[] = [],
+): Promise<Uint8Array> {
+  const thisUpdate = new Date(from * 1000);
+  const list = await x509.X509CrlGenerator.create({
+    issuer: by.subject,
+    signingKey: by.keys.privateKey,
+    signingAlgorithm: keyKinds[by.kind],
+    thisUpdate,
+    nextUpdate: new Date((from + 86_400) * 1000),
+    entries: serialNumbers.map((serialNumber) => ({ serialNumber, revocationDate: thisUpdate, reason: 1 })),
+    extensions: [await x509.AuthorityKeyIdentifierExtension.create(by.keys.publicKey), ...extensions],
+  });
+  return new Uint8Array(list.rawData);
+}
+
+/** The extensions that tell where a certificate's issuer, revocation list and OCSP responder are. */
+export function issuerAddresses({
+  issuer,
+  list,
+  ocsp,
+}: {
+  issuer: string;
+  list?: string;
+  ocsp?: string;
+}): x509.Extension[] {
+  const access = new x509.AuthorityInfoAccessExtension({ caIssuers: [issuer], ocsp: ocsp === undefined ? [] : [ocsp] });
+  return list === undefined ? [access] : [access, new x509.CRLDistributionPointsExtension([list])];
+}
+
 /** An extension of any kind. */
 export function extension(id: string, critical: boolean, value: Uint8Array): x509.Extension {
   return new x509.Extension(id, critical, Uint8Array.from(value));

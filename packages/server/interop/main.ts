@@ -3,7 +3,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkCertificates } from "./certificates.ts";
 import { checkLog, checkSignatures, checkStatements, checkTimeStamp } from "./checks.ts";
 import { checkClients } from "./clients.ts";
 import { checkCredentials } from "./credentials.ts";
@@ -44,8 +43,7 @@ try {
   await checkTlogProof(report, go, scene);
   await checkStatements(report, python, scene);
   await checkSignatures(report, openssl, scene);
-  await checkCertificates(report, java, scene);
-  await checkSealedPdfs(report, { python, java }, scene);
+  await checkSealedPdfs(report, { python, java }, work);
   await checkVault(report, python, work);
   await checkEvidence(report, python, work);
   await checkCredentials(report, python, work);

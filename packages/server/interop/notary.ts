@@ -19,9 +19,20 @@ export interface WitnessHello {
   readonly verifierKeys: readonly string[];
 }
 
-export async function startNotary(data: string, witness?: WitnessHello): Promise<Notary> {
+export async function startNotary(data: string, witness?: WitnessHello, more: readonly string[] = []): Promise<Notary> {
   const witnesses = (witness?.verifierKeys ?? []).flatMap((key) => ["--witness", `${key}=${witness?.url}`]);
-  const started = await start([attestry, "up", "--data", data, "--port", "0", "--no-ledger", "--json", ...witnesses]);
+  const started = await start([
+    attestry,
+    "up",
+    "--data",
+    data,
+    "--port",
+    "0",
+    "--no-ledger",
+    "--json",
+    ...witnesses,
+    ...more,
+  ]);
   const { url, verifierKeys } = started.hello as Notary;
   return { url, verifierKeys, stop: () => started.stop("SIGTERM") };
 }

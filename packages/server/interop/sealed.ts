@@ -1,76 +1,144 @@
-/** Seals PDFs of several producers, and has others' readers and validators look at the results. */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { attestry } from "./notary.ts";
+/** Has others' validators and readers look at sealed PDFs. Each validator is started once, for all files. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { filesIn, portal, type SealedPdfs, sealPdfs, subject } from "./pdfs.ts";
 import { printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
-import type { Scene } from "./scene.ts";
-import { type CommandOf, pinned, pinnedByMaven, type Toolset } from "./tools.ts";
+import { type CommandOf, installed, pinned, pinnedByMaven, type Toolset } from "./tools.ts";
 
-/** Each writes NAME.pdf, if it is installed. */
-const producers: Readonly<Record<string, string>> = {
-  chromium: "chromium --headless --no-sandbox --user-data-dir=../chromium --print-to-pdf=chromium.pdf ../deed.html",
-  libreoffice: "soffice -env:UserInstallation=file://WORK/libreoffice --convert-to pdf ../libreoffice.txt",
-  cairo: "pdftocairo -pdf scan.pdf cairo.pdf",
-  linearized: "qpdf --linearize --object-streams=generate scan.pdf linearized.pdf",
-  encrypted: "qpdf --encrypt  owner 256 -- scan.pdf encrypted.pdf",
-};
+type Look = (pdfs: SealedPdfs, commandOf: CommandOf) => Promise<string>;
+
+/** The originals that a judge has signed. */
+const byJudge = /^signed/;
 
 export async function checkSealedPdfs(
   report: Report,
   { python, java }: Record<"python" | "java", Toolset>,
-  { notary, work, issuers }: Pick<Scene, "notary" | "work"> & { issuers: Pick<Scene["issuers"], "ES256"> },
+  work: string,
 ): Promise<void> {
-  const [originals, sealed] = [join(work, "originals"), join(work, "sealed")];
-  const options = ["--key", issuers.ES256.privateKey, "--server", notary.url, "--data", join(work, "data")];
-  const signed = ["signed.pdf", "signed-streams.pdf"].map((name) => join(sealed, name));
-  const pyHanko = pinned("pyHanko");
-
-  await report.check(pyHanko, "signatures survive a seal; a certified PDF is refused", python, async (commandOf) => {
-    await produce(commandOf, work, originals);
-    const { stderr } = await run([attestry, "seal", originals, "--out", sealed, ...options]);
-    if (!/^attestry: \S+certified\.pdf was not sealed\. Its signer has certified it[^\n]+\n$/.test(stderr))
-      throw new Error(stderr);
-    printed(await run([attestry, "verify", sealed, "--offline", "--data", join(work, "data")]));
-    return printed(await run([...commandOf("signed_pdfs.py"), "check", join(work, "judge.pem"), ...signed]));
-  });
-  const needs = (tools: Toolset): Toolset => (existsSync(sealed) ? tools : { missing: "no PDFs were sealed" });
-  const dss = `EU DSS ${pinnedByMaven("dss-pades-pdfbox")}`;
-  await report.check(dss, "signatures survive a seal", needs(java), async (commandOf) =>
-    printed(await run([...commandOf("ValidateSignatures"), join(work, "judge.pem"), ...signed])),
+  let pdfs: SealedPdfs | undefined;
+  await report.check(
+    "several producers",
+    "their PDFs are sealed and verify; a certified one is refused",
+    python,
+    async (commandOf) => {
+      pdfs = await sealPdfs(commandOf, join(work, "pdfs"));
+      return namesOf(filesIn(pdfs.sealed));
+    },
   );
-  await report.check("pdfsig", "signatures survive a seal", needs(await installed("pdfsig")), async () => {
-    for (const file of signed) {
-      const said = printed(await run(["pdfsig", "-nocert", file]));
-      if (!said.includes("Signature is Valid.")) throw new Error(said);
-    }
-    return `${signed.length} files`;
+  const check = (tool: string, what: string, tools: Toolset, look: Look): Promise<void> =>
+    report.check(tool, what, pdfs ? tools : { missing: "no PDFs were sealed" }, (commandOf) =>
+      look(pdfs as SealedPdfs, commandOf),
+    );
+  await check(pinned("pyHanko"), "our signatures are valid offline, and earlier ones stay so", python, askPyHanko);
+  await check(
+    `EU DSS ${pinnedByMaven("dss-pades-pdfbox")}`,
+    "ours are PAdES B-LTA, and earlier ones stay valid",
+    java,
+    askDss,
+  );
+  await check(`veraPDF ${pinnedByMaven("validation-model")}`, "PDF/A and PDF/UA are kept", java, askVeraPdf);
+  await check("pdfsig", "all signatures are valid", await installed("pdfsig"), askPdfsig);
+  await check("qpdf", "sealed PDFs are well formed", await installed("qpdf"), async ({ sealed, signed }) => {
+    const files = [...filesIn(sealed), ...filesIn(signed)];
+    for (const file of files) printed(await run(["qpdf", "--check", file]));
+    return `${files.length} files`;
   });
-  await report.check("qpdf", "sealed PDFs are well formed", needs(await installed("qpdf")), async () => {
-    for (const name of readdirSync(sealed)) printed(await run(["qpdf", "--check", join(sealed, name)]));
-    return readdirSync(sealed).join(", ");
-  });
-  await report.check("pdftoppm", "a seal changes no pixel", needs(await installed("pdftoppm")), async () => {
-    const pixels = async (file: string): Promise<string> => printed(await run(["pdftoppm", "-r", "40", "-gray", file]));
-    for (const name of readdirSync(sealed))
-      if ((await pixels(join(sealed, name))) !== (await pixels(join(originals, name)))) throw new Error(name);
-    return readdirSync(sealed).join(", ");
-  });
+  await check("pdftoppm", "a seal changes no pixel of a page", await installed("pdftoppm"), comparePixels);
+  await check("zbarimg", "reads the printed address at 150 dpi", await installed("zbarimg"), scanAddresses);
 }
 
-async function produce(commandOf: CommandOf, work: string, cwd: string): Promise<void> {
-  mkdirSync(cwd);
-  writeFileSync(join(work, "deed.html"), "<h1>Warranty Deed</h1><p>For the sum of $250,000.</p>");
-  writeFileSync(join(work, "libreoffice.txt"), "Warranty Deed\nFor the sum of $250,000.\n");
-  printed(await run([...commandOf("signed_pdfs.py"), "make", join(work, "judge.pem")], { cwd }));
-  for (const [name, line] of Object.entries(producers)) {
-    const argv = line.split(" ").map((word) => word.replace("WORK", work));
-    if ("missing" in (await installed(argv[0] ?? ""))) console.error(`interop: no ${name}.pdf: ${argv[0]} is missing`);
-    else printed(await run(argv, { cwd }));
+function namesOf(files: readonly string[]): string {
+  return files.map((file) => basename(file)).join(", ");
+}
+
+/** The verdicts that a validator should print for each file, with `ours` and `judges` as its words for a valid one. */
+function expectedOf({ sealed, signed }: SealedPdfs, words: { ours: string; judges: string }): [string, string][] {
+  const earlier = (file: string): string => (byJudge.test(basename(file)) ? `${words.judges} ` : "");
+  return [
+    ...filesIn(sealed, byJudge).map((file): [string, string] => [file, words.judges]),
+    ...filesIn(signed).map((file): [string, string] => [file, earlier(file) + words.ours]),
+  ];
+}
+
+/** Runs a validator that prints `FILE: VERDICT` for each file. @param expected each verdict, or its start and "…" */
+async function ask(command: readonly string[], expected: readonly (readonly [string, string])[]): Promise<void> {
+  const lines = printed(await run([...command, ...expected.map(([file]) => file)])).split("\n");
+  const wrong = expected.flatMap(([file, verdict]) => {
+    const line = lines.find((one) => one.startsWith(`${file}: `)) ?? `${file}: no verdict`;
+    const said = line.slice(file.length + 2);
+    return (verdict.endsWith("…") ? said.startsWith(verdict.slice(0, -1)) : said === verdict)
+      ? []
+      : [`${line} (expected: ${verdict})`];
+  });
+  if (wrong.length > 0) throw new Error(wrong.join("\n"));
+}
+
+const askPyHanko: Look = async (pdfs, commandOf) => {
+  const expected = expectedOf(pdfs, { ours: "valid stamped", judges: "valid" });
+  await ask([...commandOf("signed_pdfs.py"), "check", pdfs.roots.join(",")], [...expected, [pdfs.changed, "INVALID…"]]);
+  return `${expected.length} files; one with a changed byte is refused`;
+};
+
+const askDss: Look = async (pdfs, commandOf) => {
+  const expected = expectedOf(pdfs, { ours: "LTA PASSED PASSED", judges: "valid" });
+  await ask([...commandOf("ValidateSignatures"), pdfs.roots.join(",")], [...expected, [pdfs.changed, "TOTAL_FAILED…"]]);
+  return `${expected.length} files, without a warning; one with a changed byte is refused`;
+};
+
+const askVeraPdf: Look = async ({ originals, sealed, signed }, commandOf) => {
+  const untagged = join(originals, "../untagged.pdf");
+  writeFileSync(
+    untagged,
+    readFileSync(join(sealed, "names.pdf"), "latin1").replace("/Marked true", "/Marked null"),
+    "latin1",
+  );
+  const tagged = [sealed, signed].flatMap((folder) => filesIn(folder, /^(names|own-extract|own-certificate)/));
+  const older = [sealed, signed].flatMap((folder) => filesIn(folder, /^libreoffice/));
+  await ask(commandOf("ValidatePdf"), [
+    ...tagged.map((file) => [file, "2a ua1"] as const),
+    ...older.map((file) => [file, "1b"] as const),
+    [untagged, "2a fails 6.7.2.2 ua1 fails 6.2"],
+  ]);
+  return `${namesOf([...tagged, ...older])}; a copy that is not marked as tagged is refused`;
+};
+
+const askPdfsig: Look = async (pdfs) => {
+  const expected = expectedOf(pdfs, { ours: "valid", judges: "valid" });
+  for (const [file, verdict] of [...expected, [pdfs.changed, "Digest Mismatch."] as const]) {
+    // Poppler 22 cannot check the time stamp of a document, so only signatures are compared.
+    const { stdout } = await run(["pdfsig", "-nocert", file]);
+    const found = [...stdout.matchAll(/ETSI\.CAdES\.detached[^#]*?Signature Validation: (.*)/g)];
+    if (found.map(([, said]) => (said === "Signature is Valid." ? "valid" : said)).join(" ") !== verdict)
+      throw new Error(`${file}: ${stdout}`);
   }
-}
+  return `${expected.length} files; one with a changed byte is refused`;
+};
 
-async function installed(program: string): Promise<Toolset> {
-  const { code } = await run(["sh", "-c", 'command -v "$0"', program]);
-  return code === 0 ? { commandOf: () => [program] } : { missing: `${program} is not installed` };
-}
+/** Pages with a printed address are higher, so the same area from the top is compared. */
+const comparePixels: Look = async ({ originals, sealed, signed }) => {
+  const area = ["-r", "36", "-gray", "-l", "1", "-W", "300", "-H", "300"];
+  const pixels = async (file: string): Promise<Buffer> => {
+    printed(await run(["pdftoppm", ...area, "-singlefile", file, join(originals, "../page")]));
+    return readFileSync(join(originals, "../page.pgm"));
+  };
+  for (const file of filesIn(sealed)) {
+    const [original, withAddress] = [await pixels(join(originals, basename(file))), join(signed, basename(file))];
+    for (const copy of [file, ...(existsSync(withAddress) ? [withAddress] : [])])
+      if (!original.equals(await pixels(copy))) throw new Error(copy);
+  }
+  return namesOf(filesIn(sealed));
+};
+
+const scanAddresses: Look = async ({ originals, signed }) => {
+  const page = join(originals, "../page");
+  const files = filesIn(signed, /^(?!signed|own-)/);
+  for (const file of files) {
+    printed(await run(["pdftoppm", "-r", "150", "-gray", "-singlefile", file, page]));
+    const found = printed(
+      await run(["zbarimg", "--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", `${page}.pgm`]),
+    );
+    if (!found.split("\n").includes(`${portal}/search?subject=${subject}`)) throw new Error(`${file}: ${found}`);
+  }
+  return namesOf(files);
+};

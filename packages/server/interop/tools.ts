@@ -77,6 +77,12 @@ export async function opensslTool(): Promise<Toolset> {
   return { commandOf: (tool) => ["openssl", tool] };
 }
 
+/** A program of the system. */
+export async function installed(program: string): Promise<Toolset> {
+  const { code } = await run(["sh", "-c", 'command -v "$0"', program]);
+  return code === 0 ? { commandOf: () => [program] } : { missing: `${program} is not installed` };
+}
+
 type Step = readonly [what: string, argv: readonly string[]];
 
 async function firstProblem(steps: readonly Step[], options: RunOptions): Promise<string | undefined> {

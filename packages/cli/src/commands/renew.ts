@@ -1,4 +1,5 @@
 /** `attestry renew`: covers old proofs under newer algorithms, before the old ones become weak. */
+
 import { AttestryError } from "@attestry/core";
 import { createNotaryClient, createVaultClient, withinRate } from "@attestry/core/client";
 import { asRenewalHash, maxSealers, renewalHashes } from "@attestry/core/renewal";
@@ -11,6 +12,7 @@ import { vaultHasher } from "../renew/vault.ts";
 import { type AdministratorOptions, bearerToken } from "../settings/administrator.ts";
 import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
 import { dataFolder, readPem, serverUrl } from "../settings/settings.ts";
+import { readAuthority } from "../settings/time-stamp-authority.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { createProgress } from "../terminal/progress.ts";
 import { askNewPassphrase, askPassphrase } from "../terminal/prompt.ts";
@@ -89,7 +91,7 @@ async function openSealer({ key, tsa = [], passphraseFile, ...options }: Options
       "The renewal needs a signature or time stamp. Give --key (attestry renew key), --tsa, or both.",
     );
   if (tsa.length > maxSealers) throw new AttestryError("USAGE", `--tsa takes at most ${maxSealers} authorities.`);
-  const authorities = tsa.map((await import("../serve/anchoring.ts")).readAuthority);
+  const authorities = tsa.map((text) => readAuthority(text));
   const { createSealer, openRenewalKey } = await load();
   const open = (path: string) =>
     openWithPassphrase(passphraseFile, async (given) => {

@@ -9,21 +9,28 @@ import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
+import { openAdditions } from "../notarize/additions.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { endsTheRun } from "../notarize/registration.ts";
-import { type Sealed, sealFile } from "../notarize/seal.ts";
+import { type Sealed, sealedName, sealFile } from "../notarize/seal.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import {
+  addPdfCertificateOptions,
+  openPdfCertificate,
+  type PdfCertificateOptions,
+} from "../settings/pdf-certificate.ts";
 import { checkText, dataFolder, serverUrl } from "../settings/settings.ts";
 import { type Output, plain, printError } from "../terminal/output.ts";
 
-interface Options extends IdentityOptions {
+interface Options extends IdentityOptions, PdfCertificateOptions {
   readonly server?: string;
   readonly data?: string;
   readonly out?: string;
   readonly subject?: string;
   readonly exclude?: readonly string[];
   readonly force?: boolean;
+  readonly printAddress?: string;
 }
 
 export function configure(command: Command): void {
@@ -32,21 +39,25 @@ export function configure(command: Command): void {
       "Notarizes each PDF, and writes NAME.sealed.pdf: the original, byte for byte, with its proof inside. " +
         "That one file is all that a verifier needs. The original is not changed, and never leaves this machine.\n\n" +
         "A PDF with a proof file beside it is sealed with that proof, and not registered again. In folders, only " +
-        "files named *.pdf are sealed.",
+        "files named *.pdf are sealed.\n\n" +
+        "With --pdf-certificate the copy also gets a PAdES signature, which PDF readers show. Such a copy, and one " +
+        "with a printed address, is always registered anew.",
     )
     .argument("<path...>", "PDFs, folders, or quoted globs")
     .option("--out <path>", "the sealed file; for several, the folder to write them into under their own names")
     .option("--subject <id>", "number of the record; no personal data (default: the file's hash)", tidyText)
+    .option("--print-address <url>", "print a link into this portal, and its QR code, below the first page")
     .option(...excludeOption)
     .option("--force", "replace existing files")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
-  addIdentityOptions(command).addHelpText(
+  addPdfCertificateOptions(addIdentityOptions(command), "each PDF").addHelpText(
     "after",
     examples(
       ["attestry seal deed.pdf --subject 2026-4711", "writes deed.sealed.pdf"],
       ["attestry seal scans/ --out sealed/", "every PDF in the folder and below it"],
+      ["attestry seal deed.pdf --pdf-certificate agency.pem --pdf-key agency.key", "also signed for PDF readers"],
     ),
   );
   action<Options>(command, (context, options, paths) => seal(context, options, paths as readonly string[]));
@@ -70,9 +81,11 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   let connection: Promise<Connection> | undefined;
   const connect = (): Promise<Connection> => (connection ??= openConnection(options, output));
   const isIssuerNamed = (options.key ?? options.issuer ?? options.chain) !== undefined;
+  const additions = await openAdditions(await openPdfCertificate(options), options);
+  const sealing = { ...options, connect, isIssuerNamed, additions };
   for (const file of files) {
     try {
-      show(file.path, await sealFile(file.path, outOf(file), { ...options, connect, isIssuerNamed }), output);
+      show(file.path, await sealFile(file.path, outOf(file), sealing), output);
     } catch (thrown) {
       await connection; // throws if connecting failed, which would affect every file
       const error = asAttestryError(thrown);
@@ -90,7 +103,7 @@ function outputPaths(out: string | undefined, isOneFile: boolean): (file: FoundF
   if (out !== undefined && isOneFile && !isFolder(out)) return () => out;
   const taken = new Set<string>();
   return ({ path, relative }) => {
-    const target = out === undefined ? `${path.replace(/\.pdf$/i, "")}.sealed.pdf` : join(out, relative);
+    const target = out === undefined ? sealedName(path) : join(out, relative);
     if (taken.has(target))
       throw new AttestryError(
         "CONFLICT_EXISTS",
@@ -110,8 +123,10 @@ async function openConnection(options: Options, output: Output): Promise<Connect
   return { notary, identity, ...(after && { after }) };
 }
 
-function show(file: string, { status, out, digest, index }: Sealed, output: Output): void {
-  output.value({ file, status, out, hash: encodeHex(digest), index });
+function show(file: string, { status, out, digest, index, hasAddress }: Sealed, output: Output): void {
+  output.value({ file, status, out, hash: encodeHex(digest), index, hasAddress });
   if (status === "sealed") output.line(`${output.style("green", "✓")} ${plain(`${file} → ${out}`)} (entry ${index})`);
   else output.line(plain(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
+  if (hasAddress === false)
+    output.line("  The address was not printed: a changed page would break its earlier signature.");
 }

@@ -23,6 +23,11 @@ import {
 } from "../serve/serving.ts";
 import { policySettings } from "../serve/witness-files.ts";
 import {
+  addPdfCertificateOptions,
+  openPdfCertificate,
+  type PdfCertificateOptions,
+} from "../settings/pdf-certificate.ts";
+import {
   databaseUrl,
   dataFolder,
   forBrowsers,
@@ -35,7 +40,7 @@ import {
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
 
-interface Options extends ServingOptions, AnchoringOptions {
+interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions {
   readonly database?: string;
   readonly origin?: string;
   readonly witness?: readonly string[];
@@ -107,6 +112,7 @@ export function configure(command: Command): void {
         ],
       ),
     );
+  addPdfCertificateOptions(command, "extracts and certificates");
   action<Options>(command, up);
 }
 
@@ -148,6 +154,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
     serveOnly: options.serveOnly,
     endPendingApplications: options.endPendingApplications,
     securityLog: options.securityLog,
+    pdfCertificate: await openPdfCertificate(options),
   };
   const interrupted = context.untilInterrupted();
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));

@@ -1,6 +1,6 @@
 /** Reads PDFs from disk, and the proofs inside sealed ones. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
-import { beginsLikePdf, maxSealedPdfLength, openSealedPdf, sealPdf } from "@attestry/core";
+import { beginsLikePdf, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
 import type { ReadPdf } from "@attestry/core/client/judge";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
@@ -43,6 +43,6 @@ export function replaceSealedProof(path: string, proof: Uint8Array): boolean {
   const sealed = readSealedPdf(path);
   if (sealed === undefined) return false;
   const mode = statSync(path).mode & 0o777; // keep the permissions: the document may be confidential
-  writeFileWhole(realpathSync(path), sealPdf(sealed.original, proof), { durable: true, mode });
+  writeFileWhole(realpathSync(path), [sealed.original, encodeSeal(sealed.original, proof)], { durable: true, mode });
   return true;
 }

@@ -11,11 +11,11 @@ import { fileError } from "../errors.ts";
  */
 export function writeFileWhole(
   path: string,
-  data: Uint8Array,
+  data: Uint8Array | readonly Uint8Array[],
   options: { durable?: boolean; mode?: number } = {},
 ): void {
   try {
-    writeAtomicallySync(path, data, {
+    writeAtomicallySync(path, data instanceof Uint8Array ? data : (write) => data.forEach(write), {
       mode: options.mode,
       folderMode: 0o777,
       sync: options.durable ? "content" : undefined,

@@ -13,6 +13,8 @@ import type {
   Notarized,
   NotarizeOptions,
   ReadOptions,
+  Sealed,
+  SealOptions,
   StepOptions,
   VerifyFileOptions,
 } from "./types.ts";
@@ -21,8 +23,8 @@ export * from "@attestry/core";
 export type * from "./types.ts";
 
 /**
- * Opens a private key file, as `attestry key new` makes it. Without a path, it opens the data folder's own key. It never
- * asks for a passphrase.
+ * Opens a private key file, as `attestry key new` makes it. Without a path, it opens the data folder's own key. A
+ * `pkcs11:` address opens a key on a token, and an `https:` address one in Azure Key Vault. It never asks for a passphrase.
  */
 export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer> {
   return call(async () => (await import("./keys.ts")).loadKey(path, options));
@@ -34,6 +36,14 @@ export function loadKey(path?: string, options: KeyOptions = {}): Promise<Signer
  */
 export function notarize(path: string, options: NotarizeOptions): Promise<Notarized> {
   return call(async () => (await import("./notarize.ts")).notarize(path, options));
+}
+
+/**
+ * Registers a PDF, and writes a copy with the proof inside; with `pdfCertificate` also with a PAdES signature. It is safe
+ * to repeat, and never changes the original.
+ */
+export function seal(path: string, options: SealOptions): Promise<Sealed> {
+  return call(async () => (await import("./seal.ts")).seal(path, options));
 }
 
 /**

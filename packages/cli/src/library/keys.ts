@@ -14,7 +14,7 @@ export async function loadKey(given: string | undefined, options: KeyOptions): P
   const path = given ?? issuerKeyPath(dataFolder(options.data));
   const passphrase = options.passphrase ?? newPassphraseFrom(undefined);
   try {
-    return await (await loadKeys()).createFileSigner(path, { passphrase });
+    return await (await loadKeys()).openSigner(path, { passphrase });
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
     const details = { data: { path }, cause };
@@ -25,7 +25,7 @@ export async function loadKey(given: string | undefined, options: KeyOptions): P
         details,
       );
     if (cause.code !== "USAGE_PASSPHRASE" || passphrase !== undefined) throw cause;
-    const message = `${path} is encrypted. Pass the option passphrase, or set ATTESTRY_PASSPHRASE.`;
+    const message = `${path} ${path.startsWith("pkcs11:") ? "needs its PIN" : "is encrypted"}. Pass the option passphrase, or set ATTESTRY_PASSPHRASE.`;
     throw new AttestryError(cause.code, message, details);
   }
 }

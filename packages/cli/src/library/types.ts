@@ -15,7 +15,7 @@ export interface NotaryOptions {
 
 /** How a key file is found and opened. */
 export interface KeyOptions {
-  /** For an encrypted key. Default: `$ATTESTRY_PASSPHRASE`. */
+  /** For an encrypted key, or the PIN of a token. Default: `$ATTESTRY_PASSPHRASE`. */
   readonly passphrase?: string | undefined;
   /** The folder whose `keys/issuer.pem` is the default key. Default: `$ATTESTRY_DATA`, or `~/.attestry`. */
   readonly data?: string | undefined;
@@ -61,6 +61,38 @@ export interface Notarized {
   readonly index?: number;
   /** With `store`: its id in the vault. */
   readonly object?: string;
+}
+
+/** Who seals a PDF, and what is added to it. */
+export interface SealOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "subject" | "issuer" | "chain"> {
+  /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
+  readonly out?: string | undefined;
+  /** Replaces another file at that path. */
+  readonly force?: boolean | undefined;
+  /** The portal's public address. A link into it and its QR code are printed below the first page of an unsigned PDF. */
+  readonly printAddress?: string | undefined;
+  /** The path of the agency's certificate with those of its issuers, including the root. */
+  readonly pdfCertificate?: string | undefined;
+  /** That certificate's key, from `loadKey`: RSA, P-256 or P-384. */
+  readonly pdfKey?: Signer | undefined;
+  /** Paths of revocation lists. Default: the addresses in the certificates are asked. */
+  readonly pdfCrl?: readonly string[] | undefined;
+  /** Another time stamp authority than the notary's, as `URL=ROOTS.pem`. */
+  readonly pdfTsa?: string | undefined;
+}
+
+/** A PDF that carries its proof. */
+export interface Sealed {
+  /** `already`: the copy existed, so nothing was registered. */
+  readonly status: "sealed" | "already";
+  /** The path of the copy. */
+  readonly out: string;
+  /** The SHA-256 that the log has, in hexadecimal. */
+  readonly hash: string;
+  /** Its entry in the log. */
+  readonly index?: number;
+  /** With `printAddress`: false if an earlier signature forbade it. */
+  readonly hasAddress?: boolean;
 }
 
 /** Where a file's proof is, and whom you trust. */

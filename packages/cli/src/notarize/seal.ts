@@ -4,12 +4,12 @@ import {
   AttestryError,
   checkSealable,
   emptyTrust,
+  encodeSeal,
   equalBytes,
   isAttestryError,
   maxSealedPdfLength,
   openSealedPdf,
   parseProofFile,
-  sealPdf,
   sha256,
   verify,
 } from "@attestry/core";
@@ -20,6 +20,7 @@ import { besideFile } from "../files/proof-location.ts";
 import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { quoted } from "../terminal/output.ts";
+import type { Additions } from "./additions.ts";
 import type { Connection } from "./notarize.ts";
 import { proofStatus } from "./proof-status.ts";
 import { registerOne } from "./registration.ts";
@@ -33,36 +34,75 @@ export interface SealOptions {
   readonly isIssuerNamed: boolean;
   /** Replace a file at `out`. */
   readonly force?: boolean | undefined;
+  /** A signature or an address, which becomes part of what is registered. */
+  readonly additions?: Additions | undefined;
 }
 
 export interface Sealed {
   /** `already`: `out` had this document with a proof, and nothing was written. */
   readonly status: "sealed" | "already";
   readonly out: string;
-  /** SHA-256 of the original: what the log has. */
+  /** What the log has: the SHA-256 of the original, with the additions if there are any. */
   readonly digest: Uint8Array;
   readonly index: number | undefined;
+  /** Whether the address was printed; undefined when none was asked for, or nothing was written. */
+  readonly hasAddress?: boolean | undefined;
+}
+
+/** The default path of the copy. */
+export function sealedName(path: string): string {
+  return `${path.replace(/\.pdf$/i, "")}.sealed.pdf`;
 }
 
 /** Nothing is registered unless the copy can be made. @throws USAGE_FILE, CONFLICT_EXISTS; the notary's refusal */
 export async function sealFile(path: string, out: string, options: SealOptions): Promise<Sealed> {
   const { pdf, mode } = readWhole(path);
+  const { additions } = options;
   const own = openSealedPdf(pdf);
-  if (own !== undefined) return describe("already", path, own.proof);
-  checkPdf(path, pdf);
-  const digest = sha256(pdf);
-  checkWritable(out);
-  if (!options.force && existsSync(out)) {
-    const earlier = readSealedPdf(out)?.proof;
-    if (earlier !== undefined && (await isWanted(earlier, digest, options))) return describe("already", out, earlier);
-    throw new AttestryError(
-      "CONFLICT_EXISTS",
-      `${out} exists. Name another file with --out, or replace it with --force.`,
-    );
+  if (own !== undefined) {
+    if (additions?.areIn(own.original) !== false) return describe("already", path, own.proof);
+    const message = `${path} is sealed already, without this signature or address. Seal its original.`;
+    throw new AttestryError("CONFLICT_EXISTS", message);
   }
+  await refusing(path, () => checkSealable(pdf));
+  checkWritable(out);
+  if (!options.force && existsSync(out)) return describe("already", out, await earlierProof(out, pdf, options));
+  if (additions !== undefined) return sealWithAdditions({ path, pdf, mode }, out, additions, options);
+  const digest = sha256(pdf);
   const proof = (await proofBeside(path, digest, options)) ?? (await register(digest, options));
-  writeFileWhole(out, sealPdf(pdf, proof), { durable: true, mode });
+  writeFileWhole(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode });
   return describe("sealed", out, proof);
+}
+
+async function sealWithAdditions(
+  original: { readonly path: string; readonly pdf: Uint8Array; readonly mode: number },
+  out: string,
+  additions: Additions,
+  options: SealOptions,
+): Promise<Sealed> {
+  await options.connect(); // the notary is also the time stamp authority, and this has the better errors
+  const { pdf, subject, hasAddress } = await refusing(original.path, async () => {
+    const added = await additions.addTo(original.pdf, options.subject);
+    checkSealable(added.pdf);
+    return added;
+  });
+  const proof = await register(sha256(pdf), { ...options, subject });
+  writeFileWhole(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode: original.mode });
+  return { ...describe("sealed", out, proof), hasAddress };
+}
+
+/** The proof in `out`, if that is this PDF, sealed as the options ask. @throws CONFLICT_EXISTS otherwise */
+async function earlierProof(out: string, pdf: Uint8Array, options: SealOptions): Promise<Uint8Array> {
+  const earlier = readSealedPdf(out);
+  if (earlier !== undefined && Buffer.compare(earlier.original.subarray(0, pdf.length), pdf) === 0) {
+    const { original, proof } = earlier;
+    const isSame = options.additions?.areIn(original, pdf.length) ?? original.length === pdf.length;
+    if (isSame && (await isWanted(proof, sha256(original), options))) return proof;
+  }
+  throw new AttestryError(
+    "CONFLICT_EXISTS",
+    `${out} exists. Name another file with --out, or replace it with --force.`,
+  );
 }
 
 /** @returns also the mode of the copy, which no more people may read than the original */
@@ -76,11 +116,14 @@ function readWhole(path: string): { pdf: Uint8Array; mode: number } {
   throw refusal(path, "It is larger than 500 MiB.", "too_large");
 }
 
-function checkPdf(path: string, pdf: Uint8Array): void {
+/** Adds the file's name and the cure to the reason why a PDF cannot be sealed. */
+async function refusing<T>(path: string, act: () => T | Promise<T>): Promise<T> {
   try {
-    checkSealable(pdf);
+    return await act();
   } catch (error) {
-    throw isAttestryError(error) ? refusal(path, error.message, error.data["reason"]) : error;
+    throw isAttestryError(error) && error.code === "USAGE_FILE"
+      ? refusal(path, error.message, error.data["reason"])
+      : error;
   }
 }
 

@@ -1,4 +1,5 @@
 /** The options of `attestry up` for anchoring, and the ledgers and authorities that they name. */
+
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core";
@@ -6,7 +7,8 @@ import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import type { LedgerConfig } from "@attestry/server";
 import type { Command } from "commander";
-import { nodeUrl, readCertificates, serverUrl, wholeNumber } from "../settings/settings.ts";
+import { nodeUrl, wholeNumber } from "../settings/settings.ts";
+import { readAuthority } from "../settings/time-stamp-authority.ts";
 import { readChannelFile } from "./fabric.ts";
 import { networkLedger, openNetwork } from "./network.ts";
 
@@ -67,7 +69,7 @@ export async function configureLedgers(options: AnchoringOptions, data: string):
   const schedule = every === undefined ? {} : { everyMs: wholeNumber(every, "--anchor-every", 1, 86_400) * 1000 };
   const finality =
     options.finality === undefined ? {} : { finality: wholeNumber(options.finality, "--finality", 0, 1_000_000) };
-  const authorities = (options.tsa ?? []).map(readAuthority);
+  const authorities = (options.tsa ?? []).map((text) => readAuthority(text));
   const channels = await Promise.all((options.fabric ?? []).map(readChannelFile));
   const bridges = await Promise.all((options.corda ?? []).map(readBridge));
   const server = await import("@attestry/server");
@@ -109,21 +111,6 @@ export async function readBridge(text: string): Promise<BridgeOptions> {
   const content = decodeSavedText(bytes, "replace");
   const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
   return { url: nodeUrl(text.slice(0, at)), token: token.trim(), tlsRoots };
-}
-
-/** Reads `--tsa URL=ROOTS.pem`. @throws USAGE, USAGE_FILE */
-export function readAuthority(text: string): { readonly url: string; readonly roots: readonly Uint8Array[] } {
-  const at = text.lastIndexOf("=");
-  if (at < 1 || at === text.length - 1) throw new AttestryError("USAGE", `--tsa takes URL=ROOTS.pem, not "${text}".`);
-  const file = text.slice(at + 1);
-  try {
-    return { url: serverUrl(text.slice(0, at)), roots: readCertificates(file) };
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "MALFORMED_CERTIFICATE") throw error;
-    throw new AttestryError("USAGE_FILE", `${file} has no root certificate of an authority.`, {
-      cause: error,
-    });
-  }
 }
 
 /** The key file of the sending account. */

@@ -63,9 +63,19 @@ function isCertified(pdf: Uint8Array): boolean {
  * await writeFile("deed.sealed.pdf", sealPdf(await readFile("deed.pdf"), await readFile("deed.pdf.proof")));
  */
 export function sealPdf(pdf: Uint8Array, proof: Uint8Array): Uint8Array {
+  return concatBytes(pdf, encodeSeal(pdf, proof));
+}
+
+/**
+ * Only the bytes that `sealPdf` appends, so that a large PDF need not be copied.
+ * @throws as `sealPdf`
+ * @example
+ * await writeFile("deed.sealed.pdf", [pdf, encodeSeal(pdf, proof)]);
+ */
+export function encodeSeal(pdf: Uint8Array, proof: Uint8Array): Uint8Array {
   const trailer = sealableTrailer(pdf);
   if (!equalBytes(parseProofFile(proof).statement.digest, sha256(pdf))) throw new AttestryError("VERIFY_DIGEST");
-  return concatBytes(pdf, encodeUpdate(pdf.length, trailer, proof));
+  return encodeUpdate(pdf.length, trailer, proof);
 }
 
 /**

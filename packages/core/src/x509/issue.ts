@@ -90,13 +90,14 @@ export interface RevocationFields {
 /** The part of a revocation list that is signed (RFC 5280 §5.1). */
 export function encodeRevocationContent({ issuer, serials, number, ...times }: RevocationFields): Uint8Array {
   const now = derCertificateTime(times.thisUpdate);
+  const entries = serials.map((serial) => derSequence(derInteger(serial), now));
   return derSequence(
     derInteger(1), // version 2
     algorithm,
     encodeName(issuer.name),
     now,
     derCertificateTime(times.nextUpdate),
-    derSequence(...serials.map((serial) => derSequence(derInteger(serial), now))),
+    entries.length === 0 ? new Uint8Array() : derSequence(...entries), // §5.1.2.6
     derContext(0, derSequence(authorityKeyId(issuer), extension("2.5.29.20", derInteger(number)))), // cRLNumber
   );
 }

@@ -23,8 +23,11 @@ export interface RevocationList {
 const issuingDistributionPoint = "2.5.29.28";
 const deltaIndicator = "2.5.29.27";
 
-/** @throws MALFORMED_CERTIFICATE, also for partial lists */
-export function parseRevocationList(der: Uint8Array): RevocationList {
+/** Decides by a list's issuing distribution point (§5.2.5), DER, whether it covers the certificate in question. */
+type Covers = (scope: Uint8Array) => boolean;
+
+/** @throws MALFORMED_CERTIFICATE, also for a partial list, unless `covers` accepts it */
+export function parseRevocationList(der: Uint8Array, covers?: Covers): RevocationList {
   const { signed, signatureAlgorithm, signature } = parseEnvelope(der);
   const fields = new DerReader(signed.value);
   if (fields.peek() === tag.integer && fields.smallUnsigned() !== 1)
@@ -37,7 +40,7 @@ export function parseRevocationList(der: Uint8Array): RevocationList {
   const revoked = new Set<string>();
   const entries = fields.peek() === tag.sequence ? fields.inside() : undefined;
   while (entries !== undefined && !entries.atEnd) revoked.add(entries.inside().serialNumber());
-  if (fields.peek() === 0xa0) checkExtensions(fields.inside(0xa0).inside());
+  if (fields.peek() === 0xa0) checkExtensions(fields.inside(0xa0).inside(), covers);
   fields.end();
   return {
     thisUpdate,
@@ -48,11 +51,12 @@ export function parseRevocationList(der: Uint8Array): RevocationList {
 }
 
 /** §5.2: with an unknown critical extension, a certificate that is not on the list may be revoked all the same. */
-function checkExtensions(list: DerReader): void {
+function checkExtensions(list: DerReader, covers: Covers | undefined): void {
   while (!list.atEnd) {
     const reader = list.inside();
     const id = reader.oid();
     const critical = reader.booleanOrFalse();
+    if (id === issuingDistributionPoint && covers?.(reader.element(tag.octetString).value)) continue;
     if (critical || id === issuingDistributionPoint || id === deltaIndicator)
       throw malformed(`The revocation list is partial, or has the unknown critical extension ${id}.`);
   }

@@ -1,4 +1,4 @@
-"""make CERTIFICATE: writes a scan, and PDFs that a judge signed or certified. check CERTIFICATE FILE...: pyHanko's verdict."""
+"""make CERTIFICATE: writes a scan, and PDFs that a judge signed or certified. check ROOT,ROOT... FILE...: pyHanko's verdicts."""
 import io
 import sys
 from datetime import UTC, datetime, timedelta
@@ -14,7 +14,7 @@ from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.pdf_utils.writer import copy_into_new_writer
 from pyhanko.sign import fields, signers
 from pyhanko.sign.diff_analysis import ModificationLevel
-from pyhanko.sign.validation import validate_pdf_signature
+from pyhanko.sign.validation import DocumentSecurityStore, validate_pdf_signature, validate_pdf_timestamp
 from pyhanko_certvalidator import ValidationContext
 
 
@@ -36,6 +36,7 @@ def make(certificate):
     ImageDraw.Draw(page).text((100, 100), "Warranty Deed", font_size=60)
     page.save("scan.pdf", resolution=100)
     table = Path("scan.pdf").read_bytes().replace(b"65536 f", b"65535 f")  # a mistake of Pillow that pyHanko refuses
+    Path("scan.pdf").write_bytes(table)
     streams = io.BytesIO()
     copy_into_new_writer(PdfFileReader(io.BytesIO(table)), {"stream_xrefs": True}).write(streams)
     judge = make_judge(certificate)
@@ -45,15 +46,31 @@ def make(certificate):
         Path(f"{name}.pdf").write_bytes(signed.getvalue())
 
 
-def check(certificate, *files):
-    trust = ValidationContext(trust_roots=[load_cert_from_pemder(certificate)])
+def verdict(signature, trust):
+    if signature.sig_object_type == "/DocTimeStamp":
+        status = validate_pdf_timestamp(signature, trust)
+        word = "stamped" if status.intact and status.valid and status.trusted else None
+    else:
+        status = validate_pdf_signature(signature, trust, trust)
+        is_stamped = status.timestamp_validity is not None or signature.field_name == "Judge"
+        word = "valid" if status.bottom_line and is_stamped else None
+    # LTA_UPDATES is the mildest level that pyHanko gives a file with a later revision. A later signature is form filling.
+    later = [one for one in signature.reader.embedded_regular_signatures if one.signed_revision > signature.signed_revision]
+    allowed = ModificationLevel.FORM_FILLING if later else ModificationLevel.LTA_UPDATES
+    if word and status.modification_level.value <= allowed.value:
+        return word
+    return f"INVALID ({status.summary()})"
+
+
+def check(roots, *files):
+    settings = {"trust_roots": [load_cert_from_pemder(root) for root in roots.split(",")], "allow_fetching": False}
     for file in files:
-        [signature] = PdfFileReader(io.BytesIO(Path(file).read_bytes()), strict=True).embedded_signatures
-        status = validate_pdf_signature(signature, trust)
-        # LTA_UPDATES is the mildest level that pyHanko gives a file with a later revision.
-        if not status.bottom_line or status.modification_level.value > ModificationLevel.LTA_UPDATES.value:
-            sys.exit(f"{file}: {status.summary()}")
-        print(f"{Path(file).name}: {status.summary()}")
+        reader = PdfFileReader(io.BytesIO(Path(file).read_bytes()), strict=True)
+        if "/DSS" in reader.root:  # every certificate needs revocation data, and only the file's own is at hand
+            trust = DocumentSecurityStore.read_dss(reader).as_validation_context({**settings, "revocation_mode": "require"})
+        else:
+            trust = ValidationContext(**settings)
+        print(f"{file}:", *[verdict(signature, trust) for signature in reader.embedded_signatures])
 
 
 {"make": make, "check": check}[sys.argv[1]](*sys.argv[2:])

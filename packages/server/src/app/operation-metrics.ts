@@ -15,12 +15,14 @@ export interface OperationParts {
   readonly securityLog: SecurityLog;
   /** The certificates that are in use now, PEM. */
   tls(): { readonly cert: string; readonly clientCa?: string } | undefined;
+  /** When the certificate for PDF signatures expires, in seconds of Unix time. */
+  readonly pdfExpiry?: number | undefined;
 }
 
 /** Values by label. An unknown value has no sample, since a 0 would be misread as a measurement. */
 type Samples = Readonly<Record<string, number | undefined>>;
 
-export function addOperationMetrics({ notary, folder, securityLog, tls }: OperationParts): void {
+export function addOperationMetrics({ notary, folder, securityLog, tls, pdfExpiry }: OperationParts): void {
   const registers = [notary.metrics.registry];
   const gauge = (name: string, help: string, label: string, read: () => Promise<Samples>): void => {
     new Gauge({
@@ -52,6 +54,7 @@ export function addOperationMetrics({ notary, folder, securityLog, tls }: Operat
     async () => ({
       tls: firstExpiry(tls()?.cert),
       clients: firstExpiry(tls()?.clientCa),
+      "pdf-signatures": pdfExpiry,
       "time-stamps": firstExpiry(
         await readFile(join(folder.keys, "tsa-certificates.pem"), "utf8").catch(() => undefined),
       ),

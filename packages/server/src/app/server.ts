@@ -18,6 +18,7 @@ import { createNotary } from "../notary/create-notary.ts";
 import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
+import type { PdfCertificate } from "../pades/index.ts";
 import { openRegisters } from "../registers/open.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { StrangerLimits } from "../registers/state/allowance.ts";
@@ -30,10 +31,11 @@ import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
 import { addOperationMetrics } from "./operation-metrics.ts";
+import { openPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import { routeLimits } from "./routes/limits.ts";
 
 export interface ServerOptions
-  extends Omit<NotaryOptions, "agency">,
+  extends Omit<NotaryOptions, "agency" | "signPdf">,
     Omit<
       AppOptions,
       | "notary"
@@ -56,6 +58,8 @@ export interface ServerOptions
   readonly noPassphrase?: boolean;
   /** The file of sign-ins and refusals; "-" is standard error. Default: `security.log` in the data folder. */
   readonly securityLog?: string | undefined;
+  /** Extracts and sealed certificates get a PAdES signature with it. */
+  readonly pdfCertificate?: PdfCertificate | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;
   /** How long notices are bundled, and how soon they are sent again. */
@@ -117,7 +121,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
   await adjustReserve(folder.folder);
-  const notary = opening.adopt(await createNotary({ ...options, agency }), (one) => one.close());
+  let pdfSigning: PdfSigning | undefined; // it needs the time stamp authority, which is named after the log
+  const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
+  const notary = opening.adopt(await createNotary({ ...options, agency, signPdf }), (one) => one.close());
   const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });
   opening.defer(notices.close);
   const { mismatches } = notary.state;
@@ -136,9 +142,10 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);
   const now = (): number => Math.floor((options.clock ?? Date.now)() / 1000);
-  const { passphrase } = options;
-  const authority = openTimeStampAuthority({ folder: folder.keys, origin: notary.origin, passphrase, now, logger });
-  const { publicUrl } = options;
+  const { passphrase, publicUrl, pdfCertificate } = options;
+  const { origin } = notary;
+  const authority = openTimeStampAuthority({ folder: folder.keys, origin, publicUrl, passphrase, now, logger });
+  pdfSigning = pdfCertificate && (await openPdfSigning(pdfCertificate, { authority, now, logger }));
   const isShared = options.database !== undefined;
   const access = await openAccess({ folder, notary, adminToken, passphrase, isShared, now, publicUrl, logger });
   opening.defer(access.close);
@@ -195,7 +202,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const securityLog = openSecurityLog(options.securityLog ?? folder.securityLog, logger);
   opening.defer(securityLog.close);
   let { tls } = options;
-  addOperationMetrics({ notary, folder, securityLog, tls: () => tls });
+  addOperationMetrics({ notary, folder, securityLog, tls: () => tls, pdfExpiry: pdfSigning?.expiry });
   const app = await createApp({
     ...options,
     securityLog,
@@ -213,7 +220,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     ...(rateLimits && { rateLimits }),
   });
   const url = await listen(app, host, port);
-  const warnings = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
+  const moved = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
+  const warnings = [...moved, ...(pdfSigning?.warnings ?? [])];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;

@@ -365,7 +365,7 @@ test("without a public address a certificate links to the request's Host, and an
 test("beyond the hourly limit, and while nothing can be registered, certificates are not sealed", async () => {
   const log = testLog("log.example.gov/1", time);
   const pdf = testPdf("Certificate");
-  const notary = { proofFile: (index: number) => log.proof(index) };
+  const notary = { proofFile: (index: number) => log.proof(index), signPdf: async (file: Uint8Array) => file };
   const register = async (file: Uint8Array) => ({ index: await registered(log, { digest: sha256(file) }) });
   const seal = createCertificateSealer(notary, { register }, { perSecond: 1e-6, burst: 1 });
   assert.deepEqual(openSealedPdf(await seal(pdf, 0))?.original, pdf);

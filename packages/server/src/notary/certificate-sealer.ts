@@ -11,9 +11,9 @@ export interface CertificateIssuer {
 /** Each seal adds a permanent entry to the log, so there are at most 600 an hour, for all accounts together. */
 const allowance: RateLimit = { perSecond: 1 / 6, burst: 600 };
 
-/** A notary that cannot register now, or has used up its allowance, still issues certificates: they are not sealed. */
+/** A notary that cannot sign or register now, or has used up its allowance, still issues certificates: they are not sealed. */
 export function createCertificateSealer(
-  notary: Pick<Notary, "proofFile">,
+  notary: Pick<Notary, "proofFile" | "signPdf">,
   issuer: CertificateIssuer,
   limit: RateLimit = allowance,
 ): (pdf: Uint8Array, entry: number) => Promise<Uint8Array> {
@@ -22,7 +22,8 @@ export function createCertificateSealer(
     try {
       limiter.take("everybody", 1);
       const about = { contentType: "application/pdf", subject: `Certificate of entry ${entry}` };
-      return sealPdf(pdf, await notary.proofFile((await issuer.register(pdf, about)).index));
+      const signed = await notary.signPdf(pdf);
+      return sealPdf(signed, await notary.proofFile((await issuer.register(signed, about)).index));
     } catch (error) {
       if (isAttestryError(error) && /^(POLICY|PUSHBACK|UNAVAILABLE|FATAL_CLOCK)/.test(error.code)) return pdf;
       throw error;

@@ -63,6 +63,7 @@ async function compose(
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
   const { clock = Date.now, logger = pino({ level: "silent" }), witnessWait = 1000, agency } = options;
+  const { signPdf = async (pdf) => pdf } = options;
   const now = (): number => Math.floor(clock() / 1000);
   const issuers = await createIssuers(issuerStore, now);
   const reader = createLogReader(store);
@@ -236,7 +237,8 @@ async function compose(
         stranger,
       );
     },
-    extract: (order) => printer.print({ ...order, agency }),
+    signPdf,
+    extract: (order) => printer.print({ ...order, agency }).then(signPdf),
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {

@@ -64,6 +64,8 @@ export interface NotaryOptions {
   readonly serveOnly?: boolean | undefined;
   /** Named on certificates and extracts. */
   readonly agency?: Letterhead | undefined;
+  /** Adds the agency's signature to a PDF. */
+  readonly signPdf?: ((pdf: Uint8Array) => Promise<Uint8Array>) | undefined;
   readonly logger?: Logger;
   /** The largest queue before registrations get PUSHBACK. */
   readonly maxQueuedEntries?: number;
@@ -153,7 +155,9 @@ export interface Notary
     options: Pick<CertificateOptions, "language" | "base">,
     stranger?: string,
   ): Promise<Uint8Array>;
-  /** An extract from a register, a PDF. @throws PUSHBACK when too many wait */
+  /** The PDF with the agency's signature; unchanged if the notary has no certificate for that. @throws UNAVAILABLE_KEYS */
+  signPdf(pdf: Uint8Array): Promise<Uint8Array>;
+  /** An extract from a register, a PDF. @throws PUSHBACK when too many wait; as `signPdf` */
   extract(options: ExtractOptions): Promise<Uint8Array>;
   /** Starts anchoring, in the background. */
   startAnchoring(): void;

@@ -3,22 +3,16 @@
  * client supports; `openssl ts`, for one, refuses Ed25519.
  */
 import { randomBytes } from "node:crypto";
-import { AttestryError, decodeHex, equalBytes, isAttestryError, type Signer } from "@attestry/core";
+import { AttestryError, equalBytes, isAttestryError, type Signer } from "@attestry/core";
 import {
   type Certificate,
   checkAuthorityCertificate,
-  compareElements,
   derBits,
-  derContext,
   derInteger,
-  derOctets,
   derOid,
   derSequence,
-  derSet,
   derText,
   derTime,
-  digestOf,
-  encodeDigestAlgorithm,
   failureBits,
   infoType,
   parseCertificate,
@@ -26,6 +20,7 @@ import {
 } from "@attestry/core/timestamp";
 import type { Logger } from "pino";
 import { type AuthorityRequest, failureOf, parseAuthorityRequest, refusal } from "./request.ts";
+import { encodeSignedData } from "./signed-data.ts";
 
 export interface TimeStampAuthority {
   /** Answers a request, both DER. Never rejects: errors are answers too. */
@@ -103,48 +98,10 @@ async function createToken(
     derSequence(derInteger(1)), // accuracy: one second, since fractions are cut off
     request.nonce ?? absent,
   );
-  return encodeSignedData(info, await encodeSigner(info, certificate, signer), request.certReq ? chain : []);
-}
-
-// RFC 5652 §5.1
-function encodeSignedData(info: Uint8Array, signer: Uint8Array, chain: readonly Uint8Array[]): Uint8Array {
-  const signedData = derSequence(
-    derInteger(3),
-    derSet(encodeDigestAlgorithm("SHA-256")),
-    derSequence(derOid(infoType), derContext(0, derOctets(info))),
-    chain.length === 0 ? absent : derContext(0, ...chain.toSorted(compareElements)), // a SET OF, sorted as DER has it
-    derSet(signer),
+  return encodeSignedData(
+    { type: infoType, bytes: info },
+    { signer, certificate, chain: request.certReq ? chain : [] },
   );
-  return derSequence(derOid("1.2.840.113549.1.7.2"), derContext(0, signedData));
-}
-
-// RFC 5652 §5.3
-async function encodeSigner(info: Uint8Array, certificate: Certificate, signer: Signer): Promise<Uint8Array> {
-  const certificateId = derSequence(derOctets(digestOf("SHA-256", certificate.der))); // ESSCertIDv2, RFC 5035 §4
-  const attributes = derSet(
-    encodeAttribute("1.2.840.113549.1.9.3", derOid(infoType)),
-    encodeAttribute("1.2.840.113549.1.9.4", derOctets(digestOf("SHA-256", info))),
-    encodeAttribute("1.2.840.113549.1.9.16.2.47", derSequence(derSequence(certificateId))),
-  );
-  const signature = await signer.sign(attributes);
-  return derSequence(
-    derInteger(1),
-    derSequence(certificate.raw.issuer, derInteger(decodeHex(certificate.serialNumber.toLowerCase()))),
-    encodeDigestAlgorithm("SHA-256"),
-    Uint8Array.of(0xa0, ...attributes.subarray(1)), // signed as a SET, sent as [0] (§5.4)
-    derSequence(derOid("1.2.840.10045.4.3.2")), // ecdsa-with-SHA256, RFC 5758 §3.2
-    derOctets(encodeEcdsaSignature(signature)),
-  );
-}
-
-function encodeAttribute(type: string, value: Uint8Array): Uint8Array {
-  return derSequence(derOid(type), derSet(value));
-}
-
-/** Converts r ‖ s to a SEQUENCE of both (RFC 3279 §2.2.3). */
-export function encodeEcdsaSignature(raw: Uint8Array): Uint8Array {
-  const half = raw.length / 2;
-  return derSequence(derInteger(raw.subarray(0, half)), derInteger(raw.subarray(half)));
 }
 
 // PKIStatusInfo: status 2 is rejection.

@@ -1,16 +1,20 @@
-/** Certificates for a new authority (RFC 5280 §4, RFC 3161 §2.3): a root of its own, and the authority's under it. */
-import { AttestryError, type PublicKey, type Signer } from "@attestry/core";
+/**
+ * Certificates for a new authority (RFC 5280 §4, RFC 3161 §2.3): a root of its own, and the authority's under it. Also
+ * the root's revocation list.
+ */
+import { AttestryError, encodeUtf8, type PublicKey, type Signer } from "@attestry/core";
 import {
   attachSignature,
   type CertificateFields,
   encodeCertificateContent,
+  encodeRevocationContent,
   type Party,
 } from "@attestry/core/certificates";
-import { derBits, derOid, derSequence } from "@attestry/core/timestamp";
-import { encodeEcdsaSignature } from "./authority.ts";
+import { type Certificate, derBits, derContext, derElement, derOid, derSequence } from "@attestry/core/timestamp";
+import { encodeEcdsaSignature } from "./signed-data.ts";
 
 export interface AuthorityCertificateOptions {
-  /** ES256; signs the two certificates and nothing later, so its key need not be stored. */
+  /** ES256; signs the two certificates, and later the revocation lists. */
   readonly root: Signer;
   /** ES256, the authority's key. */
   readonly authority: PublicKey;
@@ -19,6 +23,8 @@ export interface AuthorityCertificateOptions {
   /** Validity of both certificates: whole seconds of Unix time, both included. */
   readonly notBefore: number;
   readonly notAfter: number;
+  /** Where validators can fetch the revocation list; ASCII. */
+  readonly listAddress?: string | undefined;
 }
 
 /** DER. Clients trust `root`; `leaf` is the authority's, and both are its chain. */
@@ -27,24 +33,55 @@ export interface AuthorityCertificates {
   readonly leaf: Uint8Array;
 }
 
+const rootFields: Partial<CertificateFields> = { authority: { pathLength: 0 }, usage: ["keyCertSign", "cRLSign"] };
+/** Seconds for which a revocation list is valid. */
+const listLife = 7 * 86_400;
+
 /** @throws MALFORMED_KEY when a key is not P-256, USAGE when the name is empty or too long */
 export async function createAuthorityCertificates(
   options: AuthorityCertificateOptions,
 ): Promise<AuthorityCertificates> {
-  const { root, authority, name, notBefore, notAfter } = options;
+  const { root, authority, name, notBefore, notAfter, listAddress } = options;
   if (root.publicKey.algorithm !== "ES256" || authority.algorithm !== "ES256")
     throw new AttestryError("MALFORMED_KEY", "A time stamp authority's keys are P-256 keys.");
   if (name === "" || name.length > 48) throw new AttestryError("USAGE", "An authority's name has 1 to 48 characters."); // RFC 5280 §A.1: ub-common-name is 64
   const issuer = partyOf(`${name} time root`, root.publicKey);
-  const issue = async (fields: Omit<CertificateFields, "issuer" | "notBefore" | "notAfter">): Promise<Uint8Array> => {
-    const content = encodeCertificateContent({ ...fields, issuer, notBefore, notAfter });
-    return attachSignature(content, encodeEcdsaSignature(await root.sign(content)));
-  };
   const subject = partyOf(`${name} time stamps`, authority);
+  const common = { issuer, notBefore, notAfter };
+  const extensions = listAddress === undefined ? {} : { "2.5.29.31": encodeDistributionPoint(listAddress) };
+  const leaf = { ...common, subject, usage: ["digitalSignature"], purposes: ["timeStamping"], extensions } as const;
   return {
-    root: await issue({ subject: issuer, authority: { pathLength: 0 }, usage: ["keyCertSign"] }),
-    leaf: await issue({ subject, usage: ["digitalSignature"], purposes: ["timeStamping"] }),
+    root: await signed(encodeCertificateContent({ ...common, ...rootFields, subject: issuer }), root),
+    leaf: await signed(encodeCertificateContent(leaf), root),
   };
+}
+
+/**
+ * The root's certificate once more, now allowed to sign revocation lists. Name, key and dates stay, so every stamp leads
+ * to the old and the new certificate alike.
+ */
+export function reissueRoot({ commonName = "", notBefore, notAfter }: Certificate, root: Signer): Promise<Uint8Array> {
+  const issuer = partyOf(commonName, root.publicKey);
+  return signed(encodeCertificateContent({ ...rootFields, issuer, subject: issuer, notBefore, notAfter }), root);
+}
+
+/**
+ * The list is empty: the root has issued one certificate, and both are replaced together.
+ * @param now whole seconds of Unix time
+ */
+export function createRevocationList({ commonName = "" }: Certificate, root: Signer, now: number): Promise<Uint8Array> {
+  const issuer = partyOf(commonName, root.publicKey);
+  const times = { thisUpdate: now, nextUpdate: now + listLife };
+  return signed(encodeRevocationContent({ issuer, serials: [], number: now, ...times }), root);
+}
+
+async function signed(content: Uint8Array, root: Signer): Promise<Uint8Array> {
+  return attachSignature(content, encodeEcdsaSignature(await root.sign(content)));
+}
+
+// RFC 5280 §4.2.1.13
+function encodeDistributionPoint(address: string): Uint8Array {
+  return derSequence(derSequence(derContext(0, derContext(0, derElement(0x86, encodeUtf8(address))))));
 }
 
 function partyOf(commonName: string, { bytes }: PublicKey): Party {

@@ -110,7 +110,11 @@ test("POST /tsa answers time-stamp requests only", async (t) => {
   const app = fastify();
   t.after(() => app.close());
   const intake = createIntake(1024 * 1024);
-  const opened = { ...authority, certificates: async () => "the certificates" };
+  const opened = {
+    ...authority,
+    revocationList: async () => new Uint8Array(),
+    certificates: async () => "the certificates",
+  };
   await app.register(timeStampRoutes, { authority: opened, intake });
   await app.listen({ host: "127.0.0.1", port: 0 });
   const url = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}/tsa`;

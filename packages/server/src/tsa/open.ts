@@ -1,18 +1,21 @@
 /** The notary's own time stamp authority. Its key and certificates are created with the first stamp, and stored. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
+import { AttestryError, equalBytes, isAttestryError, parsePemCertificates, type Signer } from "@attestry/core";
 import { encodePem } from "@attestry/core/certificates";
+import { type Certificate, parseCertificate } from "@attestry/core/timestamp";
 import type { Logger } from "pino";
-import { openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
-import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
+import { createFileSigner, openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { createTimeStampAuthority, type TimeStampAuthority } from "./authority.ts";
-import { createAuthorityCertificates } from "./certificates.ts";
+import { createAuthorityCertificates, createRevocationList, reissueRoot } from "./certificates.ts";
 
 export interface OpenAuthorityOptions extends Passphrase {
   /** Folder of the keys. */
   readonly folder: string;
   readonly origin: string;
+  /** A new certificate names the revocation list at this address. */
+  readonly publicUrl?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
@@ -21,6 +24,19 @@ export interface OpenAuthorityOptions extends Passphrase {
 export interface OpenedAuthority extends TimeStampAuthority {
   /** The certificates, PEM, the authority's first and its root last: clients trust the root. */
   certificates(): Promise<string>;
+  /** The root's current revocation list, DER. @throws NOT_FOUND when the root's key is not here */
+  revocationList(): Promise<Uint8Array>;
+}
+
+interface Root {
+  readonly certificate: Certificate;
+  readonly key: Signer;
+}
+
+interface Parts {
+  readonly authority: TimeStampAuthority;
+  readonly pem: string;
+  readonly root: Root | undefined;
 }
 
 /**
@@ -31,7 +47,7 @@ const policy = "2.5.29.32.0";
 const years = 20;
 
 export function openTimeStampAuthority(options: OpenAuthorityOptions): OpenedAuthority {
-  let opening: Promise<{ authority: TimeStampAuthority; pem: string }> | undefined;
+  let opening: Promise<Parts> | undefined;
   const opened = (): NonNullable<typeof opening> => {
     opening ??= open(options);
     opening.catch(() => {
@@ -42,34 +58,66 @@ export function openTimeStampAuthority(options: OpenAuthorityOptions): OpenedAut
   return {
     respond: async (request) => (await opened()).authority.respond(request),
     certificates: async () => (await opened()).pem,
+    async revocationList() {
+      const { root } = await opened();
+      if (root !== undefined) return createRevocationList(root.certificate, root.key, options.now());
+      throw new AttestryError("NOT_FOUND", "This notary does not have the key of its time stamps' root.");
+    },
   };
 }
 
-async function open(options: OpenAuthorityOptions): Promise<{ authority: TimeStampAuthority; pem: string }> {
+async function open(options: OpenAuthorityOptions): Promise<Parts> {
   const { folder, now, logger, passphrase } = options;
   const signer = await openOrCreateSigner(join(folder, "tsa.pem"), { algorithm: "ES256", passphrase });
   const path = join(folder, "tsa-certificates.pem");
-  const pem = (await readIfThere(path)) ?? (await makeCertificates(signer, path, options));
+  let pem = (await unlessMissing(readPrivateFile(path))) ?? (await makeCertificates(signer, path, options));
+  const chain = parsePemCertificates(pem);
+  const root = await openRoot(chain, options);
+  if (root?.certificate.keyUsage?.includes("cRLSign") === false) {
+    // Version 0.1.0 made roots that may not sign revocation lists.
+    pem = encodeChain(chain.with(-1, await reissueRoot(root.certificate, root.key)));
+    await replacePrivateFile(path, pem);
+  }
   const authority = createTimeStampAuthority({ signer, chain: parsePemCertificates(pem), policy, now, logger });
-  return { authority, pem };
+  return { authority, pem, root };
+}
+
+/** Undefined when the operator has taken the root's key away, or has the certificate from another issuer. */
+async function openRoot(chain: readonly Uint8Array[], options: OpenAuthorityOptions): Promise<Root | undefined> {
+  const key = await unlessMissing(createFileSigner(join(options.folder, "tsa-root.pem"), options));
+  const certificate = chain.map(parseCertificate).at(-1);
+  if (key === undefined || certificate?.publicKey === undefined) return undefined;
+  return equalBytes(certificate.publicKey.bytes, key.publicKey.bytes) ? { certificate, key } : undefined;
+}
+
+function encodeChain(chain: readonly Uint8Array[]): string {
+  return chain.map((der) => encodePem("CERTIFICATE", der)).join("");
 }
 
 async function makeCertificates(authority: Signer, path: string, options: OpenAuthorityOptions): Promise<string> {
-  const { folder, origin, now, passphrase } = options;
+  const { folder, origin, publicUrl, now, passphrase } = options;
   const root = await openOrCreateSigner(join(folder, "tsa-root.pem"), { algorithm: "ES256", passphrase });
   const notBefore = now() - 60;
   const notAfter = notBefore + years * 365 * 86_400;
   // X.509 limits the length of the name; the random part still distinguishes the roots of two logs.
   const name = `${origin.slice(0, 39)} ${randomBytes(4).toString("hex")}`;
-  const made = await createAuthorityCertificates({ root, authority: authority.publicKey, name, notBefore, notAfter });
-  const pem = [made.leaf, made.root].map((der) => encodePem("CERTIFICATE", der)).join("");
+  const listAddress = publicUrl && `${publicUrl}/tsa/crl`;
+  const made = await createAuthorityCertificates({
+    root,
+    authority: authority.publicKey,
+    name,
+    notBefore,
+    notAfter,
+    listAddress,
+  });
+  const pem = encodeChain([made.leaf, made.root]);
   await writePrivateFile(path, pem);
   return pem;
 }
 
-async function readIfThere(path: string): Promise<string | undefined> {
+async function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
   try {
-    return await readPrivateFile(path);
+    return await reading;
   } catch (error) {
     if (isAttestryError(error) && error.code === "NOT_FOUND") return undefined;
     throw error;

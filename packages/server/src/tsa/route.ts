@@ -34,4 +34,15 @@ export async function timeStampRoutes(
     reply.type("application/pem-certificate-chain");
     return authority.certificates();
   });
+
+  const list = {
+    ...schema,
+    produces: ["application/pkix-crl"],
+    summary: "The revocation list of the authority's root",
+  };
+  app.get("/tsa/crl", { schema: list }, async (_request, reply): Promise<Uint8Array> => {
+    const der = await authority.revocationList();
+    reply.type("application/pkix-crl");
+    return der;
+  });
 }

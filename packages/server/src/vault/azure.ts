@@ -3,7 +3,7 @@
  * then. Secrets are in separate files, relative to the data folder.
  */
 import { resolve } from "node:path";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, type Signer } from "@attestry/core";
 import { type TObject, Type } from "typebox";
 import { readSecretFile } from "../system/private-file.ts";
 import type { Forms } from "./config-check.ts";
@@ -42,6 +42,7 @@ export interface AzureDrivers {
     container: string;
   }): Promise<ObjectStore>;
   openKeyVault(options: { vault: string; key: string }): Promise<KeyWrapper>;
+  openKeyVaultSigner(options: { address: string }): Promise<Signer>;
 }
 
 const text = Type.String({ minLength: 1, maxLength: 1000, description: "a text" });
@@ -91,13 +92,18 @@ export async function openAzureKeys({ vault, key }: KeyVaultConfig): Promise<Key
   return (await loadDrivers()).openKeyVault({ vault, key });
 }
 
-async function loadDrivers(): Promise<AzureDrivers> {
+/** @param address of a key in Key Vault @throws USAGE, also when the drivers are not installed; UNAVAILABLE_KEYS */
+export async function openAzureSigner(address: string): Promise<Signer> {
+  return (await loadDrivers("The key is in")).openKeyVaultSigner({ address });
+}
+
+async function loadDrivers(user = "vault.json uses"): Promise<AzureDrivers> {
   try {
     // Resolved at run time, so that the type checker does not need the package.
     return (await import(import.meta.resolve("@attestry/azure"))) as AzureDrivers;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw cause;
-    const message = "vault.json uses Azure, but @attestry/azure is not installed: npm install @attestry/azure";
+    const message = `${user} Azure, but @attestry/azure is not installed: npm install @attestry/azure`;
     throw new AttestryError("USAGE", message, { cause });
   }
 }

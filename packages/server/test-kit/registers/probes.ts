@@ -1,7 +1,9 @@
 /** Requests to every route of a notary's `/openapi.json`, made from its schemas, and their answers in comparable form. */
+
 import { Agent, type IncomingHttpHeaders, type IncomingMessage, type RequestOptions, request } from "node:http";
 import { decodeBase64Url, encodeBase64Url } from "@attestry/core";
 import { answerHash, type Change, encodeStep, parseStep, writeApproval } from "@attestry/core/register";
+import { parseRevocationList } from "@attestry/core/revocation";
 import type { HiddenRoute } from "../http/routes.ts";
 import type { Person } from "../register.ts";
 
@@ -164,6 +166,9 @@ const agent = new Agent({ keepAlive: true });
 
 /** Status, headers and body, without times and random values. Of a binary body only the length can be compared. */
 export function comparable({ status, headers, body }: Answer): string {
+  // A revocation list's ECDSA signature has a random length, so what it signs is compared.
+  if (headers["content-type"] === "application/pkix-crl")
+    return `${status} ${body.length === 0 ? "" : Buffer.from(parseRevocationList(body).raw.signed).toString("hex")}`;
   const isText = /json|text|xml/.test(headers["content-type"] ?? "");
   const text = isText
     ? body.toString().replace(/"step":"([\w-]{100,})"/g, (_, step: string) => readable(step))

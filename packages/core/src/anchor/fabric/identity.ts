@@ -36,7 +36,7 @@ export async function findFault(
 ): Promise<string | undefined> {
   try {
     const { root } = await checkChain({ chain: [certificate.der], roots: authorities, at, signs: "transactions" });
-    for (const list of revocationLists.map(parseRevocationList)) {
+    for (const list of revocationLists.map((der) => parseRevocationList(der))) {
       if (list.revoked.has(certificate.serialNumber) && (await mayBeFrom(list, root)))
         return "Its certificate is revoked.";
     }

@@ -27,6 +27,7 @@ const certificates = [
     "The time stamp authority's certificate",
     "Run attestry key replace time-stamp, and publish the new root.",
   ],
+  ["pdf-signatures", "The certificate in --pdf-certificate", "Get a new one from its issuer, and restart the notary."],
 ] as const;
 
 export const runningChecks: Checks<RunningNotary> = {

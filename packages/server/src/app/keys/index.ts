@@ -13,4 +13,5 @@ export {
   type Passphrase,
   threadKey,
 } from "../../keys/file-signer.ts";
+export { openSigner } from "./open-signer.ts";
 export { openTokenSigner } from "./token-signer.ts";

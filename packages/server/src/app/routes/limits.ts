@@ -31,7 +31,8 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
     what: "reading, such as records and status proofs; every other request counts here too, except statements, health checks and the portal's files",
     routes: [
-      ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session", "/tsa/certificates"),
+      ...get("/v1/status", "/v1/history", "/v1/anchors", "/v1/issuers", "/v1/session"),
+      ...get("/tsa/certificates", "/tsa/crl"),
       ...get("/v1/entries", "/v1/entries/:index", "/v1/entries/:index/proof", "/v1/entry-states"),
       ...get("/v1/entries/:index/status", "/v1/record-status"),
       ...get("/entries/:index", "/.well-known/scitt-keys", "/.well-known/scitt-keys/:kid"),

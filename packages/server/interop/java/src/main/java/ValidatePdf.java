@@ -9,24 +9,24 @@ import org.verapdf.pdfa.flavours.PDFAFlavour;
 import org.verapdf.pdfa.results.TestAssertion;
 import org.verapdf.pdfa.results.ValidationResult;
 
-/** Has veraPDF judge each file given: PDF/A-2a (ISO 19005-2, level A) and PDF/UA-1 (ISO 14289-1). Exits with 1 when one does not conform. */
+/**
+ * Prints veraPDF's verdicts on each file in one line: PDF/A-1b (ISO 19005-1) for LibreOffice's, and for the others
+ * PDF/A-2a (ISO 19005-2) and PDF/UA-1 (ISO 14289-1).
+ */
 public final class ValidatePdf {
-  private static final List<PDFAFlavour> FLAVOURS = List.of(PDFAFlavour.PDFA_2_A, PDFAFlavour.PDFUA_1);
+  private static final List<PDFAFlavour> TAGGED = List.of(PDFAFlavour.PDFA_2_A, PDFAFlavour.PDFUA_1);
 
   public static void main(String[] files) throws Exception {
     VeraGreenfieldFoundryProvider.initialise();
-    boolean conform = files.length > 0;
     for (String file : files) {
-      for (PDFAFlavour flavour : FLAVOURS) {
+      StringBuilder line = new StringBuilder(file + ":");
+      for (PDFAFlavour flavour : file.endsWith("libreoffice.pdf") ? List.of(PDFAFlavour.PDFA_1_B) : TAGGED) {
         ValidationResult result = validate(file, flavour);
-        conform &= result.isCompliant();
-        System.out.printf("%s %s: %s%n", file, flavour, result.isCompliant() ? "conforms" : "does not conform");
-        for (TestAssertion failed : result.getTestAssertions()) {
-          System.out.printf("  clause %s: %s%n", failed.getRuleId().getClause(), failed.getMessage());
-        }
+        line.append(" " + flavour.getId() + (result.isCompliant() ? "" : " fails"));
+        for (TestAssertion failed : result.getTestAssertions()) line.append(" " + failed.getRuleId().getClause());
       }
+      System.out.println(line);
     }
-    System.exit(conform ? 0 : 1);
   }
 
   private static ValidationResult validate(String file, PDFAFlavour flavour) throws Exception {

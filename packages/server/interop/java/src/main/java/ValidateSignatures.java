@@ -1,4 +1,5 @@
 import eu.europa.esig.dss.enumerations.Indication;
+import eu.europa.esig.dss.enumerations.SignatureLevel;
 import eu.europa.esig.dss.model.FileDocument;
 import eu.europa.esig.dss.pades.validation.PDFDocumentValidator;
 import eu.europa.esig.dss.simplereport.SimpleReport;
@@ -6,24 +7,37 @@ import eu.europa.esig.dss.spi.DSSUtils;
 import eu.europa.esig.dss.spi.validation.CommonCertificateVerifier;
 import eu.europa.esig.dss.spi.x509.CommonTrustedCertificateSource;
 import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Arguments: a trusted certificate, then PDFs. Exits with 1 unless EU DSS passes each one's signature without a warning. */
+/** Arguments: trusted certificates, separated by commas, then PDFs. Prints EU DSS's verdicts on each file in one line. */
 public final class ValidateSignatures {
   public static void main(String[] arguments) {
     CommonTrustedCertificateSource trusted = new CommonTrustedCertificateSource();
-    trusted.addCertificate(DSSUtils.loadCertificate(new File(arguments[0])));
-    boolean passed = arguments.length > 1;
+    for (String root : arguments[0].split(",")) trusted.addCertificate(DSSUtils.loadCertificate(new File(root)));
     for (int at = 1; at < arguments.length; at++) {
       CommonCertificateVerifier verifier = new CommonCertificateVerifier(true); // it fetches nothing
       verifier.setTrustedCertSources(trusted);
       PDFDocumentValidator validator = new PDFDocumentValidator(new FileDocument(arguments[at]));
       validator.setCertificateVerifier(verifier);
+      validator.setEnableEtsiValidationReport(false);
       SimpleReport report = validator.validateDocument().getSimpleReport();
-      String id = report.getFirstSignatureId();
-      passed &= report.getIndication(id) == Indication.TOTAL_PASSED && report.getAdESValidationWarnings(id).isEmpty();
-      System.out.printf("%s: %s, %s%n", new File(arguments[at]).getName(), report.getSignatureFormat(id), report.getIndication(id));
-      report.getAdESValidationWarnings(id).forEach(warning -> System.out.println("  " + warning.getValue()));
+      List<String> words = new ArrayList<>();
+      for (String id : report.getSignatureIdList()) describe(report, id, words);
+      System.out.printf("%s: %s%n", arguments[at], String.join(" ", words));
     }
-    System.exit(passed ? 0 : 1);
+  }
+
+  /** Adds the verdict, for the agency's signature its level and the verdicts on its time stamps, and every objection. */
+  private static void describe(SimpleReport report, String id, List<String> words) {
+    SignatureLevel level = report.getSignatureFormat(id);
+    if (report.getIndication(id) != Indication.TOTAL_PASSED) words.add(report.getIndication(id).name());
+    else if (report.getSignedBy(id).equals("Judge")) words.add("valid");
+    else {
+      words.add(level == SignatureLevel.PAdES_BASELINE_LTA ? "LTA" : level.name());
+      report.getSignatureTimestamps(id).forEach(stamp -> words.add(stamp.getIndication().name()));
+    }
+    report.getAdESValidationErrors(id).forEach(error -> words.add(error.getValue()));
+    report.getAdESValidationWarnings(id).forEach(warning -> words.add(warning.getValue()));
   }
 }

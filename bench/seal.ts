@@ -1,0 +1,84 @@
+/** Sealing a PDF, with and without a signature: processor time for 1 MB, and memory for 200 MB. */
+import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { loadKey, seal } from "../packages/cli/src/library/index.ts";
+import { testPdf } from "../packages/core/test-kit/pdf.ts";
+import { openEditor } from "../packages/server/src/pades/pdf/editor.ts";
+import { startCertificateAuthority } from "../packages/server/test-kit/certificate-authority.ts";
+import { type Bench, type Figure, median, spent } from "./figure.ts";
+import { startNotary } from "./notary.ts";
+
+const attestry = join(import.meta.dirname, "../node_modules/.bin/attestry");
+const portal = "https://deeds.example.gov";
+/** Makes a process print its processor time in ms and its peak memory in MB as it ends. */
+const reporter = `process.on("exit", () => {
+  const { user, system } = process.cpuUsage();
+  const [, peak] = /VmHWM:\\s+(\\d+)/.exec(require("node:fs").readFileSync("/proc/self/status", "utf8"));
+  console.error(JSON.stringify({ time: (user + system) / 1000, memory: (peak * 1024) / 1e6 }));
+});`;
+
+export const benchSeal: Bench = async ({ folder: parent, quick }) => {
+  const folder = join(parent, "seal");
+  mkdirSync(folder);
+  await using stack = new AsyncDisposableStack();
+  const data = join(folder, "notary");
+  const { url: server } = stack.adopt(await startNotary(data, ["--no-ledger"]), (notary) => notary.stop());
+  const ca = await startCertificateAuthority({ after: (clean) => stack.defer(clean) }, folder);
+  const agency = await ca.certify("Deeds", { kind: "RSA 2048" });
+  const common = { server, data, key: await loadKey(undefined, { data }), force: true };
+  const signing = { pdfCertificate: agency.file, pdfKey: await loadKey(agency.keyFile), printAddress: portal };
+  const ways = [
+    ["with the proof alone", {}, []],
+    ["signed with RSA, with a QR code", signing, [...agency.options, "--print-address", portal]],
+  ] as const;
+
+  const path = join(folder, "scan.pdf");
+  writeFileSync(join(folder, "reporter.cjs"), reporter);
+  const env = { ...process.env, NODE_OPTIONS: `--require "${join(folder, "reporter.cjs")}"` };
+  async function command(options: readonly string[]): Promise<{ time: number; memory: number }> {
+    const line = ["seal", path, "--force", "--server", server, "--data", data, ...options];
+    return JSON.parse((await promisify(execFile)(attestry, line, { env })).stderr);
+  }
+  const figures: Figure[] = [];
+  for (const [way, options, words] of ways) {
+    const times: number[] = [];
+    for (let round = 0; round < (quick ? 5 : 15); round++) {
+      writeScan(path, 1e6);
+      times.push((await spent(() => seal(path, { ...common, ...options }))).processor * 1000);
+    }
+    const name = `seal a PDF of 1 MB, ${way}: processor time`;
+    figures.push({ name, value: median(times), unit: "ms", target: { of: "value", atMost: 100 } });
+    await command(words); // fills the compile cache
+    figures.push({
+      name: "… as a command of its own, with Node's start",
+      value: (await command(words)).time,
+      unit: "ms",
+    });
+  }
+  writeScan(path, 200e6);
+  const limit = { name: "the file", value: statSync(path).size / 1e6 };
+  for (const [way, , words] of ways) {
+    const value = (await command(words)).memory;
+    figures.push({
+      name: `seal a PDF of 200 MB, ${way}: peak memory`,
+      value,
+      unit: "MB",
+      limit,
+      target: { of: "ratio", atMost: 3 },
+    });
+  }
+  rmSync(path);
+  return figures;
+};
+
+/** A PDF whose bulk is a hundred streams that cannot be compressed, as a scan's pictures are. */
+function writeScan(path: string, length: number): void {
+  const pdf = openEditor(testPdf("Deed"));
+  const picture = randomBytes(length / 100);
+  for (let page = 0; page < 100; page++) pdf.addStream(picture);
+  pdf.save();
+  writeFileSync(path, Buffer.concat(pdf.parts));
+}

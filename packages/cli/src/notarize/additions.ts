@@ -1,0 +1,58 @@
+/** What `seal` adds to a PDF before it is registered: the agency's signature, and a printed address. */
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import type { PdfCertificate } from "@attestry/server/pades";
+import { serverUrl } from "../settings/settings.ts";
+
+export interface Additions {
+  /** @throws as `addToPdf` */
+  addTo(pdf: Uint8Array, subject: string | undefined): Promise<Added>;
+  /** As `hasAdditions`. */
+  areIn(pdf: Uint8Array, from?: number): boolean;
+}
+
+interface Added {
+  readonly pdf: Uint8Array;
+  /** The record's number, which a printed address searches for. */
+  readonly subject: string | undefined;
+  /** Undefined when no address was asked for. */
+  readonly hasAddress: boolean | undefined;
+}
+
+/** A longer address would be too small to read. */
+const longestAddress = 200;
+
+/** Undefined when nothing is to be added. @throws USAGE; as `PdfSigner.check` */
+export async function openAdditions(
+  certificate: PdfCertificate | undefined,
+  { server, printAddress }: { readonly server?: string | undefined; readonly printAddress?: string | undefined },
+): Promise<Additions | undefined> {
+  if (certificate === undefined && printAddress === undefined) return undefined;
+  const portal = printAddress === undefined ? undefined : portalAddress(printAddress);
+  const { addToPdf, createPdfSigner, hasAdditions, stamperOfNotary } = await import("@attestry/server/pades");
+  const signer = certificate && createPdfSigner(certificate, stamperOfNotary(serverUrl(server)));
+  await signer?.check();
+  return {
+    areIn: (pdf, from) => hasAdditions(pdf, { signer, address: portal && `${portal}/search?` }, from),
+    async addTo(original, given) {
+      if (portal === undefined)
+        return { ...(await addToPdf(original, { signer })), subject: given, hasAddress: undefined };
+      // The page cannot name its own entry or hash, since it is part of what is registered.
+      const subject = given ?? numberOf(original);
+      const address = `${portal}/search?${new URLSearchParams({ subject })}`;
+      if (address.length > longestAddress)
+        throw new AttestryError("USAGE", `${address} is too long to print. Choose a shorter --subject.`);
+      return { ...(await addToPdf(original, { signer, address })), subject };
+    },
+  };
+}
+
+function portalAddress(text: string): string {
+  const url = URL.parse(text);
+  if (url !== null && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname) return serverUrl(text);
+  throw new AttestryError("USAGE", "--print-address takes the portal's address, such as https://deeds.example.gov.");
+}
+
+/** The beginning of the file's hash, in groups that can be typed. */
+function numberOf(pdf: Uint8Array): string {
+  return encodeHex(sha256(pdf).subarray(0, 8)).replaceAll(/.{4}(?=.)/g, "$&-");
+}

@@ -1,0 +1,66 @@
+/** The options that name the agency's certificate for PDF signatures. */
+import { AttestryError, type Signer } from "@attestry/core";
+import type { PdfCertificate } from "@attestry/server/pades";
+import type { Command } from "commander";
+import { askPassphrase } from "../terminal/prompt.ts";
+import { loadKeys } from "./load-keys.ts";
+import { newPassphraseFrom } from "./passphrase.ts";
+import { optionValue, readBytes, readCertificates, wrongValue } from "./settings.ts";
+import { readAuthority } from "./time-stamp-authority.ts";
+
+export interface PdfCertificateOptions {
+  readonly pdfCertificate?: string | undefined;
+  /** A program may pass a key that is open already. */
+  readonly pdfKey?: string | Signer | undefined;
+  readonly pdfPassphraseFile?: string | undefined;
+  readonly pdfCrl?: readonly string[] | undefined;
+  readonly pdfTsa?: string | undefined;
+}
+
+/** @param what the documents that are signed */
+export function addPdfCertificateOptions(command: Command, what: string): Command {
+  const another = (file: string, earlier: readonly string[] = []): string[] => [...earlier, file];
+  return command
+    .option("--pdf-certificate <file>", `sign ${what} (PAdES) with this certificate; the file also has its issuers'`)
+    .option("--pdf-key <key>", "that certificate's key: a PEM file, a pkcs11: address, or a key's address in Key Vault")
+    .option("--pdf-passphrase-file <file>", "file with that key's passphrase or PIN")
+    .option("--pdf-crl <file>", "a revocation list; may be repeated (default: ask the certificate's issuer)", another)
+    .option("--pdf-tsa <url=roots>", "the signature's time stamp authority (default: the notary's own)");
+}
+
+/**
+ * Undefined when no certificate is named. `ATTESTRY_PASSPHRASE` is not tried: it belongs to another key, and a card locks
+ * itself after a few wrong PINs.
+ * @throws USAGE, USAGE_FILE, USAGE_PASSPHRASE, NOT_FOUND, UNAVAILABLE_KEYS
+ */
+export async function openPdfCertificate(options: PdfCertificateOptions): Promise<PdfCertificate | undefined> {
+  const { pdfCertificate: path, pdfKey: key, pdfPassphraseFile, pdfCrl = [], pdfTsa } = options;
+  if ((path ?? key ?? pdfPassphraseFile ?? pdfCrl[0] ?? pdfTsa) === undefined) return undefined;
+  if (path === undefined || key === undefined)
+    throw new AttestryError("USAGE", "A PDF signature needs both --pdf-certificate and --pdf-key.");
+  for (const file of [path, key]) if (typeof file === "string") checkNoBundle(file);
+  for (const file of pdfCrl) readBytes(file); // a mistyped name is reported at once
+  return {
+    certificates: optionValue(`--pdf-certificate ${path}`, () => readCertificates(path)),
+    lists: pdfCrl.map((file) => async () => readBytes(file)),
+    authority: pdfTsa === undefined ? undefined : readAuthority(pdfTsa, "--pdf-tsa"),
+    key: typeof key === "string" ? await openKey(key, pdfPassphraseFile).catch(wrongValue("--pdf-key")) : key,
+  };
+}
+
+async function openKey(address: string, file: string | undefined): Promise<Signer> {
+  async function ask(): Promise<string> {
+    if (process.stdin.isTTY) return askPassphrase("Passphrase or PIN of the key for PDF signatures: ");
+    throw new AttestryError("USAGE_PASSPHRASE", "--pdf-key needs its passphrase or PIN: give --pdf-passphrase-file.");
+  }
+  return (await loadKeys()).openSigner(address, { passphrase: file && newPassphraseFrom(file), ask });
+}
+
+function checkNoBundle(file: string): void {
+  if (!/\.(p12|pfx)$/i.test(file)) return;
+  throw new AttestryError(
+    "USAGE",
+    `${file} is PKCS #12. Unpack it for --pdf-certificate and --pdf-key: ` +
+      "openssl pkcs12 -in FILE -nokeys -out agency.pem; openssl pkcs12 -in FILE -nocerts -out agency.key",
+  );
+}

@@ -1,0 +1,22 @@
+/** A time stamp authority, as options name it. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { readCertificates, serverUrl } from "./settings.ts";
+
+/** Reads `--tsa URL=ROOTS.pem`. @throws USAGE, USAGE_FILE */
+export function readAuthority(
+  text: string,
+  option: string = "--tsa",
+): { readonly url: string; readonly roots: readonly Uint8Array[] } {
+  const at = text.lastIndexOf("=");
+  if (at < 1 || at === text.length - 1)
+    throw new AttestryError("USAGE", `${option} takes URL=ROOTS.pem, not "${text}".`);
+  const file = text.slice(at + 1);
+  try {
+    return { url: serverUrl(text.slice(0, at)), roots: readCertificates(file) };
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "MALFORMED_CERTIFICATE") throw error;
+    throw new AttestryError("USAGE_FILE", `${file} has no root certificate of an authority.`, {
+      cause: error,
+    });
+  }
+}

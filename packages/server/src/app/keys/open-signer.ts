@@ -1,0 +1,27 @@
+/** Opens a private key wherever an agency keeps it. */
+import { AttestryError, type Signer } from "@attestry/core/signing";
+import { createFileSigner, type Passphrase } from "../../keys/file-signer.ts";
+import { openTokenSigner } from "./token-signer.ts";
+
+/**
+ * @param address a PEM file, a `pkcs11:` address, or the `https:` address of a key in Azure Key Vault
+ * @param options the passphrase is also a token's PIN; `ask` is called if one is needed and none was given
+ * @throws as `createFileSigner`, `openTokenSigner` and `openAzureSigner`
+ */
+export async function openSigner(
+  address: string,
+  { passphrase, ask = refuse }: Passphrase & { readonly ask?: () => Promise<string> },
+): Promise<Signer> {
+  if (address.startsWith("pkcs11:")) return openTokenSigner(address, async () => passphrase ?? ask());
+  if (address.startsWith("https://")) return (await import("../../vault/azure.ts")).openAzureSigner(address);
+  try {
+    return await createFileSigner(address, { passphrase });
+  } catch (error) {
+    if (!(error instanceof AttestryError) || error.code !== "USAGE_PASSPHRASE" || passphrase !== undefined) throw error;
+    return createFileSigner(address, { passphrase: await ask() });
+  }
+}
+
+async function refuse(): Promise<never> {
+  throw new AttestryError("USAGE_PASSPHRASE", "The key needs a passphrase or a PIN, and none was given.");
+}

@@ -1,0 +1,45 @@
+/** The agency's signature on the notary's own documents. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { PdfCertificate } from "../pades/index.ts";
+import type { OpenedAuthority } from "../tsa/open.ts";
+
+export interface PdfSigning {
+  /** @throws UNAVAILABLE_KEYS; the cause is logged, since it may name files and addresses */
+  sign(pdf: Uint8Array): Promise<Uint8Array>;
+  /** When the certificate expires, in seconds of Unix time. */
+  readonly expiry: number;
+  /** Why nothing can be signed at the start. The log must run even with an expired certificate. */
+  readonly warnings: readonly string[];
+}
+
+/** @throws USAGE when key and certificates do not fit */
+export async function openPdfSigning(
+  certificate: PdfCertificate,
+  { authority, now, logger }: { readonly authority: OpenedAuthority; now(): number; readonly logger: Logger },
+): Promise<PdfSigning> {
+  const { addToPdf, createPdfSigner, stamperInProcess } = await import("../pades/index.ts");
+  const signer = createPdfSigner(certificate, stamperInProcess(authority), now);
+  const warnings = await signer.check().then(
+    () => [],
+    (error: unknown) =>
+      isAttestryError(error)
+        ? [`No extract is issued while PDFs cannot be signed. ${error.message}`]
+        : Promise.reject(error),
+  );
+  return {
+    expiry: signer.certificate.notAfter,
+    warnings,
+    async sign(pdf) {
+      try {
+        return (await addToPdf(pdf, { signer })).pdf;
+      } catch (error) {
+        if (!isAttestryError(error)) throw error;
+        logger.error({ err: error }, "a PDF could not be signed");
+        const message =
+          "The agency's signature cannot be added now. The notary's operator finds the reason in its output.";
+        throw new AttestryError("UNAVAILABLE_KEYS", message);
+      }
+    },
+  };
+}

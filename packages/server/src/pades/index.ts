@@ -1,0 +1,46 @@
+/** `@attestry/server/pades`: what is added to a PDF before it is registered and sealed (docs/format/sealed-pdf.md). */
+import { encodeHex } from "@attestry/core";
+import { openEditor } from "./pdf/editor.ts";
+import { isSigned } from "./signature-field.ts";
+import type { PdfSigner } from "./signer.ts";
+
+export { createPdfSigner, type PdfCertificate, type PdfSigner } from "./signer.ts";
+export { stamperInProcess, stamperOfNotary } from "./stamper.ts";
+
+export interface Additions {
+  readonly signer?: PdfSigner | undefined;
+  /** ASCII. It is printed with its QR code, unless the PDF has a signature, which a changed page would break. */
+  readonly address?: string | undefined;
+}
+
+/**
+ * Whether `addToPdf` has made these additions before, so that a repeated run can skip the file. It only searches the
+ * bytes, and checks nothing. The beginning of the address is enough.
+ * @param from the length of the original, if it is known
+ */
+export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, from: number = 0): boolean {
+  const bytes = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length);
+  if (signer !== undefined && !bytes.includes(encodeHex(signer.certificate.der), from)) return false;
+  if (address === undefined || bytes.includes(`/AttestryAddress <${encodeHex(Buffer.from(address))}`, from))
+    return true;
+  // The address is left out after an earlier signature. The signer's own adds two: itself and a time stamp.
+  let [count, at] = [0, -1];
+  do at = bytes.indexOf("/ByteRange", at + 1);
+  while (at >= 0 && ++count < 3);
+  return count > (signer === undefined ? 0 : 2);
+}
+
+/**
+ * The PDF, byte for byte, followed by the additions. Call `checkSealable` first: a certified PDF must not be signed.
+ * @throws USAGE_FILE with the reason `damaged` or `encrypted`; as `PdfSigner.sign`
+ */
+export async function addToPdf(
+  pdf: Uint8Array,
+  { signer, address }: Additions,
+): Promise<{ readonly pdf: Uint8Array; readonly hasAddress: boolean }> {
+  const editor = openEditor(pdf);
+  const hasAddress = address !== undefined && !isSigned(editor);
+  if (hasAddress) (await import("./address.ts")).printAddress(editor, address);
+  await signer?.sign(editor);
+  return { pdf: editor.parts.length === 1 ? pdf : Buffer.concat(editor.parts), hasAddress };
+}

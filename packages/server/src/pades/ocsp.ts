@@ -1,0 +1,108 @@
+/** Requests for a certificate's status, and the check of their answers (RFC 6960, as profiled by RFC 5019). */
+import { AttestryError, equalBytes } from "@attestry/core";
+import {
+  checkSigned,
+  checkUsable,
+  findExtension,
+  isCurrent,
+  isSignedWith,
+  parseSignatureScheme,
+  parseTime,
+} from "@attestry/core/revocation";
+import {
+  type Certificate,
+  DerReader,
+  derNull,
+  derOctets,
+  derOid,
+  derSequence,
+  digestOf,
+  parseCertificate,
+  tag,
+} from "@attestry/core/timestamp";
+import { serialOf } from "../tsa/signed-data.ts";
+
+export interface CertificateStatus {
+  readonly isRevoked: boolean;
+  /** Seconds since the epoch. */
+  readonly validUntil: number;
+}
+
+const ocspSigning = "1.3.6.1.5.5.7.3.9";
+const noCheck = "1.3.6.1.5.5.7.48.1.5";
+/** Seconds for which an answer without `nextUpdate` is used. */
+const defaultLife = 3600;
+
+// §4.1.1
+export function encodeStatusRequest(certificate: Certificate, issuer: Certificate): Uint8Array {
+  const sha1 = derSequence(derOid("1.3.14.3.2.26"), derNull);
+  return derSequence(derSequence(derSequence(derSequence(derSequence(sha1, ...identify(certificate, issuer))))));
+}
+
+/** The fields of CertID after its algorithm. SHA-1 only names the issuer here, and many responders know no other. */
+function identify(certificate: Certificate, issuer: Certificate): Uint8Array[] {
+  const key = new DerReader(issuer.subjectKey.spki).inside();
+  key.element(tag.sequence);
+  const hashes = [issuer.raw.subject, key.octetAlignedBits()].map((bytes) => derOctets(digestOf("SHA-1", bytes)));
+  return [...hashes, serialOf(certificate)];
+}
+
+/**
+ * §3.2 and §4.2.1
+ * @param at seconds since the epoch
+ * @throws MALFORMED_CERTIFICATE, VERIFY_CERTIFICATE
+ */
+export async function checkStatusResponse(
+  der: Uint8Array,
+  certificate: Certificate,
+  issuer: Certificate,
+  at: number,
+): Promise<CertificateStatus> {
+  const outer = new DerReader(der).inside();
+  if (outer.element(0x0a).value[0] !== 0) throw unusable("is a refusal");
+  const content = outer.inside(0xa0).inside();
+  if (content.oid() !== "1.3.6.1.5.5.7.48.1.1") throw unusable("is of an unknown type");
+  const basic = content.inside(tag.octetString).inside();
+  const signed = basic.element(tag.sequence);
+  await checkResponder(signed.whole, basic, issuer, at);
+  const data = new DerReader(signed.value);
+  data.optional(0xa0); // version
+  data.element(); // responderID
+  data.element(tag.generalizedTime); // producedAt
+  for (const answers = data.inside(); !answers.atEnd; ) {
+    const answer = answers.inside();
+    const id = answer.inside();
+    id.element(tag.sequence);
+    if (!identify(certificate, issuer).every((field) => equalBytes(field, id.element().whole))) continue;
+    const status = answer.element().tag;
+    if (status !== 0x80 && status !== 0xa1) throw unusable("says that the certificate is unknown");
+    const from = parseTime(answer.element());
+    const validUntil = answer.peek() === 0xa0 ? parseTime(answer.inside(0xa0).element()) : from + defaultLife;
+    if (!isCurrent(at, from, validUntil)) throw unusable("is not current");
+    return { isRevoked: status === 0xa1, validUntil };
+  }
+  throw unusable("is about another certificate");
+}
+
+/** §4.2.2.2: the issuer signs, or a responder that it has certified for this. @param rest after the signed part */
+async function checkResponder(signed: Uint8Array, rest: DerReader, issuer: Certificate, at: number): Promise<void> {
+  const scheme = parseSignatureScheme(rest.element(tag.sequence).whole);
+  if (typeof scheme === "string") throw unusable("has a weak or unknown signature algorithm");
+  const signature = rest.octetAlignedBits();
+  const isBy = ({ subjectKey }: Certificate): Promise<boolean | undefined> =>
+    isSignedWith(subjectKey, { signed, signature }, scheme);
+  if (await isBy(issuer)) return;
+  for (const others = rest.atEnd ? rest : rest.inside(0xa0).inside(); !others.atEnd; ) {
+    const responder = parseCertificate(others.element().whole);
+    if (!responder.extendedKeyUsage?.includes(ocspSigning) || !(await isBy(responder))) continue;
+    await checkSigned(responder, issuer);
+    checkUsable(responder, at);
+    if (findExtension(responder.raw.signed, noCheck) !== undefined) return;
+    throw unusable("is signed by a responder that needs revocation data itself");
+  }
+  throw unusable("is not signed by the certificate's issuer");
+}
+
+function unusable(what: string): AttestryError {
+  return new AttestryError("VERIFY_CERTIFICATE", `The OCSP answer ${what}.`);
+}

@@ -1,0 +1,142 @@
+/**
+ * Finds where a PDF's objects are (ISO 32000-1 §7.5.4, §7.5.8). Rows are read when they are asked for, and nothing is
+ * repaired: an update must not depend on a guess that another reader could make differently.
+ */
+import { damaged } from "./refusal.ts";
+import { type Allowance, decodeStream } from "./stream.ts";
+import { type Cursor, type Dictionary, parseValue, readToken, skipSpace, type Value, wholeNumber } from "./syntax.ts";
+
+export type Place =
+  | { readonly kind: "free" }
+  | { readonly kind: "file"; readonly offset: number }
+  | { readonly kind: "stream"; readonly container: number };
+
+export interface CrossReference {
+  /** Of the last section. */
+  readonly trailer: Dictionary;
+  readonly offset: number;
+  readonly isStream: boolean;
+  /** The first object number that no section uses. */
+  readonly size: number;
+  find(number: number): Place;
+}
+
+/** The rows of consecutive objects. */
+interface Run {
+  readonly first: number;
+  readonly count: number;
+  row(index: number): Place;
+}
+
+interface Section {
+  readonly trailer: Dictionary;
+  readonly isStream: boolean;
+  readonly runs: readonly Run[];
+}
+
+const mostSections = 2000;
+const mostRuns = 500_000;
+const free: Place = { kind: "free" };
+
+/** @throws USAGE_FILE, and so does `find` */
+export function parseCrossReference(bytes: Buffer, allowance: Allowance): CrossReference {
+  const keyword = bytes.lastIndexOf("startxref");
+  if (keyword < 0) throw damaged("it has no cross-reference section");
+  const offset = wholeNumber(readToken({ bytes, at: keyword + "startxref".length }));
+  const seen = new Set<number>();
+  let runCount = 0;
+  const read = (at: number): Section => {
+    if (seen.has(at) || seen.add(at).size > mostSections) throw damaged("its cross-reference sections do not end");
+    const section = parseSection({ bytes, at }, allowance);
+    runCount += section.runs.length;
+    if (runCount > mostRuns) throw damaged("its cross-reference sections do not end");
+    return section;
+  };
+  const last = read(offset);
+  // Each revision has one section, or two in a hybrid file (§7.5.8.4), whose table calls compressed objects free.
+  const revisions: (readonly Run[])[] = [];
+  for (let section: Section | undefined = last; section !== undefined; ) {
+    const hybrid = section.trailer.get("/XRefStm");
+    const isNew = hybrid !== undefined && !seen.has(wholeNumber(hybrid));
+    revisions.push(isNew ? [...section.runs, ...read(wholeNumber(hybrid)).runs] : section.runs);
+    const previous: number = wholeNumber(section.trailer.get("/Prev") ?? "0");
+    section = previous === 0 ? undefined : read(previous);
+  }
+  const declared = wholeNumber(last.trailer.get("/Size"));
+  const size = revisions.flat().reduce((most, { first, count }) => Math.max(most, first + count), declared);
+  return { trailer: last.trailer, offset, isStream: last.isStream, size, find: (number) => find(revisions, number) };
+}
+
+function find(revisions: readonly (readonly Run[])[], number: number): Place {
+  for (const runs of revisions) {
+    const places = runs
+      .filter(({ first, count }) => number >= first && number < first + count)
+      .map(({ first, row }) => row(number - first));
+    if (places.length > 0) return places.find(({ kind }) => kind !== "free") ?? free;
+  }
+  return free;
+}
+
+function parseSection(cursor: Cursor, allowance: Allowance): Section {
+  const isStream = readToken(cursor) !== "xref";
+  if (isStream) {
+    readToken(cursor); // the generation
+    if (readToken(cursor) !== "obj") throw damaged("a cross-reference section is not where it should be");
+  }
+  const table = isStream ? undefined : parseTable(cursor);
+  const trailer = parseValue(cursor);
+  if (!(trailer instanceof Map)) throw damaged("a trailer is missing");
+  return { trailer, isStream, runs: table ?? streamRuns(trailer, decodeStream(cursor, trailer, allowance)) };
+}
+
+/** Reads up to and including the keyword `trailer`. */
+function parseTable(cursor: Cursor): Run[] {
+  const runs: Run[] = [];
+  for (let token = readToken(cursor); token !== "trailer" && runs.length <= mostRuns; token = readToken(cursor)) {
+    const [first, count] = [wholeNumber(token), wholeNumber(readToken(cursor))];
+    skipSpace(cursor);
+    const { bytes, at: start } = cursor;
+    const rowAt = (at: number): RegExpExecArray => {
+      const found = /^(\d{10}) \d{5} ([nf])[ \r\n]{1,3}/.exec(bytes.toString("latin1", at, at + 21));
+      if (found === null) throw damaged("a row of its cross-reference table cannot be read");
+      return found;
+    };
+    // A row has 20 bytes, but some producers end each with one byte less or more.
+    const width = count === 0 ? 0 : rowAt(start)[0].length;
+    const row = (index: number): Place => {
+      const [, offset, use] = rowAt(start + index * width);
+      return use === "n" ? { kind: "file", offset: Number(offset) } : free;
+    };
+    runs.push({ first, count, row });
+    cursor.at += count * width;
+  }
+  return runs;
+}
+
+function streamRuns(dictionary: Dictionary, rows: Buffer): Run[] {
+  const [type = 0, place = 0, rest = 0] = wholeNumbers(dictionary.get("/W"));
+  const width = type + place + rest;
+  if (place === 0 || width > 24) throw damaged("a cross-reference stream cannot be read");
+  const field = (at: number, length: number): number =>
+    rows.subarray(at, at + length).reduce((sum, byte) => sum * 256 + byte, 0);
+  const index = wholeNumbers(dictionary.get("/Index") ?? ["0", dictionary.get("/Size") ?? "0"]);
+  const runs: Run[] = [];
+  let end = 0;
+  for (let at = 0; at < index.length; at += 2) {
+    const [start, first = 0, count = 0] = [end, index[at], index[at + 1]];
+    const row = (number: number): Place => {
+      const kind = type === 0 ? 1 : field(start + number * width, type);
+      const where = field(start + number * width + type, place);
+      return kind === 1 ? { kind: "file", offset: where } : kind === 2 ? { kind: "stream", container: where } : free;
+    };
+    runs.push({ first, count, row });
+    end += count * width;
+  }
+  if (end > rows.length) throw damaged("a cross-reference stream is cut short");
+  return runs;
+}
+
+function wholeNumbers(value: Value | undefined): number[] {
+  if (Array.isArray(value)) return value.map(wholeNumber);
+  throw damaged("a cross-reference stream cannot be read");
+}

@@ -1,0 +1,13 @@
+/** Why a PDF cannot be added to. */
+import { AttestryError } from "@attestry/core";
+
+/** USAGE_FILE with the reason `damaged`. @param what a clause, such as "it has no pages" */
+export function damaged(what: string): AttestryError {
+  return new AttestryError("USAGE_FILE", `It is damaged: ${what}.`, { data: { reason: "damaged" } });
+}
+
+/** USAGE_FILE with the reason `encrypted`. */
+export function encrypted(): AttestryError {
+  const message = "It is encrypted, so it can be sealed only without a signature and a printed address.";
+  return new AttestryError("USAGE_FILE", message, { data: { reason: "encrypted" } });
+}

@@ -1,0 +1,65 @@
+/** Decodes the streams that hold a PDF's structure (ISO 32000-1 §7.3.8, §7.4.4). Page content is never decoded. */
+import { inflateSync } from "node:zlib";
+import { damaged } from "./refusal.ts";
+import { type Cursor, type Dictionary, readToken, type Value, wholeNumber } from "./syntax.ts";
+
+/** How many decoded bytes may still be produced for one file. */
+export interface Allowance {
+  left: number;
+}
+
+/**
+ * @param cursor at the end of the stream's dictionary
+ * @param dictionary with direct values
+ * @throws USAGE_FILE
+ */
+export function decodeStream(cursor: Cursor, dictionary: Dictionary, allowance: Allowance): Buffer {
+  if (readToken(cursor) !== "stream") throw damaged("a stream is missing");
+  const { bytes, at } = cursor;
+  const start = at + (bytes[at] === 0x0d && bytes[at + 1] === 0x0a ? 2 : 1);
+  const raw = bytes.subarray(start, start + wholeNumber(dictionary.get("/Length")));
+  const [filter, further] = listOf(dictionary.get("/Filter"));
+  if (filter === undefined) return raw;
+  if (filter !== "/FlateDecode" || further !== undefined) throw damaged("its structure has an unusual compression");
+  const data = inflate(raw, allowance);
+  const [parameters] = listOf(dictionary.get("/DecodeParms"));
+  if (!(parameters instanceof Map) || (parameters.get("/Predictor") ?? "1") === "1") return data;
+  if (wholeNumber(parameters.get("/Predictor")) < 10) throw damaged("its structure has an unusual compression");
+  return undoPrediction(data, wholeNumber(parameters.get("/Columns") ?? "1"));
+}
+
+function listOf(value: Value | undefined): Value[] {
+  return value === undefined ? [] : Array.isArray(value) ? value : [value];
+}
+
+function inflate(raw: Buffer, allowance: Allowance): Buffer {
+  try {
+    const data = inflateSync(raw, { maxOutputLength: allowance.left });
+    allowance.left -= data.length;
+    return data;
+  } catch {
+    throw damaged("its structure cannot be decompressed, or is too large");
+  }
+}
+
+/** PNG's filters (RFC 2083 §6), with one byte for each pixel. */
+function undoPrediction(data: Buffer, columns: number): Buffer {
+  const rows = Buffer.alloc(Math.floor(data.length / (columns + 1)) * columns);
+  for (let at = 0; at < rows.length; at++) {
+    const [row, column] = [Math.floor(at / columns), at % columns];
+    const left = column === 0 ? 0 : (rows[at - 1] ?? 0);
+    const up = row === 0 ? 0 : (rows[at - columns] ?? 0);
+    const corner = column === 0 || row === 0 ? 0 : (rows[at - columns - 1] ?? 0);
+    rows[at] = (data[at + row + 1] ?? 0) + predict(data[row * (columns + 1)], left, up, corner);
+  }
+  return rows;
+}
+
+function predict(filter: number | undefined, left: number, up: number, corner: number): number {
+  if (filter === 0) return 0;
+  if (filter === 1) return left;
+  if (filter === 2) return up;
+  if (filter === 3) return (left + up) >> 1;
+  const distance = (value: number): number => Math.abs(left + up - corner - value);
+  return [up, corner].reduce((best, value) => (distance(value) < distance(best) ? value : best), left);
+}

@@ -1,0 +1,133 @@
+/** Reads and writes the objects of a PDF (ISO 32000-1 §7.3). Text has one character for each byte. */
+import { damaged } from "./refusal.ts";
+
+/** An indirect reference (§7.3.10). */
+export interface Reference {
+  readonly number: number;
+  readonly generation: number;
+}
+
+/** Keys begin with their slash. */
+export type Dictionary = Map<string, Value>;
+
+/** Names, numbers, strings, booleans and null stay as they are written, so that writing them again changes nothing. */
+export type Value = string | Reference | Value[] | Dictionary;
+
+export interface Cursor {
+  readonly bytes: Buffer;
+  at: number;
+}
+
+const spaces = new Set(Buffer.from("\0\t\n\f\r ")); // §7.2.2
+const delimiters = new Set(Buffer.from("()<>[]{}/%"));
+const deepest = 64;
+/** No dictionary that is read here comes near this; it keeps a crafted one from filling the memory. */
+const longestObject = 16 * 1024 * 1024;
+
+export function isReference(value: Value | undefined): value is Reference {
+  return typeof value === "object" && "generation" in value;
+}
+
+/** @throws USAGE_FILE */
+export function parseValue(cursor: Cursor): Value {
+  const part = { bytes: cursor.bytes.subarray(0, cursor.at + longestObject), at: cursor.at };
+  const value = parseFrom(readToken(part), part, 0);
+  cursor.at = part.at;
+  return value;
+}
+
+function parseFrom(token: string, cursor: Cursor, depth: number): Value {
+  if (token === "[" || token === "<<") {
+    if (depth === deepest) throw damaged("an object is nested too deeply");
+    const items: Value[] = [];
+    const end = token === "[" ? "]" : ">>";
+    for (let next = readToken(cursor); next !== end; next = readToken(cursor))
+      items.push(next === "R" ? takeReference(items) : parseFrom(next, cursor, depth + 1));
+    return token === "[" ? items : pairUp(items);
+  }
+  if (/^(?:[/(<]|[-+.\d]+$|true$|false$|null$)/.test(token)) return token;
+  throw damaged("an object cannot be read");
+}
+
+/** A reference is known only at its `R`, when its two numbers have been read as items. */
+function takeReference(items: Value[]): Reference {
+  const [number, generation] = items.splice(-2);
+  return { number: wholeNumber(number), generation: wholeNumber(generation) };
+}
+
+function pairUp(items: readonly Value[]): Dictionary {
+  const dictionary: Dictionary = new Map();
+  for (let at = 0; at < items.length; at += 2) {
+    const [key, value] = [items[at], items[at + 1]];
+    if (typeof key !== "string" || !key.startsWith("/") || value === undefined)
+      throw damaged("a dictionary cannot be read");
+    dictionary.set(key, value);
+  }
+  return dictionary;
+}
+
+/** @throws USAGE_FILE unless the value is an integer from 0 up */
+export function wholeNumber(value: Value | undefined): number {
+  if (typeof value === "string" && /^\d{1,10}$/.test(value)) return Number(value);
+  throw damaged("a number is missing");
+}
+
+/** The next token, after white space and comments. @throws USAGE_FILE at the end of the bytes */
+export function readToken(cursor: Cursor): string {
+  skipSpace(cursor);
+  const { bytes, at: from } = cursor;
+  const first = bytes.toString("latin1", from, from + 1);
+  const end = endOfToken(bytes, from, first);
+  if (end <= from || end - from > longestObject) throw damaged("an object is cut short");
+  cursor.at = end;
+  const token = bytes.toString("latin1", from, end);
+  // §7.3.5: /Ann#6fts is /Annots. Other escapes stay, since the name is written again.
+  return first === "/" ? token.replaceAll(/#([0-9a-f]{2})/gi, unescapeLetter) : token;
+}
+
+function unescapeLetter(escaped: string, digits: string): string {
+  const character = String.fromCharCode(Number.parseInt(digits, 16));
+  return /\w/.test(character) ? character : escaped;
+}
+
+export function skipSpace(cursor: Cursor): void {
+  for (let isComment = false; cursor.at < cursor.bytes.length; cursor.at++) {
+    const byte = cursor.bytes[cursor.at] ?? 0;
+    isComment = byte === 0x25 || (isComment && byte !== 0x0a && byte !== 0x0d);
+    if (!isComment && !spaces.has(byte)) return;
+  }
+}
+
+/** At most `from` when no whole token begins there. */
+function endOfToken(bytes: Buffer, from: number, first: string): number {
+  if (first === "") return from;
+  if (first === "(") return endOfString(bytes, from);
+  if ((first === "<" || first === ">") && bytes[from + 1] === bytes[from]) return from + 2;
+  if (first === "<") return bytes.indexOf(">", from) + 1;
+  if (first !== "/" && delimiters.has(first.charCodeAt(0))) return from + 1;
+  let end = from + 1;
+  while (!spaces.has(bytes[end] ?? 0) && !delimiters.has(bytes[end] ?? 0)) end++;
+  return end;
+}
+
+// §7.3.4.2: parentheses nest, and a backslash escapes.
+function endOfString(bytes: Buffer, from: number): number {
+  for (let at = from, depth = 0; at < bytes.length; at++) {
+    if (bytes[at] === 0x5c) at++;
+    else if (bytes[at] === 0x28) depth++;
+    else if (bytes[at] === 0x29 && --depth === 0) return at + 1;
+  }
+  return from;
+}
+
+export function encodeValue(value: Value): string {
+  if (typeof value === "string") return value;
+  if (Array.isArray(value)) return `[${value.map(encodeValue).join(" ")}]`;
+  if (isReference(value)) return `${value.number} ${value.generation} R`;
+  return `<<${[...value].map(([key, item]) => `${key} ${encodeValue(item)}`).join(" ")}>>`;
+}
+
+/** A dictionary from keys without their slash. */
+export function dictionaryOf(entries: Readonly<Record<string, Value>>): Dictionary {
+  return new Map(Object.entries(entries).map(([key, value]) => [`/${key}`, value]));
+}

@@ -1,0 +1,72 @@
+/** Writes an incremental update (ISO 32000-1 §7.5.6): objects, their cross-reference section, and the trailer. */
+import { type Dictionary, dictionaryOf, encodeValue, type Reference, type Value } from "./syntax.ts";
+
+export interface Written {
+  readonly reference: Reference;
+  readonly value: Value;
+  /** Makes it a stream; `value` is then its dictionary, with the length. */
+  readonly data?: Uint8Array;
+}
+
+/** The file so far. */
+export interface Revision {
+  readonly length: number;
+  readonly trailer: Dictionary;
+  /** Where its last cross-reference section starts, and whether that is a stream. */
+  readonly offset: number;
+  readonly isStream: boolean;
+  /** The first object number that is free, after those of the new objects. */
+  readonly size: number;
+}
+
+interface Row extends Reference {
+  readonly offset: number;
+}
+
+/** The keys that describe the previous cross-reference section itself (tables 5, 15, 17 and 19). */
+const ofSection = new Set(
+  "/XRefStm /Type /Index /W /Length /Filter /DecodeParms /F /FFilter /FDecodeParms /DL".split(" "),
+);
+
+export function encodeUpdate(before: Revision, objects: readonly Written[]): { bytes: Buffer; after: Revision } {
+  const parts: Uint8Array[] = [Buffer.from("\n")];
+  const rows: Row[] = [];
+  let offset = before.length + 1;
+  for (const object of objects.toSorted((a, b) => a.reference.number - b.reference.number)) {
+    const bytes = encodeObject(object);
+    rows.push({ ...object.reference, offset });
+    parts.push(bytes);
+    offset += bytes.length;
+  }
+  const size = before.size + (before.isStream ? 1 : 0);
+  const trailer = new Map([...before.trailer].filter(([key]) => !ofSection.has(key)));
+  trailer.set("/Size", String(size)).set("/Prev", String(before.offset));
+  // Some readers refuse a table that follows a stream, so the new section is of the same kind as the last.
+  const section = before.isStream
+    ? encodeStreamSection(rows, { number: before.size, generation: 0, offset }, trailer)
+    : encodeTable(rows, trailer);
+  const bytes = Buffer.concat([...parts, section, Buffer.from(`startxref\n${offset}\n%%EOF\n`)]);
+  return { bytes, after: { ...before, length: before.length + bytes.length, offset, size } };
+}
+
+function encodeObject({ reference: { number, generation }, value, data }: Written): Buffer {
+  const head = Buffer.from(`${number} ${generation} obj\n${encodeValue(value)}\n`, "latin1");
+  const stream = data === undefined ? [] : [Buffer.from("stream\n"), data, Buffer.from("\nendstream\n")];
+  return Buffer.concat([head, ...stream, Buffer.from("endobj\n")]);
+}
+
+function encodeTable(rows: readonly Row[], trailer: Dictionary): Buffer {
+  const digits = (value: number, count: number): string => String(value).padStart(count, "0");
+  const lines = rows.map((row) => `${row.number} 1\n${digits(row.offset, 10)} ${digits(row.generation, 5)} n \n`);
+  return Buffer.from(`xref\n0 1\n0000000000 65535 f \n${lines.join("")}trailer\n${encodeValue(trailer)}\n`, "latin1");
+}
+
+function encodeStreamSection(others: readonly Row[], own: Row, trailer: Dictionary): Buffer {
+  const rows = [...others, own];
+  const data = Buffer.alloc(7 * rows.length, 1);
+  for (const [at, { offset, generation }] of rows.entries())
+    data.writeUInt16BE(generation, data.writeUInt32BE(offset, 7 * at + 1));
+  const Index = rows.flatMap(({ number }) => [String(number), "1"]);
+  const layout = dictionaryOf({ Type: "/XRef", Index, W: ["1", "4", "2"], Length: String(data.length) });
+  return encodeObject({ reference: own, value: new Map([...trailer, ...layout]), data });
+}

@@ -1,0 +1,146 @@
+/** Obtains and checks the evidence that a certificate is not revoked: an OCSP answer, or a revocation list. */
+import { AttestryError, encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import { checkRevocationList, findExtension, parsePemBlocks, parseRevocationList } from "@attestry/core/revocation";
+import { type Certificate, DerReader, tag } from "@attestry/core/timestamp";
+import { download } from "./download.ts";
+import { type CertificateStatus, checkStatusResponse, encodeStatusRequest } from "./ocsp.ts";
+
+export interface RevocationData extends CertificateStatus {
+  /** Its array in the document security store. */
+  readonly kind: "/CRLs" | "/OCSPs";
+  readonly der: Uint8Array;
+}
+
+/** Reads a revocation list, DER or PEM. It is called again whenever newer data is wanted. */
+export type ListSource = () => Promise<Uint8Array>;
+
+/**
+ * @param lists are tried before the addresses in the certificate
+ * @throws VERIFY_CERTIFICATE when it is revoked; UNAVAILABLE_SERVER with what each source did wrong
+ */
+export type FindRevocationData = (
+  certificate: Certificate,
+  issuer: Certificate,
+  lists: readonly ListSource[],
+) => Promise<RevocationData>;
+
+const distributionPoints = "2.5.29.31";
+/** Seconds after which newer data is asked for, and after which that is tried again if it failed. */
+const [refreshAfter, retryAfter] = [3600, 300];
+
+/** While no source answers, the last data is used until it expires. @param now seconds since the epoch */
+export function createRevocationCache(now: () => number): FindRevocationData {
+  const cache = new Map<string, { readonly data: RevocationData; readonly due: number }>();
+  const current: FindRevocationData = async (certificate, issuer, lists) => {
+    const key = encodeHex(sha256(certificate.der));
+    const cached = cache.get(key);
+    const last = cached !== undefined && now() < cached.data.validUntil ? cached : undefined;
+    if (last !== undefined && now() < last.due) return last.data;
+    try {
+      const data = await obtain(certificate, issuer, lists, now());
+      cache.set(key, { data, due: now() + refreshAfter });
+      return data;
+    } catch (error) {
+      if (last === undefined) throw error;
+      cache.set(key, { data: last.data, due: now() + retryAfter });
+      return last.data;
+    }
+  };
+  return async (certificate, issuer, lists) => {
+    const data = await current(certificate, issuer, lists);
+    if (!data.isRevoked) return data;
+    const { subject } = certificate;
+    const message = `The certificate of ${subject} is revoked. Get a new one from its issuer.`;
+    throw new AttestryError("VERIFY_CERTIFICATE", message, { data: { reason: "revoked", subject } });
+  };
+}
+
+async function obtain(
+  certificate: Certificate,
+  issuer: Certificate,
+  lists: readonly ListSource[],
+  at: number,
+): Promise<RevocationData> {
+  const fromList = (read: ListSource) => async () => checkList(await read(), certificate, issuer, at);
+  const fromResponder = (url: string) => async (): Promise<RevocationData> => {
+    const body = encodeStatusRequest(certificate, issuer);
+    const der = await download(url, { type: "application/ocsp-request", body });
+    return { kind: "/OCSPs", der, ...(await checkStatusResponse(der, certificate, issuer, at)) };
+  };
+  const problems = new Set<string>();
+  // A responder's answer is much shorter than a list, and every signed file carries it.
+  for (const attempt of [
+    ...lists.map(fromList),
+    ...responderAddresses(certificate).map(fromResponder),
+    ...listAddresses(certificate).map((url) => fromList(() => download(url))),
+  ]) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      problems.add(error.message);
+    }
+  }
+  const why = problems.size === 0 ? "It names no address to ask." : [...problems].join(" ");
+  throw new AttestryError(
+    "UNAVAILABLE_SERVER",
+    `It is unknown whether the certificate of ${certificate.subject} is revoked. ${why} ` +
+      `Try again, or give the current revocation list of ${issuer.subject} with --pdf-crl.`,
+  );
+}
+
+async function checkList(
+  file: Uint8Array,
+  certificate: Certificate,
+  issuer: Certificate,
+  at: number,
+): Promise<RevocationData> {
+  const [der = file] = file[0] === tag.sequence ? [] : parsePemBlocks(Buffer.from(file).toString(), "X509 CRL");
+  const list = parseRevocationList(der, (scope) => covers(scope, certificate));
+  await checkRevocationList(list, issuer, at);
+  return { kind: "/CRLs", der, isRevoked: list.revoked.has(certificate.serialNumber), validUntil: list.nextUpdate };
+}
+
+/** Whether a partial list is the one for this certificate, for all reasons (RFC 5280 §5.2.5, §6.3.3 b 2). */
+function covers(scope: Uint8Array, certificate: Certificate): boolean {
+  const reader = new DerReader(scope).inside();
+  const own = Buffer.from(findExtension(certificate.raw.signed, distributionPoints)?.value ?? []);
+  const names = reader.peek() === 0xa0 ? elementsOf(reader.inside(0xa0).inside(0xa0)) : undefined;
+  reader.optional(certificate.isCa ? 0x82 : 0x81); // only for authorities, or only for users
+  return reader.atEnd && (names?.some(({ whole }) => own.includes(Buffer.from(whole))) ?? true);
+}
+
+// RFC 5280 §4.2.2.1
+function responderAddresses(certificate: Certificate): string[] {
+  return entriesOf(certificate, "1.3.6.1.5.5.7.1.1").flatMap((entry) =>
+    entry.oid() === "1.3.6.1.5.5.7.48.1" ? webAddresses(entry) : [],
+  );
+}
+
+// RFC 5280 §4.2.1.13
+function listAddresses(certificate: Certificate): string[] {
+  return entriesOf(certificate, distributionPoints).flatMap((entry) => {
+    const point = entry.peek() === 0xa0 ? entry.inside(0xa0) : undefined;
+    return point?.peek() === 0xa0 ? webAddresses(point.inside(0xa0)) : [];
+  });
+}
+
+function entriesOf({ raw }: Certificate, extension: string): DerReader[] {
+  const found = findExtension(raw.signed, extension);
+  return found === undefined
+    ? []
+    : elementsOf(new DerReader(found.value).inside()).map((one) => new DerReader(one.value));
+}
+
+function webAddresses(names: DerReader): string[] {
+  const addresses = elementsOf(names).flatMap((name) =>
+    name.tag === 0x86 ? [Buffer.from(name.value).toString()] : [],
+  );
+  return addresses.filter((address) => /^https?:\/\/[!-~]+$/i.test(address));
+}
+
+function elementsOf(reader: DerReader): ReturnType<DerReader["element"]>[] {
+  const elements = [];
+  while (!reader.atEnd) elements.push(reader.element());
+  return elements;
+}

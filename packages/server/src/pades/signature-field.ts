@@ -1,0 +1,83 @@
+/** Adds an invisible signature field to a PDF, and fills it (ISO 32000-1 §12.7.4.5, §12.8.1). */
+import { createHash } from "node:crypto";
+import { AttestryError } from "@attestry/core";
+import type { PdfEditor } from "./pdf/editor.ts";
+import { firstPage } from "./pdf/pages.ts";
+import { dictionaryOf, type Reference, type Value } from "./pdf/syntax.ts";
+
+export interface Signature {
+  /** The field's name for people: ASCII, without parentheses. */
+  readonly label: string;
+  /** The entries of the signature dictionary that tell its kind. */
+  readonly entries: Readonly<Record<string, Value>>;
+  /** From `addAppearance`. */
+  readonly appearance: Reference;
+  readonly hash: "SHA-256" | "SHA-384";
+  /** The most bytes that `sign` returns. */
+  readonly room: number;
+  /** @param digest of the whole file, except the signature itself */
+  sign(digest: Uint8Array): Promise<Uint8Array>;
+}
+
+const blankRange = `[0${" ".repeat(33)}]`;
+const nothing = ["0", "0", "0", "0"];
+
+/** Whether somebody has signed the PDF. A signature's dictionary is never compressed, so it can be searched for. */
+export function isSigned({ parts }: PdfEditor): boolean {
+  return parts.some((part) => part.includes("/ByteRange"));
+}
+
+/**
+ * PDF/A-1 wants an appearance even of a field that has no area. A time stamp shares that of its signature, since
+ * validators take a new one for a filled-in form.
+ */
+export function addAppearance(pdf: PdfEditor): Reference {
+  return pdf.addStream(new Uint8Array(), dictionaryOf({ Subtype: "/Form", BBox: nothing }));
+}
+
+/** Appends a revision with the signature and all unsaved changes. @throws USAGE_FILE, and what `sign` throws */
+export async function addSignature(pdf: PdfEditor, wanted: Signature): Promise<void> {
+  const { entries, hash, room, sign } = wanted;
+  const blank = `<${"0".repeat(2 * room)}>`;
+  addField(pdf, wanted, { ...entries, Filter: "/Adobe.PPKLite", ByteRange: blankRange, Contents: blank });
+  const revision = pdf.save();
+  const earlier = pdf.parts.slice(0, -1);
+  const start = earlier.reduce((sum, { length }) => sum + length, 0);
+  // The last match is ours: objects of the original, which could imitate it, have lower numbers and come first.
+  const range = revision.lastIndexOf(`${blankRange} /Contents <`);
+  const from = revision.indexOf("<", range);
+  const to = from + blank.length;
+  revision.write(`[0 ${start + from} ${start + to} ${revision.length - to}`, range, "latin1");
+  const digest = createHash(hash);
+  for (const part of [...earlier, revision.subarray(0, from), revision.subarray(to)]) digest.update(part);
+  const signature = await sign(digest.digest());
+  if (signature.length > room)
+    throw new AttestryError("USAGE", "The time stamp authority's tokens are too long for a PDF. Use another one.");
+  revision.write(Buffer.from(signature).toString("hex"), from + 1, "latin1");
+}
+
+function addField(pdf: PdfEditor, { label, appearance }: Signature, signature: Readonly<Record<string, Value>>): void {
+  const page = firstPage(pdf);
+  const form = pdf.child(pdf.catalog, "/AcroForm");
+  // PDF/UA wants a tab order on a page with annotations, but after a signature that would be a forbidden change.
+  if (!page.entries.has("/Tabs") && pdf.catalog.entries.has("/StructTreeRoot") && !isSigned(pdf))
+    pdf.set(page, "/Tabs", "/S");
+  const value = pdf.add(dictionaryOf(signature));
+  const field = pdf.add(
+    dictionaryOf({
+      Type: "/Annot",
+      Subtype: "/Widget",
+      FT: "/Sig",
+      T: `(${label} ${value.number})`,
+      TU: `(${label})`,
+      V: value,
+      P: page.owner,
+      Rect: nothing,
+      F: "132", // printed and locked
+      AP: dictionaryOf({ N: appearance }),
+    }),
+  );
+  pdf.append(page, "/Annots", [field]);
+  pdf.append(form, "/Fields", [field]);
+  pdf.set(form, "/SigFlags", "3"); // it has signatures, and may only be appended to
+}

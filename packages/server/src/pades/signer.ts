@@ -1,0 +1,161 @@
+/**
+ * Signs PDFs at the level B-LTA of PAdES (ETSI EN 319 142-1 §6.3), in three revisions: the signature with its time
+ * stamp, the certificates and revocation data of both, and a time stamp of the whole document.
+ */
+import { AttestryError, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
+import { type Certificate, parseCertificate, parseTimeStampToken } from "@attestry/core/timestamp";
+import { checkChain, orderChain } from "@attestry/core/x509";
+import { encodeAttribute, encodeSignedData, hashOf } from "../tsa/signed-data.ts";
+import type { PdfEditor } from "./pdf/editor.ts";
+import { createRevocationCache, type ListSource, type RevocationData } from "./revocation.ts";
+import { addAppearance, addSignature } from "./signature-field.ts";
+import { type Stamper, stamperAt } from "./stamper.ts";
+
+/** An agency's certificate for PDF signatures. */
+export interface PdfCertificate {
+  /** RSA, P-256 or P-384. */
+  readonly key: Signer;
+  /** DER, in any order: the key's certificate and its issuers', including the root. */
+  readonly certificates: readonly Uint8Array[];
+  /** Revocation lists that are tried before the addresses in the certificates. */
+  readonly lists?: readonly ListSource[] | undefined;
+  /** Another time stamp authority than the notary's; `roots` are DER. */
+  readonly authority?: { readonly url: string; readonly roots: readonly Uint8Array[] } | undefined;
+}
+
+export interface PdfSigner {
+  /** The key's own. */
+  readonly certificate: Certificate;
+  /** @throws VERIFY_CERTIFICATE when the certificate is not valid now; UNAVAILABLE_SERVER when that is unknown */
+  check(): Promise<void>;
+  /** @throws as `check`; USAGE_FILE for a damaged file; the errors of the key and of the time stamp authority */
+  sign(pdf: PdfEditor): Promise<void>;
+}
+
+const signatureTimeStamp = "1.2.840.113549.1.9.16.2.14";
+const timeStamping = "1.3.6.1.5.5.7.3.8";
+/** Bytes for the signed attributes, the issuer's name and a signature of up to 8,192 bits. */
+const signerRoom = 2048;
+
+/**
+ * @param notary the notary's time stamp authority
+ * @param now seconds since the epoch
+ * @throws USAGE when key and certificates do not fit; MALFORMED_CERTIFICATE
+ */
+export function createPdfSigner(
+  { key, certificates, lists = [], authority }: PdfCertificate,
+  notary: Stamper,
+  now: () => number = () => Math.floor(Date.now() / 1000),
+): PdfSigner {
+  const hash = hashOf(key);
+  const [certificate, chain] = wholeChain(key, certificates);
+  const ders = chain.map(({ der }) => der);
+  const stamper = authority === undefined ? notary : stamperAt(authority);
+  const findRevocationData = createRevocationCache(now);
+
+  /** For each certificate of a chain but its root. */
+  function revocationDataOf(path: readonly Certificate[], sources: readonly ListSource[]): Promise<RevocationData[]> {
+    return Promise.all(path.slice(1).map((issuer, at) => findRevocationData(path[at] ?? issuer, issuer, sources)));
+  }
+
+  async function checkOwn(): Promise<RevocationData[]> {
+    await checkChain({ chain: ders, roots: ders.slice(-1), at: now() });
+    return revocationDataOf(chain, lists);
+  }
+
+  return {
+    certificate,
+    check: async () => void (await checkOwn()),
+    async sign(pdf) {
+      const own = await checkOwn();
+      const appearance = addAppearance(pdf);
+      let stampChain: Certificate[] = [];
+      const unsigned = async (signature: Uint8Array): Promise<Uint8Array> => {
+        const { token, roots } = await stamper.stamp({ algorithm: "SHA-256", digest: sha256(signature) });
+        stampChain = chainOfStamp(token, roots);
+        return encodeAttribute(signatureTimeStamp, token);
+      };
+      await addSignature(pdf, {
+        label: "Signature",
+        appearance,
+        entries: { Type: "/Sig", SubFilter: "/ETSI.CAdES.detached", M: encodeDate(now()) },
+        hash,
+        room: ders.reduce((sum, { length }) => sum + length, signerRoom + stamper.room),
+        sign: (digest) => encodeSignedData({ digest }, { signer: checked(key), certificate, chain: ders, unsigned }),
+      });
+      const ofStamp = await revocationDataOf(stampChain, [...stamper.lists, ...lists]);
+      addValidationData(pdf, [...chain, ...stampChain], [...own, ...ofStamp]);
+      await addSignature(pdf, {
+        label: "Time stamp",
+        appearance,
+        entries: { Type: "/DocTimeStamp", SubFilter: "/ETSI.RFC3161" },
+        hash: "SHA-256",
+        room: stamper.room,
+        sign: async (digest) => (await stamper.stamp({ algorithm: "SHA-256", digest })).token,
+      });
+    },
+  };
+}
+
+/** The key's certificate, and the chain from it to the root. Revocation data cannot be checked without each issuer. */
+function wholeChain(key: Signer, certificates: readonly Uint8Array[]): [Certificate, Certificate[]] {
+  const chain = orderChain(certificates.map(parseCertificate), key.publicKey);
+  const [first, last] = [chain[0], chain.at(-1)];
+  if (first === undefined || last === undefined)
+    throw new AttestryError("USAGE", "None of the certificates for PDF signatures has the key that was given.");
+  if (equalBytes(last.raw.issuer, last.raw.subject)) return [first, chain];
+  throw new AttestryError(
+    "USAGE",
+    `The certificates for PDF signatures lack that of ${last.issuer}. Add it to the file.`,
+  );
+}
+
+/** From the authority's certificate to a trusted one. The token has been checked, so names are enough. */
+function chainOfStamp(token: Uint8Array, roots: readonly Uint8Array[]): Certificate[] {
+  const { certificates, signer } = parseTimeStampToken(token);
+  const all = [...roots, ...certificates].map(parseCertificate);
+  const chain: Certificate[] = [];
+  const { id } = signer;
+  let next = all.find(({ serialNumber, extendedKeyUsage, isCa }) =>
+    id.kind === "issuer" ? serialNumber === id.serialNumber : !isCa && extendedKeyUsage?.includes(timeStamping),
+  );
+  while (next !== undefined && !chain.includes(next)) {
+    const { raw } = next;
+    chain.push(next);
+    next = all.indexOf(next) < roots.length ? undefined : all.find((one) => equalBytes(one.raw.subject, raw.issuer));
+  }
+  return chain;
+}
+
+/** A faulty card or service must not produce a document that looks signed. */
+function checked(key: Signer): Signer {
+  return {
+    publicKey: key.publicKey,
+    async sign(data) {
+      const signature = await key.sign(data);
+      if (await verifySignature(key.publicKey, data, signature)) return signature;
+      throw new AttestryError("UNAVAILABLE_KEYS", "The key for PDF signatures made a signature that is not valid.");
+    },
+  };
+}
+
+// ETSI EN 319 142-1 §5.4.2: the document security store
+function addValidationData(
+  pdf: PdfEditor,
+  certificates: readonly Certificate[],
+  data: readonly RevocationData[],
+): void {
+  const store = pdf.child(pdf.catalog, "/DSS");
+  const added: Uint8Array[] = [];
+  for (const { kind, der } of [...certificates.map(({ der }) => ({ kind: "/Certs", der })), ...data]) {
+    if (added.some((other) => equalBytes(other, der))) continue;
+    added.push(der);
+    pdf.append(store, kind, [pdf.addStream(der)]);
+  }
+  pdf.save();
+}
+
+// ISO 32000-1 §7.9.4
+function encodeDate(seconds: number): string {
+  return `(D:${new Date(seconds * 1000).toISOString().replaceAll(/\D/g, "").slice(0, 14)}Z)`;
+}

@@ -1,0 +1,48 @@
+/** The time stamp authority of a signature: a notary's own, in its process or over HTTP, or any other. */
+import { parsePemCertificates } from "@attestry/core";
+import { encodeTimeStampRequest, type Imprint, parseTimeStampResponse } from "@attestry/core/timestamp";
+import { requestTimeStamp } from "../tsa/client.ts";
+import type { OpenedAuthority } from "../tsa/open.ts";
+import { download } from "./download.ts";
+import type { ListSource } from "./revocation.ts";
+
+export interface Stamper {
+  /** A token, and the trusted certificates that it leads to; all DER. @throws as `requestTimeStamp` */
+  stamp(imprint: Imprint): Promise<{ readonly token: Uint8Array; readonly roots: readonly Uint8Array[] }>;
+  /** The bytes to reserve for a token. */
+  readonly room: number;
+  /** Revocation lists, if the authority's certificates name none. */
+  readonly lists: readonly ListSource[];
+}
+
+/** A notary's token has about 1.5 kB; with a long chain of RSA certificates one has up to 10 kB. */
+const [notaryRoom, otherRoom] = [4096, 12_288];
+
+export function stamperAt({ url, roots }: { readonly url: string; readonly roots: readonly Uint8Array[] }): Stamper {
+  const stamp: Stamper["stamp"] = async (imprint) => ({ ...(await requestTimeStamp({ url, roots, imprint })), roots });
+  return { stamp, room: otherRoom, lists: [] };
+}
+
+/** @param server the notary's address */
+export function stamperOfNotary(server: string): Stamper {
+  let roots: readonly Uint8Array[] | undefined;
+  return {
+    async stamp(imprint) {
+      roots ??= parsePemCertificates(String(await download(`${server}/tsa/certificates`))).slice(-1);
+      return stamperAt({ url: `${server}/tsa`, roots }).stamp(imprint);
+    },
+    room: notaryRoom,
+    lists: [() => download(`${server}/tsa/crl`)],
+  };
+}
+
+export function stamperInProcess(authority: OpenedAuthority): Stamper {
+  return {
+    async stamp(imprint) {
+      const { token } = parseTimeStampResponse(await authority.respond(encodeTimeStampRequest({ imprint })));
+      return { token, roots: parsePemCertificates(await authority.certificates()).slice(-1) };
+    },
+    room: notaryRoom,
+    lists: [authority.revocationList],
+  };
+}
