@@ -44,15 +44,15 @@ const subjects: Readonly<Record<string, Subject>> = {
   },
 };
 
-function giveUp(message: string): never {
+function exitWith(message: string): never {
   console.error(message);
   process.exit(2);
 }
 
 const [name = "", ...more] = process.argv.slice(2);
 const subject = Object.hasOwn(subjects, name) && more.length === 0 ? subjects[name] : undefined;
-if (subject === undefined) giveUp(`Usage: npm run test:real -- ${Object.keys(subjects).join("|")}`);
-const facts = await subject.prepare().catch((error: Error) => giveUp(error.message));
+if (subject === undefined) exitWith(`Usage: npm run test:real -- ${Object.keys(subjects).join("|")}`);
+const facts = await subject.prepare().catch((error: Error) => exitWith(error.message));
 
 process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // each command is the real binary
 const interrupted = new AbortController();

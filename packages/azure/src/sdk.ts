@@ -3,7 +3,7 @@ import { findAddOn, loadAddOn } from "@attestry/server/add-ons";
 
 /**
  * Loads a library, typed.
- * @param user another library that depends on it
+ * @param user names another library, to get the copy that this other library uses
  * @throws USAGE when it is not installed
  */
 export function loadSdk<T>(name: string, user?: string): T {

@@ -1,6 +1,6 @@
 /**
- * What `vectors/` publishes: statements, proof files and CBOR with what a reader must make of them. Every key comes from a word and
- * every signature is deterministic, so that the same vectors come out each time.
+ * The test vectors in `vectors/`: statements, proof files and the map, each with the result that an implementation must
+ * get. Keys are derived from fixed words and signatures are deterministic, so the same vectors come out each time.
  */
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { p256, p384 } from "@noble/curves/nist.js";

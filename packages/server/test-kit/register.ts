@@ -66,7 +66,7 @@ export interface Asked extends Partial<Pick<Step, "register" | "instruments" | "
 export interface RegisterStage {
   readonly server: TestServer;
   readonly anybody: RegisterClient;
-  /** With every role. */
+  /** Has the data folder's token, and so every role. To test a permission, use `tokenWith`. */
   readonly registrar: RegisterClient;
   readonly officer: Person;
   readonly senior: Person;

@@ -441,8 +441,7 @@ describe("verify", { concurrency: 2 }, () => {
     const sh = (script: string) =>
       spawnSync("sh", ["-c", script, attestry, file], { env: { ...process.env, HOME: home } });
     assert.match(String(sh(`{ "$0" verify "$1" --offline; echo "code $?" >&2; } | true`).stderr), /code 1$/m);
-    if (!existsSync("/dev/full"))
-      return t.diagnostic("the system has no /dev/full: writing to a full disk was not tried");
+    if (!existsSync("/dev/full")) return t.skip("the system has no /dev/full: writing to a full disk was not tried");
     for (const form of ["", "--json"]) {
       const { status, stderr } = sh(`"$0" verify "$1" --offline ${form} >/dev/full`);
       assert.equal(status, 3);

@@ -44,7 +44,8 @@ export const requests: RequestSigner = {
 };
 
 /**
- * Refuses a card that names another member's validator, which it could later have voted out as "replaced".
+ * Refuses a member's card (its public keys and addresses) that names another member's validator. The member could
+ * otherwise have that validator voted out later, by claiming to replace it.
  * @throws USAGE
  */
 function checkAddresses({ cards }: EvmNetwork, card: MemberCard): void {

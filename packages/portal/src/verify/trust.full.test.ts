@@ -1,4 +1,4 @@
-/** Which keys of a notary's log the page relies on, compared with pinned keys or a trust file: without a browser. */
+/** The page compares a log's keys with its pins or its trust file. These tests need no browser. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { startTestServer } from "../../../server/test-kit/notary.ts";

@@ -48,7 +48,10 @@ export async function readTrustFile(trustFile: Uint8Array): Promise<ReadTrustFil
   throw failure(message);
 }
 
-/** As `proveCurrent`, in the worker. */
+/**
+ * Asks the notary to prove that a record has no step after the one that the page shows.
+ * @returns the time as of which that is proved, in whole seconds of Unix time; undefined if it is not
+ */
 export async function askCurrent(record: RecordQuestion): Promise<number | undefined> {
   const message = await send({ record });
   if ("currentAsOf" in message) return message.currentAsOf;

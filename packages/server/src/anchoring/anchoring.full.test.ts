@@ -130,7 +130,7 @@ async function listAnchors(server: TestServer, query = ""): Promise<Record<strin
   return ((await response.json()) as { anchors: Record<string, unknown>[] }).anchors;
 }
 
-/** Trust in the blocks of that node that the proof's anchors are in, as an expert would pin them. */
+/** A trusted ledger for each of the proof's anchors, which lists the hashes of all blocks that the node has. */
 async function pinBlocks(node: string, { anchors }: Proven): Promise<EvmLedger[]> {
   return Promise.all(
     anchors.map(async (bytes) => {
@@ -458,7 +458,7 @@ test("an inserted anchor is never signed or sent, and an edited one is not liste
   };
   const ledger = (await config.open({ origin, receiptKey: createIssuer().signer.publicKey })).ledger.name;
   const forged = { ledger, kind: "ledger", origin, rootHash: sha256(rootHash), submittedAt: 1 } as const;
-  // The first start seals the rows that an earlier version wrote, but not this forged one.
+  // The first start seals rows without a seal as an earlier version's, except the one whose root the log never had.
   await putAnchors(data, [await storedAnchor(checkpoints[0]), { ...forged, size: 1, state: "submitted" }]);
   await (await startTestServer(t, { data })).close();
   await putAnchors(data, [{ ...forged, size: 9, state: "included", place: { block: 1, id: "00", time: 1 } }]);

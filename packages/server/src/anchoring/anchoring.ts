@@ -3,8 +3,8 @@
  * own schedule and in the background, and gives proof files their anchors. Registration waits for none of it, and no
  * ledger for another.
  */
-import { setTimeout as sleep } from "node:timers/promises";
 import type { KeyChange, Signer } from "@attestry/core";
+import { pause } from "@attestry/core/retry";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
@@ -134,7 +134,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   return {
     start(): void {
       const others = workers.filter((_, at) => isElsewhere(options.ledgers[at]));
-      const enough = sleep(longestAsking, undefined, { signal, ref: false }).catch(() => {});
+      const enough = pause(longestAsking, { signal, ref: false });
       if (others.length > 0) asked = Promise.race([enough, Promise.all(others.map((one) => one.asked))]);
       running = workers.map((worker) => worker.run().catch((err) => logger.error({ err }, "anchoring ended")));
     },
@@ -151,7 +151,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
       stopping.abort();
       const waited = new AbortController();
       // Does not wait for slow nodes: what was sent is in the store, and the next start continues from there.
-      await Promise.race([Promise.all(running), sleep(closeTimeout, undefined, { signal: waited.signal })]);
+      await Promise.race([Promise.all(running), pause(closeTimeout, { signal: waited.signal })]);
       waited.abort();
       await store.close();
     },

@@ -33,7 +33,7 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
 
 /**
  * Finds a library without loading it. One installed beside the program that uses this package takes precedence.
- * @param user another library that depends on it
+ * @param user names another library, to get the copy that this other library uses
  */
 export function findAddOn(name: AddOnName, library: string, user?: string): string | undefined {
   for (const base of [import.meta.url, addOns[name].folder]) {

@@ -20,13 +20,13 @@ test("segment buffers are reused during uploads, and freed later", async (t) => 
   t.mock.timers.tick(1999);
   await use();
   t.mock.timers.tick(1999);
-  assert.equal(made, 4, "a pause is no end");
+  assert.equal(made, 4, "a short pause frees no buffer");
   const [lent] = await takeAll(memory, 1);
   t.mock.timers.tick(10_000);
   memory.giveBack(lent ?? assert.fail());
   await use();
-  assert.equal(made, 4, "nor is one slow upload");
+  assert.equal(made, 4, "no buffer is freed while an upload has one");
   t.mock.timers.tick(2000);
   await use();
-  assert.equal(made, 4 + 3, "one is kept");
+  assert.equal(made, 4 + 3, "a long pause frees all buffers but one");
 });

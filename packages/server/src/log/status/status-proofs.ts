@@ -23,7 +23,10 @@ import type { LogReader } from "../reader.ts";
 import type { FoundEntry } from "../search.ts";
 import type { RegisteredRoot, Roots } from "./roots.ts";
 
-/** Both may register an entry. They throw UNAVAILABLE_LOG when the notary is behind, and as `Notary.register`. */
+/**
+ * Both methods register the map's root in the log if no recent root will do, so they can throw the errors of
+ * `Notary.register`. They throw UNAVAILABLE_LOG when the notary is behind.
+ */
 export interface StatusProofs {
   /**
    * @param maxAge seconds
@@ -52,7 +55,10 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
     if (behind !== undefined) throw new AttestryError("UNAVAILABLE_LOG", `${behind} It cannot tell what is current.`);
   }
 
-  /** A revocation can be dated back. The map does not show it, so an entry from after that date gets no status proof. */
+  /**
+   * An issuer can be revoked as of an earlier date. The map does not show that, so the issuer's entries from after that
+   * date get no status proof.
+   */
   async function checkIssuer({ statement, registeredAt }: FoundEntry): Promise<void> {
     const { kind, thumbprint } = statement.key;
     const chain = kind === "kid" ? [] : (statement.signedChain ?? (await readChain(statement)) ?? []);

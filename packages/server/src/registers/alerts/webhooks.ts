@@ -57,7 +57,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer fires
-  let working: Promise<void> = Promise.resolve();
+  const working = createLock();
   const adding = createLock();
   const underway = new Set<Promise<void>>();
 
@@ -143,13 +143,11 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
 
   /** Sends the messages that are due, and schedules the next run. */
   function run(): void {
-    working = working
-      .then(() => {
-        planned = Number.POSITIVE_INFINITY;
-        return sendDue();
-      })
-      .catch(logFailure)
-      .then(planNext);
+    void working.run(async () => {
+      planned = Number.POSITIVE_INFINITY;
+      await sendDue().catch(logFailure);
+      await planNext();
+    });
   }
 
   async function planNext(): Promise<void> {
@@ -210,7 +208,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     async close() {
       clearTimeout(timer);
       stopping.abort();
-      await working;
+      await working.idle();
       await Promise.all(underway);
     },
   };

@@ -1,7 +1,7 @@
 /** Signed steps on their way to a register's ledger: sends them, polls until they are final, and keeps the refusals. */
-import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError, type Signer } from "@attestry/core";
 import type { LedgerRecord, Rules } from "@attestry/core/register";
+import { pause } from "@attestry/core/retry";
 import { admissionSeconds, type LedgerVersion, type RegisterLedger, type SentStep } from "@attestry/ledger";
 import type { Logger } from "pino";
 
@@ -60,7 +60,7 @@ const openFor = 2 * admissionSeconds;
 /**
  * Milliseconds to wait: between polls of a block that is not final, after a step came too early, and after a failure.
  */
-const pause = { look: 200, early: 1000, failure: 5000 } as const;
+const waits = { poll: 200, early: 1000, failure: 5000 } as const;
 
 /** The contract accepts no step before the time at which it was lodged, and its clock may be some seconds behind. */
 const mostMisses = 10;
@@ -100,12 +100,12 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
   async function recover(register: string, steps: readonly Waiting[], error: unknown): Promise<void> {
     if (isAttestryError(error) && error.data["reason"] === "other-rules") {
       await renewRules(register);
-      return rest(pause.look);
+      return rest(waits.poll);
     }
     const message = isAttestryError(error) ? error.message : "The ledger request failed; see the server's log.";
     logger.warn({ err: error, register }, "register steps could not be sent to the ledger");
     for (const { application } of steps) problems.set(nameOf(register, application), message);
-    await rest(pause.failure);
+    await rest(waits.failure);
   }
 
   async function sendAll(ledger: RegisterLedger, steps: readonly Waiting[]): Promise<void> {
@@ -134,7 +134,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
       await onTaken(rules.register, one.application);
     }
     if (steps.some(({ application }) => waiting.has(nameOf(rules.register, application))))
-      await rest(isAnyEarly ? pause.early : pause.look);
+      await rest(isAnyEarly ? waits.early : waits.poll);
   }
 
   /** Asks why the ledger has not accepted a step. Only one that may have come too early is sent again at once. */
@@ -156,7 +156,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
 
   /** Pauses; ends early when the notary stops. */
   function rest(milliseconds: number): Promise<void> {
-    return sleep(milliseconds, undefined, { signal: stopping.signal, ref: false }).catch(() => {});
+    return pause(milliseconds, { signal: stopping.signal, ref: false });
   }
 
   function start(): void {

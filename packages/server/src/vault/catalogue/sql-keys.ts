@@ -10,12 +10,12 @@ export function sqlKeys({
   dialect,
 }: CatalogueDatabase): Pick<Catalogue, "listKeys" | "countKeys" | "listWrappers" | "replaceKey"> {
   const tables = ["vault_object", "vault_upload"] as const;
-  const none = sql<boolean>`wrapped_key <> ${fromBytes(new Uint8Array())}`; // an erased object has no key
+  const hasKey = sql<boolean>`wrapped_key <> ${fromBytes(new Uint8Array())}`; // an erased object has no key
   return {
     async listKeys(otherThan: string, after: string | undefined, limit: number): Promise<WrappedKey[]> {
       const lists = await Promise.all(
         tables.map((table) => {
-          const query = db.selectFrom(table).select(["id", "wrapped_key", "wrapper_id"]).where(none);
+          const query = db.selectFrom(table).select(["id", "wrapped_key", "wrapper_id"]).where(hasKey);
           const others = query
             .where("wrapper_id", "<>", otherThan)
             .where("id", ">", after ?? "")
@@ -35,7 +35,7 @@ export function sqlKeys({
         const query = db
           .selectFrom(table)
           .select(({ fn }) => fn.countAll().as("count"))
-          .where(none);
+          .where(hasKey);
         count += toInteger((await query.where("wrapper_id", "<>", otherThan).executeTakeFirst())?.count);
       }
       return count;
@@ -43,7 +43,7 @@ export function sqlKeys({
 
     async listWrappers(): Promise<string[]> {
       const lists = await Promise.all(
-        tables.map((table) => db.selectFrom(table).select("wrapper_id").distinct().where(none).execute()),
+        tables.map((table) => db.selectFrom(table).select("wrapper_id").distinct().where(hasKey).execute()),
       );
       return [...new Set(lists.flat().map(({ wrapper_id }) => wrapper_id))].sort();
     },

@@ -9,13 +9,20 @@ import { parseWrapped } from "./key-wrapper.ts";
 import { openPkcs11, type Pkcs11Options } from "./pkcs11.ts";
 import { type Attribute, type Cryptoki, openLibrary } from "./pkcs11-binding.ts";
 
-test("the error for a missing package or library says what to install", async () => {
-  const options = { library: "/nowhere/module.so", token: "t", pin: "1234" };
-  await assert.rejects(openPkcs11({ ...options, binding: "/nowhere/pkcs11js" }), (error: Error & { code?: string }) => {
-    return error.code === "USAGE" && error.message.includes("attestry install hsm");
-  });
-  if (binding === undefined) return;
-  await assert.rejects(openPkcs11({ ...options, binding }), (error: Error & { code?: string }) => {
+const noLibrary = { library: "/nowhere/module.so", token: "t", pin: "1234" };
+
+test("the error for a missing package says what to install", async () => {
+  await assert.rejects(
+    openPkcs11({ ...noLibrary, binding: "/nowhere/pkcs11js" }),
+    (error: Error & { code?: string }) => {
+      return error.code === "USAGE" && error.message.includes("attestry install hsm");
+    },
+  );
+});
+
+test("the error for a missing library names it", async (t) => {
+  if (binding === undefined) return t.skip(missingHsm);
+  await assert.rejects(openPkcs11({ ...noLibrary, binding }), (error: Error & { code?: string }) => {
     return error.code === "USAGE" && error.message.includes("/nowhere/module.so");
   });
 });

@@ -1,22 +1,20 @@
 /** Queues for disk operations. */
+import { createLock } from "@attestry/core/lock";
 
 /**
  * One call of `act` serves all waiting callers; callers that arrive while it runs are served by the next. So each
  * segment is durable when it is acknowledged, and several at once share about one sync.
  */
 export function inGroups<T = void>(act: (group: readonly T[]) => Promise<void>): (item: T) => Promise<void> {
-  let running: Promise<void> = Promise.resolve();
+  const lock = createLock();
   let next: { readonly group: T[]; readonly done: Promise<void> } | undefined;
   return (item) => {
     if (next === undefined) {
       const group: T[] = [];
-      const done = running
-        .catch(() => {})
-        .then(() => {
-          running = done;
-          next = undefined;
-          return act(group);
-        });
+      const done = lock.run(() => {
+        next = undefined;
+        return act(group);
+      });
       next = { group, done };
     }
     next.group.push(item);
