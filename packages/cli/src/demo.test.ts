@@ -32,6 +32,14 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.equal((await last("deed/change?price=285001")).verdict, "altered");
     assert.equal((await last("deed/change?price=285000")).verdict, "verified");
     assert.deepEqual((await last("video/cut?from=3")).segments.missing, [{ from: 3, to: 7 }]);
+    const { record } = (await demo.ask("chapters/sale")).view;
+    const [owner, thief] = [join(demo.data, "people/maria.pem"), join(demo.data, "people/insider.pem")];
+    const theft = ["--from", owner, "--to", thief, "--name", "V", "--instrument", thief, "--key", thief];
+    const stray = await run(
+      ["register", "apply", "land", record, "transfer", ...theft, "--server", demo.url, "--data", demo.data],
+      { home },
+    );
+    assert.match(stray.stdout, /waiting/, "a stranger's application, which the chapter must not take for its own");
     const sale = [await last("sale/apply"), await last("sale/register"), await last("sale/accept")];
     assert.equal(sale.map(({ state }) => state).join(), "waiting,waiting,registered");
     assert.equal((await take("insider/ask"))[0].code, 0);
