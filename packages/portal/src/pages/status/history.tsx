@@ -70,7 +70,7 @@ function Plots({ history, words }: { readonly history: StatusHistory; readonly w
         title={said.growth}
         summary={said.growthSummary(count(first), count(grown.at(-1) ?? first))}
         kind="line"
-        series={[{ label: said.growth, values: grown }]}
+        series={[{ label: said.growth, values: grown.at(-1) === 0 ? grown.map(() => null) : grown }]}
         least={first}
         format={count}
       />

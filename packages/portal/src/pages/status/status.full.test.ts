@@ -165,6 +165,7 @@ test("an empty log shows no charts", async (t) => {
   assert.ok(page);
   await page.getByText("Holds", { exact: true }).waitFor();
   await page.getByText("Nothing in this period.").first().waitFor();
+  assert.equal(await page.locator(".plot__drawing").count(), 0);
   await page.getByText("No witness is asked to cosign this log.").waitFor();
   await page.getByText("This log is not anchored.").waitFor();
   await checkAccessibility(page);

@@ -27,7 +27,7 @@ export const words = {
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
     records: (count: string): string => (count === "1" ? "1 record" : `${count} records`),
-    uncounted: "Not open to the public",
+    uncounted: "Some or all of its records are not public",
     empty: "No records yet",
     parcels: (numbers: string): string => `Parcel ${numbers}`,
     work: "Work list",

@@ -27,7 +27,7 @@ export const words: typeof en = {
     noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
     records: (count) => (count === "1" ? "1 inscripción" : `${count} inscripciones`),
-    uncounted: "No abierto al público",
+    uncounted: "Algunas de sus inscripciones, o todas, no son públicas",
     empty: "Todavía sin inscripciones",
     parcels: (numbers) => `Parcela ${numbers}`,
     work: "Lista de trabajo",
