@@ -16,6 +16,7 @@ export {
   tokenName,
 } from "./forms.ts";
 export type { HttpOptions } from "./http.ts";
+export { judgePaper, type PaperAnswer, type PaperQuestion } from "./judge-paper.ts";
 export * from "./judging.ts";
 export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 export { recordStateOf } from "./record-state.ts";

@@ -92,8 +92,12 @@ export interface RegisterClient {
    * @throws NOT_FOUND when this notary has not issued it
    */
   extractStatus(file: Hash): Promise<ExtractStatus>;
-  /** For the QR code of an extract. @throws NOT_FOUND for a version that is unknown, or not shown to the caller */
-  versionStatus(register: string, number: string, version: number): Promise<VersionStatus>;
+  /**
+   * For the QR code of an extract.
+   * @param paper SHA-256 of the code's signed facts; the answer then names the extract's entry, if there is one
+   * @throws NOT_FOUND for a version that is unknown, or not shown to the caller
+   */
+  versionStatus(register: string, number: string, version: number, paper?: Hash): Promise<VersionStatus>;
   extract(
     register: string,
     number: string,
@@ -192,8 +196,8 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       await postJson(send, at(register, `/follows/${encodeURIComponent(id)}/end`), { secret });
     },
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
-    versionStatus: (register, number, version) =>
-      getJson(send, `${recordAt(register, number)}/extracts/${version}`, ["standing"]),
+    versionStatus: (register, number, version, paper) =>
+      getJson(send, `${recordAt(register, number)}/extracts/${version}${paper === undefined ? "" : `?paper=${paper}`}`, ["standing"]),
     async extract(register, number, language = "en") {
       const answer = await postJson<{ pdf: string; proof: string }>(send, `${recordAt(register, number)}/extracts`, {
         language,

@@ -35,6 +35,7 @@ export {
   type OrderedStep,
   orderedBy,
 } from "./court-step.ts";
+export { type PaperFacts, type PaperRow, type PaperSection, signPaper } from "./paper.ts";
 export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";

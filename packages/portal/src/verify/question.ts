@@ -1,5 +1,5 @@
 /** Messages between the page and the verifier in the worker. */
-import type { LogKeys, PdfAnswer, Pin } from "@attestry/core/client";
+import type { LogKeys, PaperQuestion, PdfAnswer, Pin } from "@attestry/core/client";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { RecordingFound, RemoteContent } from "./recording.ts";
 
@@ -33,6 +33,9 @@ export interface RecordQuestion extends Pick<Question, "notary" | "trust"> {
   readonly record: string;
   readonly lastEntry: number;
 }
+
+/** Asks whether the notary issued the facts in an extract's QR code. */
+export type PaperRequest = PaperQuestion & Pick<Question, "trust">;
 
 /** The basis of the trust in the log. */
 export type TrustBasis = "trust_file" | "noted" | "nothing";

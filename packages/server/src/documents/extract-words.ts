@@ -94,7 +94,7 @@ const en: ExtractWords = {
     text: (date) =>
       `The first registration was copied on ${date} as the older register had it. Nobody examined it then.`,
   },
-  checkHere: "Registered since",
+  checkHere: "Scan to check this paper",
   qrAlt: (url) => `QR code that leads to ${url}`,
   holders: { heading: "Holders", unnamed: "Name not kept", joint: "held jointly", none: "The record has no holders." },
   entries: {
@@ -143,6 +143,7 @@ const en: ExtractWords = {
     list: (link) => [
       "Keep this file unchanged, and hand it on as it is: it carries its own proof.",
       "With no network at all: attestry verify FILE.pdf --offline. It checks this file, and every step of the record back to the first registration.",
+      "On paper: scan the QR code, and compare the signed facts that it shows with these pages. The code contains the names, so cover it too if you black one out.",
       `For what has been registered since, open ${link}`,
     ],
   },
@@ -193,7 +194,7 @@ const es: ExtractWords = {
     text: (date) =>
       `La primera inscripción se copió el ${date} tal como constaba en el registro anterior. Nadie la examinó entonces.`,
   },
-  checkHere: "Inscrito desde entonces",
+  checkHere: "Escanee para comprobarlo",
   qrAlt: (url) => `Código QR que lleva a ${url}`,
   holders: {
     heading: "Titulares",
@@ -247,6 +248,7 @@ const es: ExtractWords = {
     list: (link) => [
       "Conserve este archivo sin cambios y entréguelo tal cual: contiene su propia prueba.",
       "Sin conexión a la red: attestry verify ARCHIVO.pdf --offline. Comprueba este archivo y cada paso de la inscripción hasta la primera.",
+      "En papel: escanee el código QR y compare con estas páginas los datos firmados que muestra. El código contiene los nombres, así que tápelo también si tacha alguno.",
       `Para ver lo inscrito desde entonces, abra ${link}`,
     ],
   },

@@ -2,6 +2,7 @@
 import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
 import { formatMoney, type Money } from "@attestry/core/register";
 import { encode } from "uqr";
+import { extractLink, orderedFields } from "./extract-code.ts";
 import { type ExtractWords, extractWords } from "./extract-words.ts";
 import type { Letterhead, Opening } from "./opening.ts";
 import { createSheet, type Row, type Sheet } from "./sheet.ts";
@@ -23,6 +24,8 @@ export interface ExtractOptions {
   readonly language: CertificateLanguage;
   /** Where people reach the notary, without a slash at the end. */
   readonly base: string;
+  /** The signed facts, which the QR code holds after the address. */
+  readonly fragment?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: number;
   readonly agency?: Letterhead | undefined;
@@ -47,8 +50,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
     money: (sum) => formatMoney(sum, language, false).replaceAll(/\s/g, " "), // the page's own font has neither narrow spaces nor "€"
   };
   const name = `${record.register}/${record.number}`;
-  const query = new URLSearchParams({ version: String(record.version), ...(language !== "en" && { lang: language }) });
-  const link = `${base}/registers/${encodeURIComponent(record.register)}/extracts/${encodeURIComponent(record.number)}?${query}`;
+  const link = extractLink(base, record, language);
   const title = words.title(words.registers[record.register] ?? options.title);
   const sheet = await createSheet({
     title: `${title}, ${words.subtitle(record.number)}`,
@@ -76,7 +78,7 @@ export async function createExtract(options: ExtractOptions): Promise<Uint8Array
 }
 
 function openingOf(
-  { record, force, pending = [], now, language }: ExtractOptions,
+  { record, force, pending = [], now, language, fragment }: ExtractOptions,
   { words, date }: Text,
   link: string,
 ): Opening {
@@ -96,7 +98,7 @@ function openingOf(
     const { heading, text } = words.notExamined;
     boxes.push({ tone: "warn", heading, text: text(date(first.registeredAt)) });
   }
-  const qr = encode(link, { ecc: "M", border: 0 }).data;
+  const qr = encode(fragment === undefined ? link : `${link}#${fragment}`, { ecc: "M", border: 0 }).data;
   return { intro: words.intro, boxes, qr, qrAlt: words.qrAlt(link), caption: words.checkHere, link };
 }
 
@@ -126,14 +128,9 @@ function writeRecord(sheet: Sheet, record: RegisterRecord, text: Text): void {
   if (layout === undefined) section(words.fields.heading, fields);
 }
 
-/** The fields that have labels come first, in the order of the labels. */
-function fieldRows({ fields }: RegisterRecord, { words }: Text): Row[] {
+function fieldRows(record: RegisterRecord, { words }: Text): Row[] {
   const labels = new Map(Object.entries(words.fields.labels));
-  const names = [...labels.keys()];
-  const place = (name: string): number => (labels.has(name) ? names.indexOf(name) : names.length);
-  return fields
-    .toSorted((a, b) => place(a.name) - place(b.name))
-    .map(({ name, value }) => row(labels.get(name) ?? name, value ?? words.fields.kept));
+  return orderedFields(record).map(({ name, value }) => row(labels.get(name) ?? name, value ?? words.fields.kept));
 }
 
 function holderRows({ holders }: RegisterRecord, { words: { holders: said } }: Text): Row[] {

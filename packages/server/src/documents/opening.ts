@@ -91,11 +91,13 @@ function rosette(x: number, y: number, radius: number): string {
   return `M${points.join("L")}Z`;
 }
 
-const qrSide = 104;
+/** In points. A module has at least three pixels at 150 dpi, so a code with more data is printed larger. */
+const [leastQrSide, leastModule] = [104, 1.44];
 
 export function drawOpening(write: Writer, root: Element, { intro, boxes, qr, qrAlt, caption, link }: Opening): void {
   const { doc, add } = write;
   const top = doc.y;
+  const qrSide = Math.max(leastQrSide, qr.length * leastModule);
   const left = width - qrSide - 22;
   add(root, "P", () => {
     doc.font("regular").fontSize(9.5).fillColor(colour.ink);
@@ -105,10 +107,10 @@ export function drawOpening(write: Writer, root: Element, { intro, boxes, qr, qr
   for (const box of boxes) drawBox(write, root, box, left);
   const bottom = doc.y;
   const x = page.left + width - qrSide;
-  add(root, "Figure", () => drawQr(doc, qr, x, top), { alt: qrAlt });
+  add(root, "Figure", () => drawQr(doc, qr, x, top, qrSide / qr.length), { alt: qrAlt });
   add(root, "P", () => {
     doc.font("bold").fontSize(8.5).fillColor(colour.navy);
-    doc.text(caption, x - 12, top + qrSide + 5, { width: qrSide + 24, align: "center" });
+    doc.text(caption, x - 12, top + qrSide + 7, { width: qrSide + 24, align: "center" });
   });
   drawLink(write, root, { link, alt: `${caption}: ${link}`, x: x - 12, width: qrSide + 24 });
   doc.y = Math.max(bottom, doc.y) + 10;
@@ -157,9 +159,8 @@ function drawBox({ doc, artifact, add }: Writer, root: Element, box: Opening["bo
   doc.y = top + height + 8;
 }
 
-/** Black squares on the white page; the caller's matrix includes the quiet zone. */
-function drawQr(doc: Document, qr: Opening["qr"], x: number, y: number): void {
-  const side = qrSide / qr.length;
+/** Black squares on the white page, which is the quiet zone. */
+function drawQr(doc: Document, qr: Opening["qr"], x: number, y: number, side: number): void {
   qr.forEach((row, down) => {
     row.forEach((black, right) => {
       if (black) doc.rect(x + right * side, y + down * side, side, side);

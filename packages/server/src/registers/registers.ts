@@ -41,7 +41,7 @@ import { anybody, type Viewer, withParties } from "./audience/viewer.ts";
 import { type IssueCredentialOptions, type IssuedCredential, issueRecordCredential } from "./extracts/credentials.ts";
 import {
   findExtract,
-  hasExtract,
+  findExtractOfVersion,
   type IssuedExtract,
   type IssueExtractOptions,
   issueExtract,
@@ -137,7 +137,8 @@ export interface Registers {
 
   /** @param file SHA-256 of an extract */
   extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;
-  versionStatus(register: string, number: string, version: number, viewer: Viewer): Promise<Shown<VersionStatus>>;
+  /** @param paper SHA-256 of the signed facts in an extract's QR code */
+  versionStatus(register: string, number: string, version: number, viewer: Viewer, paper?: string): Promise<Shown<VersionStatus>>;
   /** @throws POLICY_FORBIDDEN as `View.everything`, and for a record whose existence is confidential */
   extract(
     register: string,
@@ -300,13 +301,16 @@ export function createRegisters(
       const record = (await reader.readRecord(register, number)) ?? fail(noRecord(register, number));
       return { ...issued, ...(await view(register, viewer).extract(record, version)) };
     },
-    async versionStatus(register, number, version, viewer) {
+    async versionStatus(register, number, version, viewer, paper) {
       const own = view(register, viewer);
       const record = await own.readRecord(number);
       const found = record && (await own.found(record));
       const isOpen = record !== undefined && found?.state === record.state && version <= record.version;
-      if (record !== undefined && (isOpen || (await hasExtract(context, { register, number, version }))))
-        return own.extract(record, version);
+      const about = { register, number, version };
+      if (record !== undefined && (isOpen || (await findExtractOfVersion(context, about)) !== undefined)) {
+        const entryIndex = paper === undefined ? undefined : await findExtractOfVersion(context, about, paper);
+        return { ...(await own.extract(record, version)), ...(entryIndex !== undefined && { entryIndex }) };
+      }
       throw new AttestryError(
         "NOT_FOUND",
         `No extract of version ${version} of ${number} is known in the register "${register}".`,

@@ -57,7 +57,7 @@ export const words: HelpWords = {
         },
         paper: {
           heading: "If you have only paper",
-          text: "Scan the QR code on the certificate or extract. The page that opens shows whether that record exists and still counts. It cannot see your paper, so compare the two yourself.",
+          text: "Scan the QR code on the certificate or extract. The page that opens shows whether that record exists and still counts. For an extract it also shows the names and other facts that the register signed. It cannot see your paper, so compare the two yourself.",
         },
         lookUp: {
           heading: "Look up a record",

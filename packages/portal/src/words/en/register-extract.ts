@@ -31,9 +31,38 @@ export const words = {
     text: "The register has no such version of this record. Check the address, or scan the code again.",
   },
   changed: "Registered since",
+  doubts: {
+    not_issued: {
+      heading: "Do not rely on this paper",
+      text: "The register has issued no extract with the facts in this QR code. Scan it again. If you get this answer again, ask the agency.",
+    },
+    unknown: {
+      heading: "This paper could not be checked",
+      text: "This device could not confirm the facts in the QR code with the notary. Try again later, or ask the agency before you rely on the paper.",
+    },
+  },
+  facts: {
+    heading: "Compare with the paper",
+    signed: "The register signed these facts on",
+    compare: "If the paper says anything else, do not rely on it.",
+    state: "State on that day",
+    holders: "Holders",
+    charges: "Charges, restrictions and notices",
+    entries: "Persons and notices",
+    parcels: "Parcels",
+    fields: "Particulars",
+    none: "There are none.",
+    notKept: "Not kept",
+    more: (left: number, all: number): string =>
+      `The paper must list ${all} here. The QR code has no room for ${left} of them: check the PDF file for the rest.`,
+    shortened: "A text that ends in “…” is longer on the paper. Check the PDF file for the rest.",
+    private: (host: string): string =>
+      `Make sure that ${host} is the agency’s address. These facts come from the QR code, and were not sent to it.`,
+  },
   paper: {
+    file: "Do you have the PDF file?",
     heading: "Is the paper itself genuine?",
-    text: "This page describes the register, not the paper in your hand. Compare its shares and charges with the record, or check the PDF file.",
+    text: "This address holds no signed facts, so this page confirms no name on the paper. If you typed it, scan the QR code. Otherwise check the PDF file, or ask for a new extract.",
     drop: "Drop the PDF file here or",
     choose: "choose it",
     hint: "It stays on your device.",

@@ -32,7 +32,7 @@ export const words: typeof en = {
         },
         paper: {
           heading: "Si solo tiene el papel",
-          text: "Escanee el código QR del certificado o del extracto. La página que se abre muestra si ese documento existe y sigue vigente. No puede ver su papel, así que compárelos usted.",
+          text: "Escanee el código QR del certificado o del extracto. La página que se abre muestra si ese documento existe y sigue vigente. De un extracto muestra también los nombres y demás datos que firmó el registro. No puede ver su papel, así que compárelos usted.",
         },
         lookUp: {
           heading: "Consultar una inscripción",

@@ -32,9 +32,38 @@ export const words: typeof en = {
     text: "El registro no tiene esa versión de la inscripción. Mire la dirección o vuelva a escanear el código.",
   },
   changed: "Inscrito desde entonces",
+  doubts: {
+    not_issued: {
+      heading: "No confíe en este papel",
+      text: "El registro no ha expedido ningún extracto con los datos de este código QR. Vuelva a escanearlo. Si recibe la misma respuesta, pregunte a la agencia.",
+    },
+    unknown: {
+      heading: "No se pudo comprobar este papel",
+      text: "Este dispositivo no pudo confirmar con el servicio los datos del código QR. Inténtelo más tarde, o pregunte a la agencia antes de confiar en el papel.",
+    },
+  },
+  facts: {
+    heading: "Compare con el papel",
+    signed: "El registro firmó estos datos el",
+    compare: "Si el papel dice otra cosa, no confíe en él.",
+    state: "Estado ese día",
+    holders: "Titulares",
+    charges: "Cargas, restricciones y anotaciones",
+    entries: "Personas y anotaciones",
+    parcels: "Parcelas",
+    fields: "Datos",
+    none: "No hay ninguna.",
+    notKept: "No conservado",
+    more: (left, all) =>
+      `El papel debe indicar aquí ${all}. En el código QR no hay sitio para ${left}: compruebe el resto con el archivo PDF.`,
+    shortened: "Un texto que termina en «…» es más largo en el papel. Compruebe el resto con el archivo PDF.",
+    private: (host) =>
+      `Asegúrese de que ${host} es la dirección de la agencia. Estos datos proceden del código QR y no se le enviaron.`,
+  },
   paper: {
+    file: "¿Tiene el archivo PDF?",
     heading: "¿Es auténtico el papel?",
-    text: "Esta página habla del registro, no de la hoja que tiene en la mano. Compare sus partes y cargas con la inscripción, o compruebe el archivo PDF.",
+    text: "Esta dirección no contiene datos firmados, así que esta página no confirma ningún nombre del papel. Si la escribió a mano, escanee el código QR. Si no, compruebe el archivo PDF o pida un extracto nuevo.",
     drop: "Suelte aquí el archivo PDF o",
     choose: "elíjalo",
     hint: "No sale de su dispositivo.",

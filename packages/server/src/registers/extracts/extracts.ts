@@ -6,6 +6,7 @@
 import {
   AttestryError,
   decodeHex,
+  defaultSubject,
   encodeCoseKey,
   encodeProofFile,
   parseProofFile,
@@ -28,9 +29,11 @@ import {
   type Rules,
   recordSubject,
   type Step,
+  signPaper,
   versionStatus,
 } from "@attestry/core/register";
 import type { Force } from "../../documents/extract.ts";
+import { extractLink, paperFactsOf, roomAfter } from "../../documents/extract-code.ts";
 import type { CertificateLanguage } from "../../documents/words.ts";
 import { findNewest } from "../../log/search.ts";
 import type { Notary } from "../../notary/notary.ts";
@@ -53,6 +56,13 @@ export interface IssuedExtract {
   readonly proof: Uint8Array;
 }
 
+interface Printed {
+  readonly pdf: Uint8Array;
+  readonly shown: RegisterRecord;
+  /** SHA-256 of the signed facts in its QR code. */
+  readonly paper: Uint8Array;
+}
+
 /** Maximum steps in a proof file. */
 const maxSteps = 500;
 
@@ -67,12 +77,12 @@ export async function issueExtract(
 ): Promise<IssuedExtract> {
   for (;;) {
     const record = await describeWholeRecord(context, register, number);
-    const pdf = await print(context, record, options);
+    const printed = await print(context, record, options);
     const issued = await context.transact(async (tx) => {
       const stored = await tx.reader.readRecord(register, number);
       if (stored === undefined) throw noRecord(register, number);
       return stored.version === record.version
-        ? registerPages(tx, stored, { pdf, shown: record }, options.notary)
+        ? registerPages(tx, stored, printed, options.notary)
         : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
@@ -101,21 +111,28 @@ export async function findExtract(
   throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
 }
 
-/** Whether the log has an extract of that version of the record, by this notary. */
-export async function hasExtract(
+/**
+ * The entry of this notary's newest extract of that version of the record, if the log has one.
+ * @param paper only the extract whose QR code has signed facts with this SHA-256
+ */
+export async function findExtractOfVersion(
   { issuer }: ReadContext,
   { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
-): Promise<boolean> {
-  for (const index of (await issuer.state.indexesOf(extractKind, recordSubject(register, number))).reverse())
-    if ((await issuer.state.log.entry(index)).statement.extract?.version === version) return true;
-  return false;
+  paper?: string,
+): Promise<number | undefined> {
+  const named = paper === undefined ? undefined : defaultSubject(decodeHex(paper));
+  for (const index of (await issuer.state.indexesOf(extractKind, recordSubject(register, number))).reverse()) {
+    const { extract, also = [] } = (await issuer.state.log.entry(index)).statement;
+    if (extract?.version === version && (named === undefined || also.includes(named))) return index;
+  }
+  return undefined;
 }
 
 async function print(
-  { reader, rules, now }: ReadContext,
+  { reader, rules, issuer, now }: ReadContext,
   record: RegisterRecord,
   { notary, language, base }: IssueExtractOptions,
-): Promise<Uint8Array> {
+): Promise<Printed> {
   const current = rules.current(record.register).rules;
   const { title } = current;
   // An extract is shown to others, who may not know what is applied for in a register that is not public.
@@ -125,7 +142,10 @@ async function print(
     name: step.name,
     lodgedAt: isoTime(time),
   }));
-  return notary.extract({
+  const issuedAt = now();
+  const room = roomAfter(extractLink(base, record, language));
+  const { fragment, digest } = await signPaper(paperFactsOf(record, issuedAt), issuer.signer, room);
+  const pdf = await notary.extract({
     record,
     title,
     force: forceOf(current, record.state),
@@ -133,8 +153,10 @@ async function print(
     origin: notary.origin,
     language,
     base,
-    now: now(),
+    fragment,
+    now: issuedAt,
   });
+  return { pdf, shown: record, paper: digest };
 }
 
 /** @throws POLICY_FORBIDDEN for a record that is closed, revoked or ended, and for a birth that is not registered yet */
@@ -158,11 +180,12 @@ function forceOf({ held, revoked, states, steps }: Rules, state: string): Force 
 /**
  * An extract has two log entries. One is for its pages, and that proof is embedded in the PDF. The other is for the
  * sealed file, for programs that hash the whole file and read a separate proof file. A later step supersedes both.
+ * Both name the facts in the QR code by their hash.
  */
 async function registerPages(
   tx: Transaction,
   record: RecordState,
-  { pdf, shown }: { readonly pdf: Uint8Array; readonly shown: RegisterRecord },
+  { pdf, shown, paper }: Printed,
   notary: IssueExtractOptions["notary"],
 ): Promise<IssuedExtract> {
   const { reader, issuer } = tx;
@@ -172,7 +195,7 @@ async function registerPages(
   await checkCurrentOnLedger(tx, record);
   const history = await gatherHistory(tx, record, notary);
   const extract = { register, record: number, version, step: sha256(last.step) };
-  const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
+  const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract, also: [defaultSubject(paper)] };
   const prove = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
     const { index, leafHash } = await issuer.register(file, about);
     await tx.addExtract({ entry: index, leafHash, register, record: number, version });

@@ -24,7 +24,9 @@ import {
   searchAnswer,
   searchQuery,
   type VersionParams,
+  type VersionQuery,
   versionParams,
+  versionQuery,
   versionStatus,
 } from "./schemas.ts";
 import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
@@ -124,18 +126,19 @@ export function addRegisterRecords(
     handler: async (request) => registers.extractStatus(request.params.sha256, accountOf(request)),
   });
 
-  app.get<{ Params: VersionParams }>("/v1/registers/:register/records/:number/extracts/:version", {
+  app.get<{ Params: VersionParams; Querystring: VersionQuery }>("/v1/registers/:register/records/:number/extracts/:version", {
     schema: {
       tags,
       summary: "Whether extracts of one version are still current",
       description:
         "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
       params: versionParams,
+      querystring: versionQuery,
       response: { 200: versionStatus, ...failures },
     },
     async handler(request) {
       const { register, number, version } = request.params;
-      return registers.versionStatus(register, number, version, await viewerOf(registers, request));
+      return registers.versionStatus(register, number, version, await viewerOf(registers, request), request.query.paper);
     },
   });
 

@@ -91,10 +91,21 @@ export interface VersionParams {
   readonly version: number;
 }
 export const versionParams: TSchema = Type.Object({ register: name, number, version: positive }, strict);
+export interface VersionQuery {
+  readonly paper?: string;
+}
+export const versionQuery: TSchema = Type.Object({
+  paper: Type.Optional({ ...hash, description: "SHA-256 of the signed facts in an extract's QR code" }),
+});
 export const versionStatus: TSchema = resource(
   "VersionStatus",
   "Whether extracts of one version of a record are still current",
-  { standing, since, behind },
+  {
+    standing,
+    since,
+    entryIndex: Type.Optional({ ...uint, description: "The entry of the extract with those signed facts, if there is one" }),
+    behind,
+  },
 );
 
 export const registerSummaries: TSchema = Type.Array(

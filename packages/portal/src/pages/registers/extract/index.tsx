@@ -1,22 +1,24 @@
 /**
- * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. It
- * shows no names.
+ * The page behind an extract's QR code: whether the extract is still current, and what has been registered since. The
+ * names that it shows come from the address's fragment, which no server gets.
  */
 import { isAttestryError } from "@attestry/core";
-import type { RegisterRecord, VersionStatus } from "@attestry/core/client";
+import type { PaperAnswer, RegisterRecord, VersionStatus } from "@attestry/core/client";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
 import { trustInput } from "../../../verify/trust-store.ts";
-import { askCurrent } from "../../../verify/verifier.ts";
+import { askCurrent, askPaper } from "../../../verify/verifier.ts";
 import type { words as en } from "../../../words/en/register-extract.ts";
 import { fetchRules, registers } from "../api.ts";
 import { readRoute, recordHref } from "../hrefs.ts";
 import { Notice } from "../notice.tsx";
 import { say, titleOf } from "../terms.ts";
+import { Facts } from "./facts.tsx";
 import { Paper } from "./paper.tsx";
 import "../../../style/registers.scss";
 
@@ -42,10 +44,31 @@ async function load(register: string, number: string, version: number): Promise<
   }
 }
 
+/** Undefined without signed facts: the address was typed, or the extract is an older one. */
+async function loadFacts(register: string, record: string, version: number, fragment: string): Promise<PaperAnswer | undefined> {
+  if (fragment === "") return undefined;
+  const question = { url: location.origin, trust: trustInput(), register, record, version, fragment };
+  return askPaper(question).catch(() => ({ outcome: "unknown" }));
+}
+
+/** What follows the "#". The link that skips the header replaces it, which must not remove the facts. */
+function useFragment(): string {
+  const fragment = useRef("");
+  if (location.hash !== "#main") fragment.current = location.hash.slice(1);
+  return fragment.current;
+}
+
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const version = Number(route.query.get("version"));
-  const { value: loaded, problem, at } = useRemote(() => load(register, number, version), `${route.path} ${version}`);
+  const fragment = useFragment();
+  const { value, problem, at } = useRemote(
+    () => Promise.all([load(register, number, version), loadFacts(register, number, version, fragment)]),
+    `${route.path} ${version} ${fragment}`,
+  );
+  const [loaded, paper] = value ?? [];
+  // "Still current" above facts that are not confirmed would vouch for a forgery.
+  const doubt = paper?.outcome === "issued" || loaded?.status === undefined ? undefined : paper?.outcome;
   return (
     <div class="registers">
       <h1>{words.heading(number)}</h1>
@@ -54,13 +77,19 @@ export function Page({ words, route }: PageProps<Words>): VNode {
       </p>
       {problem && <Failure words={words} error={problem} />}
       {!loaded && !problem && <p role="status">{words.loading}</p>}
-      {loaded && at !== undefined && (
+      {doubt !== undefined && (
+        <Notice tone={doubt === "unknown" ? "caution" : "bad"} heading={words.doubts[doubt].heading}>
+          <p>{words.doubts[doubt].text}</p>
+        </Notice>
+      )}
+      {loaded && at !== undefined && doubt === undefined && (
         <ExtractValidity words={words} status={loaded.status} record={loaded.record} at={Math.floor(at / 1000)} />
       )}
+      {paper?.outcome === "issued" && <Facts words={words} facts={paper.facts} />}
       {loaded && (
         <>
-          <h2>{words.paper.heading}</h2>
-          <p>{words.paper.text}</p>
+          <h2>{paper === undefined ? words.paper.heading : words.paper.file}</h2>
+          {paper === undefined && <p>{words.paper.text}</p>}
           <Paper words={words.paper} about={{ register, number, version }} />
           <div class="buttons">
             {isPublicRegister(loaded.rules) && (

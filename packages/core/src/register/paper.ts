@@ -1,0 +1,164 @@
+/** The main facts of an extract, signed, as its QR code holds them after the "#" (docs/format/paper.md). */
+import { decodeBase64Url, encodeBase64Url, encodeUtf8 } from "../bytes.ts";
+import { asArray, asBytes, asInteger, asText, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { coseAlgorithm } from "../cose/key.ts";
+import { encodeSign1, parseSign1, sigStructure } from "../cose/sign1.ts";
+import { type Signer, sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { label } from "../statement/labels.ts";
+
+/**
+ * Texts that a reader compares with one line of the paper. A text that was shortened ends in "…", and an unknown one is
+ * empty or absent.
+ */
+export type PaperRow = readonly string[];
+
+export interface PaperSection {
+  /** How many rows the paper has. It is more than `rows` has if the code had no room for all. */
+  readonly count: number;
+  readonly rows: readonly PaperRow[];
+}
+
+export interface PaperFacts {
+  readonly register: string;
+  readonly record: string;
+  readonly version: number;
+  /** Whole seconds of Unix time. */
+  readonly issuedAt: number;
+  readonly state: string;
+  /** Share and name. */
+  readonly holders: PaperSection;
+  /** Kind, name, amount in the currency's minor unit, and currency. */
+  readonly entries: PaperSection;
+  /** Number, and area in square metres. */
+  readonly parcels: PaperSection;
+  /** Name and value. */
+  readonly fields: PaperSection;
+}
+
+export interface SignedPaper {
+  /** What follows the "#". */
+  readonly fragment: string;
+  /** SHA-256 of the signed facts. They contain a salt, so it tells nothing about them. */
+  readonly digest: Uint8Array;
+}
+
+export interface ParsedPaper extends Pick<SignedPaper, "digest"> {
+  readonly facts: PaperFacts;
+  readonly toBeSigned: Uint8Array;
+  readonly signature: Uint8Array;
+}
+
+const code = "MALFORMED_COSE";
+const prefix = "facts=";
+const contentType = "application/vnd.attestry.paper";
+const sections = ["holders", "entries", "parcels", "fields"] as const;
+const saltLength = 16;
+/** No QR code holds more. */
+const maxFragmentLength = 3000;
+/** Texts are shortened to this many bytes of UTF-8, at most and at least, before rows are left out. */
+const [longestText, shortestText] = [480, 80];
+
+/**
+ * Signs as many of the facts as fit: the longest texts are shortened first, and then the largest section loses its last
+ * rows.
+ * @param room the most characters of the fragment; exceeded only if not even the counts of the rows fit
+ */
+export async function signPaper(facts: PaperFacts, signer: Signer, room: number): Promise<SignedPaper> {
+  const { algorithm } = signer.publicKey;
+  if (algorithm === "ML-DSA-44") throw new AttestryError("VERIFY_ALGORITHM");
+  const protectedBytes = encodeCbor(
+    new Map<number, CborValue>([
+      [label.alg, coseAlgorithm[algorithm]],
+      [label.contentType, contentType],
+    ]),
+  );
+  const salt = crypto.getRandomValues(new Uint8Array(saltLength));
+  const envelope = (payload: Uint8Array, signature: Uint8Array): Uint8Array =>
+    encodeSign1({ protectedBytes, unprotected: new Map(), payload, signature });
+  const blank = new Uint8Array(algorithm === "ES384" ? 96 : 64);
+  const fits = (some: PaperFacts): boolean => fragmentOf(envelope(encodeFacts(some, salt), blank)).length <= room;
+  const payload = encodeFacts(fit(facts, fits), salt);
+  const signed = envelope(payload, await signer.sign(sigStructure(protectedBytes, payload)));
+  return { fragment: fragmentOf(signed), digest: sha256(signed) };
+}
+
+/** Checks no signature. @throws MALFORMED_COSE */
+export function parsePaper(fragment: string): ParsedPaper {
+  if (!fragment.startsWith(prefix) || fragment.length > maxFragmentLength)
+    throw new AttestryError(code, "The address has no signed facts.");
+  const signed = decodeBase64Url(fragment.slice(prefix.length), code);
+  const { protectedBytes, protectedHeader, payload, signature } = parseSign1(signed, code);
+  if (payload === null || protectedHeader.get(label.contentType) !== contentType)
+    throw new AttestryError(code, "These are not the facts of an extract.");
+  const [salt, register, record, version, issuedAt, state, holders, entries, parcels, fields] = asArray(
+    decodeCbor(payload, { code }),
+    "The payload",
+    code,
+  );
+  asBytes(salt, "The salt", code, saltLength);
+  const facts = {
+    register: asText(register, "The register", code),
+    record: asText(record, "The record", code),
+    version: asInteger(version, "The version", code, 1),
+    issuedAt: asInteger(issuedAt, "The time", code),
+    state: asText(state, "The state", code),
+    holders: parseSection(holders),
+    entries: parseSection(entries),
+    parcels: parseSection(parcels),
+    fields: parseSection(fields),
+  };
+  return { facts, digest: sha256(signed), toBeSigned: sigStructure(protectedBytes, payload), signature };
+}
+
+function parseSection(value: CborValue | undefined): PaperSection {
+  const [count, ...rows] = asArray(value, "A section", code);
+  return {
+    count: asInteger(count, "A section's count", code, rows.length),
+    rows: rows.map((row) => asArray(row, "A row", code).map((text) => asText(text, "A row's part", code))),
+  };
+}
+
+function fragmentOf(signed: Uint8Array): string {
+  return prefix + encodeBase64Url(signed);
+}
+
+function encodeFacts(facts: PaperFacts, salt: Uint8Array): Uint8Array {
+  const { register, record, version, issuedAt, state } = facts;
+  const lists = sections.map((name) => [facts[name].count, ...facts[name].rows.map((row) => [...row])]);
+  return encodeCbor([salt, register, record, version, issuedAt, state, ...lists]);
+}
+
+function fit(whole: PaperFacts, fits: (facts: PaperFacts) => boolean): PaperFacts {
+  if (fits(whole)) return whole;
+  let facts = withRows(whole, (rows) => rows.slice(0, 100)); // no more can fit, and each round below reads them all
+  for (let limit = longestText; limit >= shortestText && !fits(facts); limit -= 20)
+    facts = withRows(facts, (rows) => rows.map((row) => row.map((text) => shorten(text, limit))));
+  while (!fits(facts)) {
+    const [largest] = sections.map((name) => facts[name].rows).sort((a, b) => sizeOf(b) - sizeOf(a));
+    if (largest === undefined || largest.length === 0) break;
+    facts = withRows(facts, (rows) => (rows === largest ? rows.slice(0, -1) : rows));
+  }
+  return facts;
+}
+
+function withRows(facts: PaperFacts, change: (rows: readonly PaperRow[]) => readonly PaperRow[]): PaperFacts {
+  const changed = sections.map((name) => [name, { ...facts[name], rows: change(facts[name].rows) }]);
+  return { ...facts, ...Object.fromEntries(changed) };
+}
+
+function sizeOf(rows: readonly PaperRow[]): number {
+  return encodeUtf8(rows.flat().join()).length + rows.length;
+}
+
+/** Never parts a letter from its marks. @param limit bytes of UTF-8 */
+function shorten(text: string, limit: number): string {
+  if (encodeUtf8(text).length <= limit) return text;
+  let [kept, length] = ["", encodeUtf8("…").length];
+  for (const { segment } of new Intl.Segmenter().segment(text)) {
+    length += encodeUtf8(segment).length;
+    if (length > limit) break;
+    kept += segment;
+  }
+  return `${kept}…`;
+}

@@ -1,0 +1,55 @@
+/** What an extract's QR code holds: the address of its page, and after the "#" its main facts (docs/format/paper.md). */
+import type { RegisterRecord } from "@attestry/core/client";
+import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
+import { extractWords } from "./extract-words.ts";
+import type { CertificateLanguage } from "./words.ts";
+
+/** What a QR code of version 25 holds at level M. A larger one would take too much of the page. */
+const maxCodeLength = 997;
+
+/** @param base where people reach the notary, without a slash at the end */
+export function extractLink(
+  base: string,
+  { register, number, version }: Pick<RegisterRecord, "register" | "number" | "version">,
+  language: CertificateLanguage,
+): string {
+  const query = new URLSearchParams({ version: String(version), ...(language !== "en" && { lang: language }) });
+  return `${base}/registers/${encodeURIComponent(register)}/extracts/${encodeURIComponent(number)}?${query}`;
+}
+
+/** How many characters the code has left after that address and its "#". */
+export function roomAfter(link: string): number {
+  return maxCodeLength - Buffer.byteLength(link) - 1;
+}
+
+/** The fields that have labels come first, in the order of the labels. */
+export function orderedFields({ fields }: RegisterRecord): RegisterRecord["fields"] {
+  const names = Object.keys(extractWords.en.fields.labels);
+  const place = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);
+  return fields.toSorted((a, b) => place(a.name) - place(b.name));
+}
+
+/** Only what the pages show, in their order. An outline is left out, since nobody compares coordinates by eye. */
+export function paperFactsOf(record: RegisterRecord, issuedAt: number): PaperFacts {
+  const { register, number, version, state, holders, entries, parcels } = record;
+  const fields = orderedFields(record).filter(({ name }) => name !== "outline" && name !== "geometry");
+  return {
+    register,
+    record: number,
+    version,
+    issuedAt,
+    state,
+    holders: sectionOf(holders.map(({ share, name }) => rowOf(share, name))),
+    entries: sectionOf(entries.map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency))),
+    parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area))),
+    fields: { count: record.fields.length, rows: fields.map(({ name, value }) => rowOf(name, value)) },
+  };
+}
+
+function sectionOf(rows: readonly PaperRow[]): PaperSection {
+  return { count: rows.length, rows };
+}
+
+function rowOf(...parts: readonly (string | number | undefined)[]): PaperRow {
+  return parts.slice(0, parts.findLastIndex((part) => part !== undefined) + 1).map((part) => String(part ?? ""));
+}
