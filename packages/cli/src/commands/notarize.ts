@@ -50,6 +50,7 @@ export function configure(command: Command): void {
       "Hashes each file, signs the hash with your key, registers it at the notary, and writes the " +
         "proof to FILE.proof. The file itself never leaves this machine, except with --store, which keeps it in the notary's " +
         "vault, encrypted.\n\n" +
+        "In a BagIt bag the proofs go into its folder attestry-proofs, so that the bag stays valid.\n\n" +
         "Folders are searched recursively; symbolic links in them, proof files, .git, and temporary files of systems and office programs " +
         "are skipped. So are files that already have a proof. A file that changed since its proof, " +
         "or whose proof differs from your options, is reported and not notarized: --force notarizes it again and " +

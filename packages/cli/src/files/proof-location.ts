@@ -1,9 +1,11 @@
 /**
- * The path of each file's proof: FILE.proof beside it, or in a folder of proofs with the same structure. If files from
- * two folders would get the same path there, the second has its folder's name appended: `0001.txt@tuesday.proof`.
+ * The path of each file's proof: FILE.proof beside it, or in a folder of proofs with the same structure, which a BagIt
+ * bag has too. If files from two folders would get the same path there, the second has its folder's name appended:
+ * `0001.txt@tuesday.proof`.
  */
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { inBagProofs } from "./bag.ts";
 
 interface NamedFile {
   readonly path: string;
@@ -12,11 +14,11 @@ interface NamedFile {
 
 /**
  * Assigns the proof paths of one run, in the order of the files; undefined when both paths of a file are taken.
- * @param out the folder of proofs; undefined: beside each file
+ * @param out the folder of proofs; undefined: as `usualProof`
  * @param isOneFolder all files come from one folder, so no paths collide
  */
 export function proofLocations(out: string | undefined, isOneFolder: boolean): (file: NamedFile) => string | undefined {
-  if (out === undefined) return besideFile;
+  if (out === undefined) return usualProof;
   const taken = new Set<string>();
   return ({ path, relative }) => {
     // The folder that the user named is as many levels above the file as the relative path has parts.
@@ -30,6 +32,17 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
     if (free !== undefined && !isOneFolder) taken.add(free);
     return free;
   };
+}
+
+/** Beside the file, or in its bag's folder of proofs. A proof that was made before the bag is found beside its file. */
+export function usualProof(file: Pick<NamedFile, "path">): string {
+  const [beside, bagged] = [besideFile(file), proofsInBags(file)];
+  return bagged[0] === undefined ? beside : ([...bagged, beside].find((path) => existsSync(path)) ?? bagged[0]);
+}
+
+/** One path for each bag that the file is in. A new proof belongs at the first. */
+export function proofsInBags({ path }: Pick<NamedFile, "path">): string[] {
+  return inBagProofs(path).map((place) => besideFile({ path: place }));
 }
 
 export function besideFile({ path }: Pick<NamedFile, "path">): string {

@@ -14,7 +14,9 @@ import {
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { quoted } from "../terminal/output.ts";
+import { outOfBagProofs } from "./bag.ts";
 import { readSealedPdf } from "./pdf.ts";
+import { usualProof } from "./proof-location.ts";
 import { beginsLikeProof } from "./walk.ts";
 
 /**
@@ -43,7 +45,7 @@ export function readProof(path: string): ProofFile {
 
 /** The path of the proof beside that file, if there is one; otherwise the given path. */
 export function proofPath(given: string): string {
-  const beside = orExported(`${given}.proof`);
+  const beside = orExported(usualProof({ path: given }));
   return !given.endsWith(".proof") && isFile(beside) ? beside : given;
 }
 
@@ -73,7 +75,7 @@ function remedy(path: string): string {
     return ": it is damaged, or another application's. Those are checked by attestry proof check.";
   if (!path.endsWith(".proof")) {
     const given = quoted(path);
-    const find = `attestry find ${given} --save ${quoted(`${path}.proof`)}`;
+    const find = `attestry find ${given} --save ${quoted(usualProof({ path }))}`;
     return `, and there is no ${path}.proof beside it. Notarize it (attestry notarize ${given}), or get its proof again: ${find}`;
   }
   return `: it is damaged, cut short, or another kind of file. Get the proof again: ${commandToRestore(path)}`;
@@ -85,7 +87,7 @@ function remedy(path: string): string {
  * @param given its file, if that is known
  */
 export function commandToRestore(path: string, given?: string): string {
-  const beside = path.slice(0, -".proof".length);
+  const beside = outOfBagProofs(path.slice(0, -".proof".length));
   const file = given ?? (isFile(beside) ? beside : undefined);
   return `attestry find ${file === undefined ? "FILE" : quoted(file)} --save ${quoted(path)}`;
 }

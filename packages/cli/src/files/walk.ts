@@ -10,6 +10,7 @@ import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
 import { fileError } from "../errors.ts";
+import { inBagProofs, outOfBagProofs } from "./bag.ts";
 import { isExcluded, isInExcluded } from "./exclude.ts";
 import { proofLocations } from "./proof-location.ts";
 
@@ -115,8 +116,11 @@ async function* walkArgument(path: string, events: Search): AsyncGenerator<Found
     const missing = (found as NodeJS.ErrnoException).code === "ENOENT";
     if (missing && /[*?[{]/.test(path)) yield* walkGlob(path, events);
     else events.onProblem(path, fileError(found, path, "read"));
-  } else if (found.isDirectory()) yield* walkFolder(path, "", events);
-  else yield* oneFile(path, found, events);
+  } else if (found.isDirectory()) {
+    yield* walkFolder(path, "", events);
+    // The proofs of a bag's payload lie outside it, and are reported to the events too.
+    for (const proofs of inBagProofs(path).filter(existsSync)) await Array.fromAsync(walkFolder(proofs, "", events));
+  } else yield* oneFile(path, found, events);
 }
 
 async function* walkGlob(pattern: string, events: Search): AsyncGenerator<FoundFile> {
@@ -151,7 +155,9 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
     return;
   }
   items.sort((a, b) => (a.name < b.name ? -1 : 1));
-  const names = new Set(items.map(({ name }) => name.normalize("NFC")));
+  const proven = outOfBagProofs(folder);
+  const files = proven === folder ? items : await readdir(proven, { withFileTypes: true }).catch(() => []);
+  const names = new Set(files.map(({ name }) => name.normalize("NFC")));
   const isThere = (name: string): boolean => names.has(name.normalize("NFC"));
   const isUnwanted = (relative: string): boolean =>
     events.exclude.length > 0 && [relative, join(root, relative)].some((path) => isExcluded(path, events.exclude));

@@ -16,6 +16,7 @@ import type { SigningContext } from "./hash-worker.ts";
 import { proofStatus, refusal, type Wanted } from "./proof-status.ts";
 import { endsTheRun, registerAs } from "./registration.ts";
 import {
+  newProofPathFor,
   optionsFor,
   proofPathFor,
   type StatementContext,
@@ -101,7 +102,7 @@ async function runPipeline(
   };
   const writable = new Set<string>();
   const canWriteProof = ({ file }: Signed): boolean => {
-    const error = proofPathProblem(proofPathFor(file, options.out), writable);
+    const error = proofPathProblem(newProofPathFor(file, options.out), writable);
     if (error !== undefined) settle(file, { status: "failed", error });
     return error === undefined;
   };
@@ -221,7 +222,7 @@ export function writeProof(
   digest: Uint8Array,
   { index, proof }: { readonly index: number; readonly proof: Uint8Array },
 ): Extract<Outcome, { status: "notarized" | "failed" }> {
-  const proofPath = proofPathFor(file, out);
+  const proofPath = newProofPathFor(file, out);
   try {
     const wasDamaged = existsSync(proofPath) && proofStatus(proofPath, digest, {}) === "open";
     const kept = saveCopy(proofPath);

@@ -8,7 +8,7 @@ import {
   signStatement,
 } from "@attestry/core/signing";
 import { mediaType } from "../files/media-type.ts";
-import { besideFile } from "../files/proof-location.ts";
+import { proofsInBags, usualProof } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk.ts";
 import type { Identity } from "../settings/identity.ts";
 import { type ProofStatus, proofStatus, type Wanted } from "./proof-status.ts";
@@ -89,5 +89,10 @@ export function wantedOf(options: StatementOptions, { issuer }: Identity): Wante
 }
 
 export function proofPathFor(file: FoundFile, out?: string): string {
-  return file.proof ?? (out === undefined ? besideFile(file) : `${join(out, file.relative)}.proof`);
+  return file.proof ?? (out === undefined ? usualProof(file) : `${join(out, file.relative)}.proof`);
+}
+
+/** As `proofPathFor`, except that an earlier proof in a bag's payload must stay as it is. */
+export function newProofPathFor(file: FoundFile, out?: string): string {
+  return (out === undefined ? proofsInBags(file)[0] : undefined) ?? proofPathFor(file, out);
 }

@@ -2,6 +2,7 @@
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, type ProofFile } from "@attestry/core";
+import { outOfBagProofs } from "../files/bag.ts";
 import { isInExcluded } from "../files/exclude.ts";
 import { readProof } from "../files/proof.ts";
 import type { FileReport } from "./verification.ts";
@@ -35,9 +36,8 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
       const all = new Set([...lone, ...inProofsFolder.filter(isWanted).map((name) => join(proofs ?? "", name))]);
       return [...all].flatMap((path) => {
         if (used.has(resolve(path)) || !isRecord(path, contents)) return [];
-        return [
-          { file: path.replace(/\.(tlog-)?proof$/, ""), report: lone.has(path) ? goneReport(path) : openReport(path) },
-        ];
+        const file = outOfBagProofs(path.replace(/\.(tlog-)?proof$/, ""));
+        return [{ file, report: lone.has(path) ? goneReport(path) : openReport(path) }];
       });
     },
   };

@@ -33,6 +33,21 @@ test("documents are paired with their proofs, also in an archive in a mail", asy
   ]);
 });
 
+test("the proofs of a bag are found in its folder of proofs", async () => {
+  const bag = testZip([
+    ["b/bagit.txt", "Ba"],
+    ["b/data/a.pdf", "a1"],
+    ["b/attestry-proofs/bagit.txt.proof", "proof 1"],
+    ["b/attestry-proofs/data/a.pdf.proof", "proof 2"],
+    ["b/attestry-proofs/data/gone.pdf.proof", "proof 3"],
+  ]);
+  assert.deepEqual(await listed("bag.zip", bag), [
+    ["b/bagit.txt", "Ba", "proof 1"],
+    ["b/data/a.pdf", "a1", "proof 2"],
+    ["b/data/gone.pdf", undefined, "proof 3"],
+  ]);
+});
+
 test("an archive that programs could read differently, or that exceeds a limit, is refused", async () => {
   const one = [["deed.pdf", "Price: 250,000; or 1"]] as const;
   const zip = testZip(one);

@@ -1,7 +1,7 @@
 /** `@attestry/core/container`: the documents in a mail (RFC 5322, RFC 2045) or a ZIP archive, each with its proof file. */
 import { whyLitter } from "../litter.ts";
-import { isProofFileName } from "../statement/proof-file.ts";
 import { isContainerName, maxContainerLength } from "./container-name.ts";
+import { pairWithProofs } from "./pair.ts";
 import { containerRefusal, parseZip, type ZipEntry } from "./zip.ts";
 
 export type { ContainerRefusal } from "./zip.ts";
@@ -14,7 +14,7 @@ export interface Contained {
   readonly name: string;
   /** Undefined when only its proof is there. */
   readonly bytes: Uint8Array | undefined;
-  /** The file NAME.proof beside it, as it was saved. */
+  /** The file NAME.proof beside it or in its bag's folder of proofs, as it was saved. */
   readonly proof: Uint8Array | undefined;
 }
 
@@ -44,17 +44,11 @@ async function open(
   left.files -= entries.length;
   left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
   if (left.files < 0 || left.bytes < 0) throw containerRefusal("limit");
-  const byName = new Map(entries.map((entry) => [entry.name.normalize("NFC"), entry]));
   const contents: Contained[] = [];
-  for (const entry of entries) {
-    const own = entry.name.normalize("NFC");
-    if (isProofFileName(own)) {
-      const file = own.replace(/\.proof$/, "");
-      if (file !== own && !byName.has(file)) contents.push({ name: file, bytes: undefined, proof: await entry.read() });
-      continue;
-    }
-    const file = { name: own, bytes: await entry.read(), proof: await byName.get(`${own}.proof`)?.read() };
-    const inside = file.proof === undefined && isContainerName(own) ? await open(own, file.bytes, depth + 1, left) : [];
+  for (const { name: own, ...pair } of pairWithProofs(entries)) {
+    const file = { name: own, bytes: await pair.file?.read(), proof: await pair.proof?.read() };
+    const isOpened = file.proof === undefined && isContainerName(own);
+    const inside = file.bytes !== undefined && isOpened ? await open(own, file.bytes, depth + 1, left) : [];
     if (inside.length === 0) contents.push(file);
     else contents.push(...inside.map((one) => ({ ...one, name: `${own}/${one.name}` })));
   }

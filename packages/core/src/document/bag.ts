@@ -1,0 +1,33 @@
+/**
+ * Where the proofs of a BagIt bag's files are (RFC 8493). A further file in the payload would make the bag invalid (§3),
+ * and other tools take a proof beside a tag file for a manifest. So they have a tag directory of their own (§2.2.4).
+ * Paths have "/" between their parts.
+ */
+
+const proofsFolder = "attestry-proofs";
+
+type IsThere = (path: string) => boolean;
+
+/**
+ * For each bag that has the path in its payload or at its top, the same path below that bag's folder of proofs. The
+ * outermost bag comes first: only its folder is in no payload.
+ */
+export function placesInBags(path: string, isThere: IsThere): string[] {
+  const parts = path.split("/");
+  return parts.flatMap((part, at) =>
+    (part === "data" || at === parts.length - 1) && isBag(parts.slice(0, at), isThere)
+      ? parts.toSpliced(at, 0, proofsFolder).join("/")
+      : [],
+  );
+}
+
+/** The reverse of `placesInBags`; undefined for a path that is not in a bag's folder of proofs. */
+export function placeOfBagged(path: string, isThere: IsThere): string | undefined {
+  const parts = path.split("/");
+  const found = parts.findIndex((part, at) => part === proofsFolder && isBag(parts.slice(0, at), isThere));
+  return found < 0 ? undefined : parts.toSpliced(found, 1).join("/");
+}
+
+function isBag(folder: readonly string[], isThere: IsThere): boolean {
+  return isThere([...folder, "bagit.txt"].join("/")); // §2.1.1
+}
