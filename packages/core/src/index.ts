@@ -88,6 +88,7 @@ export {
   parseCustodyEvent,
 } from "./custody/event.ts";
 export { isContainerName, maxContainerLength } from "./document/container-name.ts";
+export { belowManifest, isManifestPath, manifestName } from "./document/manifest-name.ts";
 export {
   checkSealable,
   encodeSeal,

@@ -1,6 +1,6 @@
 /** `attestry notarize`: hashes and signs files, registers the statements, and writes each proof. */
-import { join } from "node:path";
-import { AttestryError, encodeHex, type Relation, tidyText } from "@attestry/core";
+import { basename, join } from "node:path";
+import { AttestryError, encodeHex, manifestName, type Relation, tidyText } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { excludeOption } from "../files/exclude.ts";
@@ -28,6 +28,7 @@ interface Options extends IdentityOptions {
   readonly data?: string;
   readonly out?: string;
   readonly exclude?: readonly string[];
+  readonly manifest?: boolean;
   readonly list?: string;
   readonly columns?: string;
   readonly encoding?: string;
@@ -66,12 +67,13 @@ export function configure(command: Command): void {
       tidyText,
     )
     .option(...excludeOption)
+    .option("--manifest", `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`)
     .option("--list <file>", 'notarize the files of this table (CSV), with its columns "file" and "record"')
     .option("--columns <file,record>", "the names of those two columns, if the table has others")
     .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
     .option("--type <media-type>", "media type of the file (default: by its extension)")
     .option("--supersedes <proof>", "declare that this file replaces the one of an earlier proof")
-    .option("--reason <text>", "the reason, shown to everybody who verifies the earlier one")
+    .option("--reason <text>", "the reason, shown to everybody who verifies the earlier file or manifest")
     .option("--force", "notarize again files that have a proof, even if they changed")
     .option("--store", "also store the files in the notary's vault; resumes interrupted uploads")
     .option("--record-class <name>", "record class, which sets the retention in the vault (attestry vault classes)")
@@ -85,6 +87,7 @@ export function configure(command: Command): void {
     "after",
     examples(
       ["attestry notarize deed.pdf", "writes deed.pdf.proof"],
+      ["attestry notarize case-1187/ --manifest", "with a signed list of its files"],
       ["attestry notarize --list scans/index.csv", "each file with its own record number"],
       [
         "attestry notarize scans/ 'video/*.mp4' --out proofs",
@@ -110,6 +113,8 @@ async function notarize(context: Context, options: Options, paths: readonly stri
   checkValues(options);
   const listed =
     options.list === undefined ? undefined : (await import("../notarize/list.ts")).readList(options.list, options);
+  const manifests = options.manifest ? await import("../notarize/manifest.ts") : undefined;
+  manifests?.checkManifestFolder(paths[0] ?? "");
   if (paths[0] === standardInput && options.out !== undefined) checkWritable(join(options.out, inputProof));
   const { supersedes, reason = "" } = options;
   const relation = supersedes === undefined ? undefined : relationTo(readProof(supersedes), "supersedes", reason);
@@ -128,19 +133,26 @@ async function notarize(context: Context, options: Options, paths: readonly stri
 
   const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);
   const summary = createRunSummary(output, progress, () => ({ server, origin }));
-  async function* walk(events: WalkEvents): AsyncGenerator<FoundFile> {
-    yield* listed ?? walkFiles(paths, events, options.out, options.exclude);
+  async function* walk(events: WalkEvents, onManifest: (file: FoundFile) => void): AsyncGenerator<FoundFile> {
+    for await (const file of listed ?? walkFiles(paths, events, options.out, options.exclude))
+      if (basename(file.path) === manifestName) onManifest(file);
+      else yield file;
   }
-  followTotals(progress, walk({ onProblem() {}, onSkipped() {} }));
+  followTotals(progress, walk({ onProblem() {}, onSkipped() {} }, () => {}));
+  const manifest = manifests?.startManifest(paths[0] ?? "", summary);
+  const events = manifest ?? summary;
+  const skip = ({ path }: FoundFile): void => events.walk.onSkipped(path, "it is a manifest; --manifest updates it");
+  const files = walk(events.walk, manifest?.addManifest ?? skip);
   const { recordClass, purpose = "storing" } = options;
   const journal = openJournal(data, server);
   const stopped = options.store
     ? await storeFiles(
-        walk(summary.walk),
+        files,
         { ...what, connection, server, journal, purpose, ...(recordClass && { recordClass }) },
-        summary.files,
+        events.files,
       )
-    : await notarizeFiles(walk(summary.walk), what, summary.files);
+    : await notarizeFiles(files, what, events.files);
+  await manifest?.finish({ ...what, server, data, reason: options.reason });
   progress.end();
   return summary.finish(stopped);
 }
@@ -165,7 +177,9 @@ function checkUse(options: Options, paths: readonly string[], json: boolean): vo
     usage("--record-class, --purpose and --token-file require --store.");
   if (options.store && paths.includes(standardInput))
     usage("--store requires files, since it may have to read them again.");
-  if ((options.supersedes === undefined) !== (options.reason === undefined))
+  if (options.manifest && (paths.length !== 1 || options.supersedes !== undefined))
+    usage("--manifest accepts one folder, and excludes --list and --supersedes.");
+  if (!options.manifest && (options.supersedes === undefined) !== (options.reason === undefined))
     usage("--supersedes and --reason require each other.");
   if (options.supersedes !== undefined && paths.length !== 1)
     usage("--supersedes accepts one file: the one that replaces the earlier.");

@@ -1,8 +1,8 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
 
 import { existsSync, statSync } from "node:fs";
-import { resolve } from "node:path";
-import { AttestryError, isAttestryError, isProofFileName } from "@attestry/core";
+import { basename, resolve } from "node:path";
+import { AttestryError, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
 import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -22,9 +22,10 @@ import { type Output, plain, printError, quoted } from "../terminal/output.ts";
 import { createProgress, followTotals } from "../terminal/progress.ts";
 import { trustFrom } from "../trust/read.ts";
 import { lookInside } from "../verify/contents.ts";
+import { createManifests } from "../verify/manifests.ts";
 import { createInventory } from "../verify/missing.ts";
 import { patientFetch } from "../verify/patience.ts";
-import { detailLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
+import { detailLines, differenceLines, hashLines, reportJson, verdictLine } from "../verify/report-text.ts";
 import { saveRevision } from "../verify/revision.ts";
 import { createSummary } from "../verify/summary.ts";
 import { exitOf, type FileReport, type VerifyContext } from "../verify/verification.ts";
@@ -32,6 +33,7 @@ import { exitOf, type FileReport, type VerifyContext } from "../verify/verificat
 interface Options {
   readonly proof?: string;
   readonly revision?: string;
+  readonly manifest?: boolean;
   readonly exclude?: readonly string[];
   readonly server?: string;
   readonly offline?: boolean;
@@ -46,7 +48,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Verifies each file against its proof: FILE.proof beside it, the one named with --proof, the one inside a sealed PDF, or the one that the " +
-        "notary has for this content. A mail (.eml) or ZIP archive without a proof is looked into. In a folder, proofs without their files are reported too. Unless --offline is given, " +
+        "notary has for this content. A mail (.eml) or ZIP archive without a proof is looked into. In a folder, proofs without their files are reported too, and so is each difference from its manifest. Unless --offline is given, " +
         "the notary is also asked whether the record was superseded or revoked; if it cannot be reached, the verdict " +
         "is given without that and says so.\n\n" +
         "Without a trust file, a log's keys are pinned at first contact, and every verdict says that it rests on that.",
@@ -54,6 +56,7 @@ export function configure(command: Command): void {
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input')
     .option("--proof <file>", "the proof file; for several files, the folder with their proofs")
     .option("--revision <file>", "if something was added to a PDF, save its registered revision there")
+    .option("--manifest", "fail unless a signed list (attestry notarize --manifest) covers every file")
     .option(...excludeOption)
     .option("--server <url>", "the notary to ask (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--offline", "use no network at all")
@@ -86,6 +89,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   if (options.revision !== undefined && (!isOneFile(paths) || paths[0] === standardInput))
     throw new AttestryError("USAGE", "--revision accepts one file.");
+  if (options.manifest && paths[0] === standardInput)
+    throw new AttestryError("USAGE", "--manifest accepts folders, mails and ZIP archives.");
   const locateProof = proofLocations(paths, options.proof);
   const verifying = await openVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
   verifying.reach?.(); // connects to the notary while the first file is hashed
@@ -137,7 +142,7 @@ async function openVerifyContext(options: Options, reach: typeof reachNotary, ou
 
 async function verifyFiles(
   paths: readonly string[],
-  { proof, exclude, revision }: Options,
+  { proof, exclude, revision, manifest }: Options,
   locateProof: (file: FoundFile) => ProofLocation | undefined,
   verifying: VerifyContext,
   output: Output,
@@ -155,6 +160,7 @@ async function verifyFiles(
   followTotals(progress, walkFiles(paths, { onProblem() {}, onSkipped() {} }, undefined, exclude));
   const proofs = isKind(proof, "folder") ? proof : undefined;
   const inventory = createInventory(paths.some((path) => isKind(path, "folder")) ? proofs : undefined, exclude);
+  const manifests = createManifests({ paths, isRequired: manifest === true });
   const rows = createRows();
   const events = {
     onProblem: fail,
@@ -166,21 +172,30 @@ async function verifyFiles(
     onLoneProof: inventory.addLoneProof,
   };
   for await (const outcomes of gathered(hashFiles(walkFiles(paths, events, proofs, exclude), progress.addBytes))) {
-    for (const { file, digest } of outcomes) inventory.addFile(proofPathFor(file), digest);
+    for (const { file, digest } of outcomes) {
+      inventory.addFile(proofPathFor(file), digest);
+      manifests.addFile(file.path, digest);
+    }
     for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying)) {
       progress.addFiles(1);
       progress.clear();
       if (!inDetail && !isAttestryError(report)) rows.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
-      else {
-        for (const [name, one] of await lookInside(path, report, verifying))
+      else if (!manifests.defer(path, report)) {
+        for (const [name, one] of await lookInside(path, report, verifying)) {
+          manifests.addDocument(name, name !== path);
           summary.add(show(name, one, output, inDetail && name === path), one);
+        }
+        if (basename(path) === manifestName) output.note("To compare the files with this manifest, name its folder.");
         if (revision !== undefined) saveRevision(path, report, revision, output);
       }
     }
   }
   progress.end();
   for (const { file, report } of inventory.missing()) summary.add(show(file, report, output, false));
+  for (const [path, report] of manifests.finish())
+    if (isAttestryError(report)) fail(path, report);
+    else summary.add(show(path, report, output, false), report);
   for (const file of rows.afterMissing())
     output.note(`The recording that the device made before ${plain(file)} is not among these files.`);
   if (summary.files() === 0) throw nothingToVerify(skipped[0]);
@@ -222,6 +237,7 @@ async function judgeAll(
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {
   output.line(verdictLine(file, report, output));
   for (const line of inDetail ? detailLines(report, output) : hashLines(report)) output.line(line);
+  for (const line of differenceLines(report)) output.line(line);
   for (const warning of report.warnings) output.note(plain(warning));
   output.value(reportJson(file, report));
   return exitOf[report.verdict];

@@ -1,10 +1,11 @@
 /** Folders that are more than their files: BagIt bags, and cases with a manifest. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { runJson, startSuite } from "../../test-kit/program.ts";
+import { testZip } from "../../../core/test-kit/containers.ts";
+import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
 const { home, notaryArgs } = await startSuite(["--no-ledger"]);
 const at = (name: string): string => join(home, name);
@@ -33,12 +34,13 @@ test("a bag stays valid for bagit-python, also with proofs and another bag in it
   await attestry("notarize", "loc/early.txt");
   runBagit("loc/inner");
   runBagit("loc");
-  for (const args of [["loc/data/inner"], ["loc"], ["loc/data/early.txt", "--force"]]) {
+  for (const args of [["loc/data/inner"], ["loc/data/early.txt", "--force"], ["loc", "--manifest"]]) {
     assert.equal((await attestry("notarize", ...args)).code, 0);
     runBagit("--validate", "loc");
   }
+  assert.equal((await attestry("notarize", "loc/data/inner", "--manifest")).code, 2);
   runBagit("--validate", "loc/data/inner");
-  assert.deepEqual(await faults("loc"), [0]);
+  assert.deepEqual(await faults("loc", "--manifest"), [0]);
 });
 
 test("a bag's proofs are outside its payload, and the commands find them there", async () => {
@@ -60,4 +62,59 @@ test("a bag's proofs are outside its payload, and the commands find them there",
       "bag/data/d.txt altered",
       "bag/data/b/c.txt not_found",
     ]);
+});
+
+const remove = (name: string): void => {
+  for (const one of [name, `${name}.proof`]) rmSync(at(one));
+};
+
+test("a manifest names a file that was removed with its proof, and an added one, also in an archive", async () => {
+  write("case/a.txt", "case/photos/4.jpg", "case/photos/5.jpg", "case/b.txt");
+  await attestry("notarize", "case/photos", "--manifest");
+  assert.equal((await attestry("notarize", "case", "--manifest", "--subject", "2026-1187")).code, 1, "photos differ");
+  assert.ok(!existsSync(at("case/attestry-manifest.txt")), "it must list every file");
+  await attestry("notarize", "case", "--manifest");
+  assert.deepEqual(await faults("case", "--manifest"), [0]);
+
+  remove("case/a.txt");
+  write("case/note.txt");
+  writeFileSync(at("case/b.txt"), "changed");
+  await attestry("notarize", "case/note.txt", "case/b.txt", "--force");
+  const names = globSync("case/**/*.*", { cwd: home });
+  writeFileSync(at("case.zip"), testZip(names.map((name) => [name, readFileSync(at(name))])));
+  const manifest = { listed: 5, missing: ["a.txt"], added: ["note.txt"], changed: ["b.txt"], unchecked: [] };
+  for (const path of ["case", "case.zip"]) {
+    const { code, values } = await attestry("verify", path, "--manifest");
+    const negative = values.filter(({ verdict }) => verdict !== "verified");
+    assert.deepEqual([code, ...negative.map((one) => [one.verdict, one.manifest])], [1, ["altered", manifest]]);
+  }
+  const { stdout } = await run(["verify", "case", "--offline", "--data", at("reader")], { home });
+  assert.match(stdout, /attestry-manifest\.txt: ALTERED\..*\n.*\n {2}missing +a\.txt\n {2}added +note\.txt\n/);
+
+  remove("case/attestry-manifest.txt");
+  assert.deepEqual(await faults("case"), [0]);
+  assert.deepEqual(await faults("case", "--manifest"), [1, "case/attestry-manifest.txt not_found"]);
+});
+
+test("a new manifest supersedes the earlier one, and only a reason signs away a loss", async () => {
+  const list = "file/attestry-manifest.txt";
+  const update = async (...args: string[]) => (await attestry("notarize", "file", "--manifest", ...args)).values.at(-1);
+  write("file/a.txt", "file/b.txt");
+  await update("--subject", "2026-7");
+  assert.equal((await update()).status, "already");
+  cpSync(at("file"), at("old"), { recursive: true });
+  write("file/c.txt");
+  assert.equal((await update()).status, "notarized");
+  assert.deepEqual(await faults("old"), [1, "old/attestry-manifest.txt superseded"]);
+
+  remove("file/b.txt");
+  assert.match((await update()).error.message, /not replaced: b\.txt is missing\..*--reason/);
+  await update("--reason", "exhibit returned");
+  const { code, values } = await attestry("verify", "file");
+  assert.deepEqual([code, values.at(-1).manifest.listed, values.at(-1).statement.subject], [0, 2, "2026-7"]);
+
+  appendFileSync(at(list), `${"0".repeat(64)}  d.txt\n`);
+  assert.match((await update()).error.message, /does not verify/);
+  await attestry("notarize", "file", "--force");
+  assert.deepEqual(await faults("file"), [1, `${list} altered`]);
 });

@@ -27,7 +27,7 @@ import {
 import { proofStatus } from "./proof-status.ts";
 import { endsTheRun, explainRefusal, waitAfter } from "./registration.ts";
 import { storeSegments } from "./store-segments.ts";
-import { optionsFor, proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
+import { newProofPathFor, optionsFor, proofPathFor, signDigest, wantedOf } from "./thumbprint.ts";
 import type { Journal, JournalEntry } from "./uploads.ts";
 
 export interface VaultConnection extends Connection {
@@ -120,7 +120,7 @@ async function store(storing: Storing): Promise<Outcome> {
       return { status: "already", proofPath, digest, object: known.id };
     needsProof = status !== "proven" || readProof(proofPath).statement.issuer !== connection.identity.issuer;
   }
-  const error = needsProof ? proofPathProblem(proofPath) : undefined;
+  const error = needsProof ? proofPathProblem(newProofPathFor(file, out)) : undefined;
   if (error !== undefined) return { status: "failed", error };
   const { entry, digest } = await upload(storing, known?.stored === undefined ? known : undefined);
   const { statement, isProven } = await statementFor(storing, entry, digest);

@@ -3,13 +3,17 @@ import { readFileSync, statSync } from "node:fs";
 import {
   beginsLikePdf,
   decodeSavedProof,
+  encodeHex,
   isAttestryError,
+  isManifestPath,
   isContainerName,
   maxContainerLength,
   sha256,
 } from "@attestry/core";
 import type { Contained } from "@attestry/core/container";
+import type { PresentFile } from "@attestry/core/manifest";
 import { fileError } from "../errors.ts";
+import { withFolder } from "./manifests.ts";
 import { goneReport } from "./missing.ts";
 import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } from "./verification.ts";
 
@@ -29,11 +33,20 @@ export async function lookInside(path: string, own: FileReport, context: VerifyC
     ];
   }
   const reports: NamedReport[] = [];
-  for (const one of contents) reports.push([`${path}/${one.name}`, await verifyContained(one, path, context)]);
+  for (const one of contents) {
+    const report = await verifyContained(one, path, context);
+    const manifest = isManifestPath(one.name) ? one.bytes : undefined;
+    reports.push([`${path}/${one.name}`, manifest ? withFolder(report, one.name, manifest, hashed(contents)) : report]);
+  }
   const [first, ...rest] = reports;
   if (first === undefined) return [[path, own]];
-  const note = `${path} has no proof of its own, so the documents in it are verified. Nothing shows who sent them, or that they are all.`;
+  const all = reports.some(([, { manifest }]) => manifest !== undefined) ? "" : ", or that they are all";
+  const note = `${path} has no proof of its own, so the documents in it are verified. Nothing shows who sent them${all}.`;
   return [[first[0], { ...first[1], warnings: [note, ...first[1].warnings] }], ...rest];
+}
+
+function hashed(contents: readonly Contained[]): PresentFile[] {
+  return contents.flatMap(({ name, bytes }) => (bytes === undefined ? [] : [[name, encodeHex(sha256(bytes))]]));
 }
 
 async function listFile(path: string): Promise<Contained[] | undefined> {

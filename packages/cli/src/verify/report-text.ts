@@ -1,6 +1,7 @@
 /** Formats a verdict as text for a terminal, and as JSON. */
 import { type Check, defaultSubject, encodeHex, type Report, thumbprintUri, type VouchedBy } from "@attestry/core";
 import { type Output, plain } from "../terminal/output.ts";
+import { listDifferences } from "./manifests.ts";
 import type { FileReport, FileVerdict } from "./verification.ts";
 
 const words: Readonly<Record<FileVerdict, string>> = {
@@ -73,6 +74,11 @@ export function hashLines({ hash }: FileReport): string[] {
   return hash === undefined ? [] : [factLine(["SHA-256", encodeHex(hash)])];
 }
 
+/** A line for each file in which a manifest's folder differs from it. */
+export function differenceLines({ manifest }: FileReport): string[] {
+  return manifest === undefined ? [] : listDifferences(manifest).map(factLine);
+}
+
 function factLine([name, text]: readonly [string, string]): string {
   return `  ${name.padEnd(14)}${plain(text)}`;
 }
@@ -123,6 +129,7 @@ export function reportJson(file: string, report: FileReport): object {
     revisionLength: report.revisionLength,
     segments,
     ...(source && { source: sourceJson(source) }),
+    manifest: report.manifest,
     credential,
     camera,
     checks: checks.map(checkJson),

@@ -18,6 +18,7 @@ import {
   type Withdrawal,
 } from "@attestry/core/client/judge";
 import type { ShownCredential } from "@attestry/core/credential";
+import type { ManifestReport } from "@attestry/core/manifest";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type NotedLogs } from "../settings/pins.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
@@ -61,6 +62,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly credential?: Pick<ShownCredential, "register" | "record" | "version" | "hidden"> & {
     readonly shown: ShownCredential["claims"];
   };
+  /** Of a manifest: how its folder differs from it. */
+  readonly manifest?: ManifestReport | undefined;
   /** What a camera itself signed in a video. */
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, when the expected path has another file's. */

@@ -1,9 +1,11 @@
 /** `@attestry/core/container`: the documents in a mail (RFC 5322, RFC 2045) or a ZIP archive, each with its proof file. */
 import { whyLitter } from "../litter.ts";
 import { isContainerName, maxContainerLength } from "./container-name.ts";
+import { belowManifest, isManifestPath } from "./manifest-name.ts";
 import { pairWithProofs } from "./pair.ts";
 import { containerRefusal, parseZip, type ZipEntry } from "./zip.ts";
 
+export { pairWithProofs } from "./pair.ts";
 export type { ContainerRefusal } from "./zip.ts";
 
 export interface Contained {
@@ -21,8 +23,8 @@ export interface Contained {
 const maxDepth = 3;
 
 /**
- * A mail or archive inside is opened too, unless a proof file lies beside it: then it is a document itself. A mail's
- * text, the pictures in that text, and the files of systems are left out.
+ * A mail or archive inside is opened too, unless it has a proof file or a manifest covers it: then it is a document
+ * itself. A mail's text, the pictures in that text, and the files of systems are left out.
  * @param name says which kind it is
  * @throws USAGE_FILE with a `ContainerRefusal`
  */
@@ -45,9 +47,12 @@ async function open(
   left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
   if (left.files < 0 || left.bytes < 0) throw containerRefusal("limit");
   const contents: Contained[] = [];
-  for (const { name: own, ...pair } of pairWithProofs(entries)) {
+  const pairs = pairWithProofs(entries);
+  const manifests = pairs.filter((pair) => isManifestPath(pair.name));
+  for (const { name: own, ...pair } of pairs) {
     const file = { name: own, bytes: await pair.file?.read(), proof: await pair.proof?.read() };
-    const isOpened = file.proof === undefined && isContainerName(own);
+    const isListed = manifests.some((manifest) => belowManifest(manifest.name, own) !== undefined);
+    const isOpened = file.proof === undefined && !isListed && isContainerName(own);
     const inside = file.bytes !== undefined && isOpened ? await open(own, file.bytes, depth + 1, left) : [];
     if (inside.length === 0) contents.push(file);
     else contents.push(...inside.map((one) => ({ ...one, name: `${own}/${one.name}` })));

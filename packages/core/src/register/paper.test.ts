@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { testSigner } from "../../test-kit/signers.ts";
+import { testSigner } from "../../test-kit/log.ts";
 import { verifySignature } from "../crypto/index.ts";
 import { isAttestryError } from "../errors.ts";
 import { type PaperFacts, type PaperRow, parsePaper, signPaper } from "./paper.ts";

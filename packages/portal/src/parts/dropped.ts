@@ -17,6 +17,13 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
   return Promise.all(found).then((lists) => lists.flat());
 }
 
+const paths = new WeakMap<File, string>();
+
+/** The path that begins with the dropped folder's name; the name of a file that was dropped by itself. */
+export function pathOf(file: File): string {
+  return paths.get(file) ?? file.name;
+}
+
 function isFolder(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
   return entry.isDirectory;
 }
@@ -27,9 +34,15 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<File[]> {
   for (const entry of entries) {
     if (isFolder(entry) && whyLitter(entry.name, true) !== undefined) continue;
     if (isFolder(entry)) files.push(...(await filesIn(entry)));
-    else files.push(await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)));
+    else files.push(await fileOf(entry as FileSystemFileEntry));
   }
   return files;
+}
+
+async function fileOf(entry: FileSystemFileEntry): Promise<File> {
+  const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
+  paths.set(file, entry.fullPath.slice(1));
+  return file;
 }
 
 /** Browsers return a hundred at a time, and none at the end. */

@@ -1,14 +1,15 @@
-/** The result for a mail or ZIP archive without a proof of its own: a verdict for each document in it. */
+/** The result for a folder, or a mail or ZIP archive without a proof of its own: a verdict for each document in it. */
 import type { Ref, VNode } from "preact";
 import { Icon } from "../../parts/icons.tsx";
 import { useShell } from "../../shell.ts";
-import type { JudgedDocument } from "./contents.ts";
+import type { FolderVerdict, JudgedDocument } from "./contents.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
 
 export interface ContainerProps {
   readonly words: VerifyWords;
-  readonly name: string;
+  /** Undefined for a folder. */
+  readonly name: string | undefined;
   readonly documents: readonly JudgedDocument[];
   /** Receives the focus. */
   readonly heading: Ref<HTMLHeadingElement>;
@@ -16,39 +17,67 @@ export interface ContainerProps {
   onOpen(files: readonly File[]): void;
 }
 
-export function containerTitle(words: VerifyWords, documents: readonly JudgedDocument[]): string {
-  return words.container.title(
-    documents.filter(({ answer }) => answer?.outcome === "verified").length,
-    documents.length,
-  );
+export function containerTitle({ container }: VerifyWords, documents: readonly JudgedDocument[]): string {
+  if (documents.some(({ folder }) => folder?.verdict === "altered")) return container.folder.altered;
+  return container.title(documents.filter((one) => outcomeOf(one) === "verified").length, documents.length);
+}
+
+function outcomeOf({ folder, answer }: JudgedDocument): string | undefined {
+  return folder?.verdict ?? answer?.outcome;
 }
 
 export function Container({ words, name, documents, heading, onOpen }: ContainerProps): VNode {
   const { language } = useShell();
+  const { container: said } = words;
+  const titleOf = ({ folder, answer }: JudgedDocument): string => {
+    if (folder !== undefined) return said.folder[folder.verdict];
+    return answer === undefined ? said.missing : headlineOf(words, answer, language).title;
+  };
+  const hasManifest = documents.some(({ folder }) => folder?.report !== undefined);
   return (
     <section class="contents">
       <h2 ref={heading} tabIndex={-1}>
         {containerTitle(words, documents)}
       </h2>
-      <p>{words.container.text(name)}</p>
+      <p>
+        {name === undefined ? said.inFolder : said.text(name)} {hasManifest ? said.listed : said.unlisted}
+      </p>
       <ul>
-        {documents.map(({ name: path, files, answer }, at) => (
-          <li key={`${at} ${path}`} data-outcome={answer?.outcome}>
-            <Icon name={answer?.outcome === "verified" ? "check" : "warning"} />
+        {documents.map((document, at) => (
+          <li key={`${at} ${document.name}`} data-outcome={outcomeOf(document)}>
+            <Icon name={outcomeOf(document) === "verified" ? "check" : "warning"} />
             <p>
-              <strong>
-                {answer === undefined ? words.container.missing : headlineOf(words, answer, language).title}
-              </strong>
-              <bdi>{path}</bdi>
+              <strong>{titleOf(document)}</strong>
+              <bdi>{document.name}</bdi>
+              <Differences words={said.differences} report={document.folder?.report} />
             </p>
-            {answer !== undefined && (
-              <button type="button" class="usa-button usa-button--unstyled" onClick={() => onOpen(files)}>
-                {words.container.open} <span class="usa-sr-only">({path})</span>
+            {document.answer !== undefined && (
+              <button type="button" class="usa-button usa-button--unstyled" onClick={() => onOpen(document.files)}>
+                {document.folder === undefined ? said.open : said.signer}{" "}
+                <span class="usa-sr-only">({document.name})</span>
               </button>
             )}
           </li>
         ))}
       </ul>
     </section>
+  );
+}
+
+interface DifferencesProps extends Partial<Pick<FolderVerdict, "report">> {
+  readonly words: VerifyWords["container"]["differences"];
+}
+
+function Differences({ words, report }: DifferencesProps): VNode {
+  return (
+    <>
+      {(["missing", "added", "changed"] as const).flatMap((kind) =>
+        report?.[kind].map((path) => (
+          <span key={`${kind} ${path}`} class="contents__difference">
+            {words[kind]} <bdi>{path}</bdi>
+          </span>
+        )),
+      )}
+    </>
   );
 }

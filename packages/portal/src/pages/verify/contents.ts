@@ -1,10 +1,14 @@
-/** Verifies the documents in a dropped mail or ZIP archive. It is loaded only for such a file. */
-import { isAttestryError, maxContainerLength } from "@attestry/core";
-import { type ContainerRefusal, listContents } from "@attestry/core/container";
+/** Verifies the documents in a dropped folder, mail or ZIP archive. It is loaded only for those. */
+import { isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
+import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";
+import { compareManifest, type ManifestReport, manifestVerdict, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
+import { pathOf } from "../../parts/dropped.ts";
+import { isLitter } from "../../parts/kinds-of-files.ts";
 import type { Answer } from "../../verify/question.ts";
-import { trustInput } from "../../verify/trust-store.ts";
+import { notePin, trustInput } from "../../verify/trust-store.ts";
 import { ask } from "../../verify/verifier.ts";
+import { maxProofLength } from "./inputs.ts";
 
 export interface JudgedDocument {
   readonly name: string;
@@ -12,13 +16,31 @@ export interface JudgedDocument {
   readonly files: readonly File[];
   /** Undefined when only its proof is there. */
   readonly answer: Answer | undefined;
+  /** Of a manifest that is verified itself: the verdict on its folder. */
+  readonly folder?: FolderVerdict;
 }
 
+export interface FolderVerdict {
+  readonly verdict: ReturnType<typeof manifestVerdict>;
+  readonly report: ManifestReport | undefined;
+}
+
+export interface Watcher {
+  readonly signal: AbortSignal;
+  onBytes?(name: string, done: number, size: number): void;
+}
+
+interface Found {
+  readonly name: string;
+  readonly file: Blob | undefined;
+  readonly proof: Blob | undefined;
+}
+
+/** Each is a question to the notary. */
+const maxDocuments = 1000;
+
 /** @throws the signal's reason; as `ask` */
-export async function judgeContents(
-  container: File,
-  signal: AbortSignal,
-): Promise<JudgedDocument[] | ContainerRefusal> {
+export async function judgeContents(container: File, watcher: Watcher): Promise<JudgedDocument[] | ContainerRefusal> {
   if (container.size > maxContainerLength) return "limit";
   const bytes = new Uint8Array(await container.arrayBuffer());
   const contents = await listContents(container.name, bytes).catch((error: unknown) => {
@@ -26,15 +48,54 @@ export async function judgeContents(
     throw error;
   });
   if (typeof contents === "string") return contents;
+  const blob = (content: Uint8Array | undefined): Blob | undefined => content && new Blob([content as BlobPart]);
+  return judgeAll(
+    contents.map(({ name, bytes: content, proof }) => ({ name, file: blob(content), proof: blob(proof) })),
+    watcher,
+  );
+}
+
+/** Undefined for too many documents. @throws as `judgeContents`; USAGE_FILE */
+export async function judgeFolder(files: readonly File[], watcher: Watcher): Promise<JudgedDocument[] | undefined> {
+  const entries = files.filter((file) => !isLitter(file)).map((blob) => ({ name: pathOf(blob), blob }));
+  const found = pairWithProofs(entries).map(({ name, file, proof }) => ({ name, file: file?.blob, proof: proof?.blob }));
+  return found.length > maxDocuments ? undefined : judgeAll(found, watcher);
+}
+
+/** Manifests come first in the result. */
+async function judgeAll(found: readonly Found[], watcher: Watcher): Promise<JudgedDocument[]> {
   const judged: JudgedDocument[] = [];
-  for (const { name, bytes: content, proof } of contents) {
-    const short = name.slice(name.lastIndexOf("/") + 1);
-    const file = content && new File([content as BlobPart], short);
-    const hash = file && (await hashFile(file, { onBytes() {}, signal }));
-    const question = { notary: location.origin, trust: trustInput(), ...(proof && { proof }) };
-    const answer = file && hash ? await ask({ ...question, file, hash }, { signal }) : undefined;
-    const files = [...(file ? [file] : []), ...(proof ? [new File([proof as BlobPart], `${short}.proof`)] : [])];
-    judged.push({ name, files, answer });
+  const present: PresentFile[] = [];
+  for (const one of found) {
+    const { hash, ...document } = await judgeOne(one, watcher);
+    judged.push(document);
+    if (hash !== undefined) present.push([one.name, hash]);
   }
-  return judged;
+  const manifests = judged.filter(({ name }) => isManifestPath(name));
+  const compared = await Promise.all(manifests.map((manifest) => withFolder(manifest, present)));
+  return [...compared, ...judged.filter((document) => !manifests.includes(document))];
+}
+
+async function judgeOne(
+  { name, file: content, proof: saved }: Found,
+  { signal, onBytes }: Watcher,
+): Promise<JudgedDocument & { readonly hash?: string }> {
+  if (content === undefined) return { name, files: [], answer: undefined };
+  const short = name.slice(name.lastIndexOf("/") + 1);
+  const file = new File([content], short);
+  const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
+  // A longer one is no proof, even in base64, and the verdict says so.
+  const proof = saved && new Uint8Array(await saved.slice(0, 2 * maxProofLength).arrayBuffer());
+  const question = { notary: location.origin, trust: trustInput(), file, hash, ...(proof && { proof }) };
+  const answer = await ask(question, { signal });
+  if (answer.firstContact) notePin(answer.firstContact);
+  return { name, hash, answer, files: [file, ...(saved ? [new File([saved], `${short}.proof`)] : [])] };
+}
+
+async function withFolder(manifest: JudgedDocument, present: readonly PresentFile[]): Promise<JudgedDocument> {
+  const { name: path, files: [file], answer } = manifest;
+  if (file === undefined || answer?.outcome !== "verified") return manifest;
+  const bytes = new Uint8Array(await file.slice(0, maxManifestLength).arrayBuffer());
+  const report = compareManifest({ path, bytes, statement: answer.report?.statement, files: present });
+  return { ...manifest, folder: { verdict: manifestVerdict(report), report } };
 }

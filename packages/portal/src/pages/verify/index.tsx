@@ -36,8 +36,8 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
 
   useEffect(prepare, []);
   useEffect(() => {
-    if (answer !== undefined) heading.current?.focus();
-  }, [answer]);
+    if ((answer ?? documents) !== undefined) heading.current?.focus();
+  }, [answer, documents]);
 
   const trust = <TrustPanel words={words.trust} {...(answer && { answer })} onChange={repeat} />;
   return (
@@ -55,10 +55,10 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "done" && documents === undefined && (
         <Result words={words} subject={stage.subject} answer={stage.answer} heading={heading} />
       )}
-      {stage.kind === "done" && documents !== undefined && (
+      {documents !== undefined && (
         <Container
           words={words}
-          name={stage.subject.file?.name ?? ""}
+          name={stage.kind === "done" ? stage.subject.file?.name : undefined}
           documents={documents}
           heading={heading}
           onOpen={drop}
@@ -75,7 +75,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
         </>
       ) : (
         // Hidden rather than removed, so that the panel stays open when a change of trust settings repeats the check.
-        <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done"}>
+        <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done" && stage.kind !== "folder"}>
           {stage.kind === "done" && <Details words={words} subject={stage.subject} answer={stage.answer} />}
           {trust}
         </Panel>
@@ -83,12 +83,18 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "done" && (
         <Next words={words} subject={stage.subject} answer={stage.answer} onFiles={drop} onAnother={reset} />
       )}
+      {stage.kind === "folder" && (
+        <button type="button" class="usa-button usa-button--outline" onClick={reset}>
+          {words.another}
+        </button>
+      )}
     </div>
   );
 }
 
-/** The documents found in a dropped mail or archive; undefined if there are none. */
+/** The documents found in a dropped folder, mail or archive; undefined if there are none. */
 function documentsOf(stage: Stage): readonly JudgedDocument[] | undefined {
+  if (stage.kind === "folder") return stage.documents;
   return stage.kind === "done" && typeof stage.contents === "object" && stage.contents.length > 0
     ? stage.contents
     : undefined;

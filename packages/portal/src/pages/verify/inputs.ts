@@ -1,4 +1,6 @@
 /** Sorts dropped files: which one is the file, and which one its proof. */
+import { manifestName } from "@attestry/core";
+import { pathOf } from "../../parts/dropped.ts";
 import { beginsLikeProof, isLitter, provenName } from "../../parts/kinds-of-files.ts";
 
 /** Core's `maxProofFileLength`, copied because importing it would add all of core to the first load of the page. */
@@ -7,6 +9,16 @@ export const maxProofLength: number = 4 * 1024 * 1024;
 export interface Dropped {
   readonly file?: File;
   readonly proof?: File;
+}
+
+/**
+ * Whether each file gets a verdict of its own. A folder's manifest is never verified alone: all other files may be gone.
+ * @param dropped the result of `sortDropped`
+ */
+export function isFolder(files: readonly File[], dropped: Dropped | undefined): boolean {
+  const isInFolder = files.some((file) => pathOf(file) !== file.name);
+  const hasManifest = files.some(({ name }) => name === manifestName);
+  return dropped === undefined ? isInFolder || hasManifest : isInFolder && hasManifest;
 }
 
 /**

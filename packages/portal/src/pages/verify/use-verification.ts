@@ -7,7 +7,7 @@ import type { Answer, Link } from "../../verify/question.ts";
 import { notePin, trustInput } from "../../verify/trust-store.ts";
 import { ask } from "../../verify/verifier.ts";
 import type { JudgedDocument } from "./contents.ts";
-import { sortDropped } from "./inputs.ts";
+import { isFolder, sortDropped } from "./inputs.ts";
 
 /** A hashed file. */
 interface HashedFile {
@@ -27,9 +27,10 @@ export interface Subject {
   readonly file?: HashedFile;
   readonly proof?: LoadedProof;
   readonly link?: Link;
+  readonly folder?: readonly File[];
 }
 
-export type Problem = "many" | "unreadable" | "failed" | "trust";
+export type Problem = "many" | "largeFolder" | "unreadable" | "failed" | "trust";
 
 export type Stage =
   | { readonly kind: "idle"; readonly cancelled?: boolean; readonly problem?: Problem }
@@ -37,6 +38,7 @@ export type Stage =
   | { readonly kind: "checking" }
   /** A recording is compared with what was signed. */
   | { readonly kind: "comparing"; readonly name: string; readonly done: number; readonly size: number }
+  | { readonly kind: "folder"; readonly documents: readonly JudgedDocument[] }
   | {
       readonly kind: "done";
       readonly subject: Subject;
@@ -91,16 +93,28 @@ export function useVerification(link: Link | undefined): Verification {
     if (answer.firstContact) notePin(answer.firstContact);
     const isContainer = file !== undefined && answer.report === undefined && isContainerName(file.name);
     const contents = isContainer
-      ? await (await import("./contents.ts")).judgeContents(file.content, signal)
+      ? await (await import("./contents.ts")).judgeContents(file.content, { signal })
       : undefined;
     if (signal.aborted) return;
     subject.current = next;
     setStage({ kind: "done", subject: next, answer, contents });
   }, []);
 
+  const checkFolder = async (files: readonly File[], signal: AbortSignal): Promise<void> => {
+    setStage({ kind: "checking" });
+    const onBytes = (name: string, done: number, size: number): void => {
+      if (!signal.aborted) setStage({ kind: "hashing", name, done, size });
+    };
+    const documents = await (await import("./contents.ts")).judgeFolder(files, { signal, onBytes });
+    if (signal.aborted) return;
+    subject.current = { folder: files };
+    setStage(documents === undefined ? { kind: "idle", problem: "largeFolder" } : { kind: "folder", documents });
+  };
+
   const drop = (files: readonly File[]): void =>
     void run(async (signal) => {
       const dropped = await sortDropped(files, subject.current.proof ? undefined : subject.current.file?.name);
+      if (isFolder(files, dropped)) return checkFolder(files, signal);
       if (dropped === undefined) return setStage({ kind: "idle", problem: "many" });
       const hash = async (file: File): Promise<HashedFile> => {
         const { name, size } = file;
@@ -134,8 +148,9 @@ export function useVerification(link: Link | undefined): Verification {
       setStage({ kind: "idle" });
     },
     repeat: () => {
-      const { file, proof, link: named } = subject.current;
-      if (file ?? proof ?? named) void run((signal) => check(subject.current, signal));
+      const { file, proof, link: named, folder } = subject.current;
+      if (folder !== undefined) void run((signal) => checkFolder(folder, signal));
+      else if (file ?? proof ?? named) void run((signal) => check(subject.current, signal));
     },
   };
 }

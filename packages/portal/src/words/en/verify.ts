@@ -86,7 +86,17 @@ export const words = {
   container: {
     title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
     text: (name: string): string =>
-      `${name} has no proof of its own, so each document in it was checked. Nothing shows who sent them, or that they are all.`,
+      `${name} has no proof of its own, so each document in it was checked.`,
+    inFolder: "Each document in the folder was checked.",
+    unlisted: "Nothing shows who sent them, or that they are all.",
+    listed: "They were also compared with the signed list of the folder’s files.",
+    folder: {
+      verified: "Complete: the folder has exactly the files of its signed list",
+      altered: "The folder differs from its signed list",
+      incomplete: "Not a signed list: the folder was not compared with it",
+    },
+    differences: { missing: "Missing:", added: "Added:", changed: "Changed:" },
+    signer: "See who signed it",
     missing: "Missing: only its proof is there",
     open: "See the whole result",
     refusals: {
@@ -157,7 +167,8 @@ export const words = {
     forgotten: "Removed. The keys are saved again at the next contact.",
   },
   problems: {
-    many: "Please drop one file, or one file and its proof.",
+    many: "Please drop one file, or one file and its proof. For more, drop their folder or a ZIP archive.",
+    largeFolder: "This page checks up to 1,000 documents. For more, use the program: attestry verify.",
     unreadable: "The file could not be read. It may have been moved or changed meanwhile. Choose it again.",
     failed: "The check could not be started. Reload the page and try again.",
     trust: "The installed trust file can no longer be used. Remove it or install it again, below.",

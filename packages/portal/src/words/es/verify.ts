@@ -84,7 +84,17 @@ export const words: typeof en = {
   container: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
     text: (name) =>
-      `${name} no tiene prueba propia, así que se comprobó cada documento que contiene. Nada muestra quién los envió, ni que estén todos.`,
+      `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,
+    inFolder: "Se comprobó cada documento de la carpeta.",
+    unlisted: "Nada muestra quién los envió, ni que estén todos.",
+    listed: "También se compararon con la lista firmada de los archivos de la carpeta.",
+    folder: {
+      verified: "Completa: la carpeta tiene exactamente los archivos de su lista firmada",
+      altered: "La carpeta no coincide con su lista firmada",
+      incomplete: "No es una lista firmada: la carpeta no se comparó con ella",
+    },
+    differences: { missing: "Falta:", added: "Añadido:", changed: "Cambiado:" },
+    signer: "Ver quién la firmó",
     missing: "Falta: solo está su prueba",
     open: "Ver el resultado completo",
     refusals: {
@@ -156,7 +166,8 @@ export const words: typeof en = {
     forgotten: "Olvidadas. Las claves se anotan de nuevo en el próximo contacto.",
   },
   problems: {
-    many: "Suelte un solo archivo, o un archivo y su prueba.",
+    many: "Suelte un solo archivo, o un archivo y su prueba. Si son más, suelte su carpeta o un archivo ZIP.",
+    largeFolder: "Esta página comprueba hasta 1000 documentos. Si son más, use el programa: attestry verify.",
     unreadable: "El archivo no se pudo leer. Quizá se movió o cambió entretanto. Elíjalo otra vez.",
     failed: "La comprobación no se pudo iniciar. Recargue la página e inténtelo de nuevo.",
     trust: "El archivo de confianza instalado ya no se puede usar. Quítelo o instálelo de nuevo, abajo.",

@@ -1,0 +1,141 @@
+/** `notarize --manifest`: lists a folder's files once all have their proofs, and notarizes that list. */
+import { existsSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
+import { AttestryError, defaultSubject, encodeHex, manifestName, type Relation, sha256 } from "@attestry/core";
+import { reachNotary } from "@attestry/core/client/judge";
+import { compareManifest, encodeManifest, type ListedFile, type ManifestReport, manifestContentType, manifestVerdict } from "@attestry/core/manifest";
+import { asAttestryError } from "../errors.ts";
+import { hashFile } from "../files/hash-file.ts";
+import { readManifest } from "../files/manifest.ts";
+import { readProofBytes } from "../files/proof.ts";
+import { proofsInBags } from "../files/proof-location.ts";
+import type { FoundFile, WalkEvents } from "../files/walk.ts";
+import { checkWritable } from "../files/writable.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { openPins } from "../settings/pins.ts";
+import { listDifferences } from "../verify/manifests.ts";
+import { verifyWithProof } from "../verify/verification.ts";
+import { type NotarizeEvents, type NotarizeOptions, type Outcome, writeProof } from "./notarize.ts";
+import { registerOne } from "./registration.ts";
+import { newProofPathFor, proofPathFor, signDigest } from "./thumbprint.ts";
+
+export interface RunEvents {
+  readonly walk: WalkEvents;
+  readonly files: NotarizeEvents;
+}
+
+export interface ManifestOptions extends Pick<NotarizeOptions, "connection" | "out" | "subject"> {
+  readonly server: string;
+  readonly data: string;
+  /** Why the earlier manifest is replaced; needed unless files were only added. */
+  readonly reason: string | undefined;
+}
+
+/** Its events note each file, and pass it on. */
+export interface ManifestRun extends RunEvents {
+  /** A manifest in the folder or below it, which is not notarized as an ordinary file. */
+  addManifest(file: FoundFile): void;
+  /** Reports the manifest's result as that of a further file. */
+  finish(options: ManifestOptions): Promise<void>;
+}
+
+export function startManifest(folder: string, events: RunEvents): ManifestRun {
+  const own = { path: join(folder, manifestName), relative: manifestName };
+  const files: ListedFile[] = [];
+  const inner: FoundFile[] = [];
+  let isWhole = true;
+  const add = ({ relative }: FoundFile, digest: Uint8Array): void =>
+    void files.push([relative.replaceAll(sep, "/"), encodeHex(digest)]);
+  const notarize = async (options: ManifestOptions): Promise<Outcome> => {
+    if (!isWhole) throw refusal(own, "was not written, since it must list every file. Resolve the errors, and run this again.");
+    for (const file of inner) add(file, (await hashFile(file.path)).digest);
+    return notarizeManifest(own, files, options);
+  };
+  return {
+    walk: {
+      ...events.walk,
+      onProblem(path, error) {
+        isWhole = false;
+        events.walk.onProblem(path, error);
+      },
+    },
+    files: {
+      ...events.files,
+      onOutcome(file, outcome) {
+        if ("error" in outcome) isWhole = false;
+        else add(file, outcome.digest);
+        events.files.onOutcome(file, outcome);
+      },
+    },
+    addManifest: (file) => void (file.relative !== manifestName && inner.push(file)),
+    async finish(options) {
+      const failed = (error: unknown): Outcome => ({ status: "failed", error: asAttestryError(error) });
+      events.files.onOutcome(own, await notarize(options).catch(failed));
+    },
+  };
+}
+
+/** @throws USAGE, USAGE_FILE when the folder cannot have a manifest */
+export function checkManifestFolder(folder: string): void {
+  const path = join(folder, manifestName);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new AttestryError("USAGE", `--manifest accepts one folder, and ${folder} is none.`);
+  // Only at the top of the outermost bag is it in no payload.
+  if (proofsInBags({ path }).length > Number(existsSync(join(folder, "bagit.txt"))))
+    throw new AttestryError("USAGE", `A manifest in ${folder} would make its BagIt bag invalid. Name the whole bag.`);
+  checkWritable(path);
+}
+
+async function notarizeManifest(file: FoundFile, files: readonly ListedFile[], options: ManifestOptions): Promise<Outcome> {
+  const { out, subject } = options;
+  const earlier = await checkEarlier(file, files, options);
+  if ("status" in earlier) return earlier;
+  const bytes = encodeManifest(files);
+  const digest = sha256(bytes);
+  checkWritable(newProofPathFor(file, out));
+  const connection = await options.connection;
+  const claims = { contentType: manifestContentType, ...earlier, ...(subject !== undefined && { subject }) };
+  const registered = await registerOne(connection.identity, connection.notary, await signDigest(digest, connection, claims));
+  writeFileWhole(file.path, bytes);
+  return writeProof(file, out, digest, registered);
+}
+
+/**
+ * The claims that a new manifest takes from the earlier one, or the result if that still fits. Without a reason only
+ * files may be added: a routine run must not sign away a loss.
+ * @throws VERIFY_DIGEST
+ */
+async function checkEarlier(
+  file: FoundFile,
+  files: readonly ListedFile[],
+  { connection, out, server, data, reason }: ManifestOptions,
+): Promise<Outcome | { readonly relation?: Relation; readonly subject?: string }> {
+  const proofPath = proofPathFor(file, out);
+  if (!existsSync(file.path) && !existsSync(proofPath)) return {};
+  const bytes = existsSync(file.path) ? readManifest(file.path) : new Uint8Array();
+  const proof = existsSync(proofPath) ? readProofBytes(proofPath) : new Uint8Array();
+  const digest = sha256(bytes);
+  const context = { pins: openPins(data), reach: () => reachNotary({ url: server }) };
+  const { verdict, unanswered, statement, entry } = await verifyWithProof(proof, proofPath, digest, context);
+  const isValid = verdict === "verified" && !unanswered;
+  const report = isValid ? compareManifest({ path: manifestName, bytes, statement, files }) : undefined;
+  if (manifestVerdict(report) === "verified") return { status: "already", proofPath, digest };
+  const isOwn = statement?.issuer === (await connection).identity.issuer;
+  const obstacle = obstacleOf(report, isOwn);
+  if (obstacle !== undefined && reason === undefined)
+    throw refusal(file, `was not replaced: ${obstacle}. If that is intended, add --reason WHY.`);
+  if (statement?.contentType !== manifestContentType || entry === undefined) return {};
+  const relation = { kind: "supersedes", target: entry.leafHash, reason: reason ?? "files were added" } as const;
+  return { relation, ...(statement.subject !== defaultSubject(statement.digest) && { subject: statement.subject }) };
+}
+
+function obstacleOf(report: ManifestReport | undefined, isOwn: boolean): string | undefined {
+  if (report === undefined) return "it or its proof is missing, or does not verify as a current manifest";
+  const lost = listDifferences({ ...report, added: [] }).map(([kind, path]) => `${path} is ${kind}`);
+  if (lost.length > 0) return lost.length > 10 ? `${lost.slice(0, 10).join(", ")}, and ${lost.length - 10} more` : lost.join(", ");
+  return isOwn ? undefined : "somebody else signed it, so yours would not supersede it";
+}
+
+function refusal({ path }: FoundFile, what: string): AttestryError {
+  return new AttestryError("VERIFY_DIGEST", `${path} ${what}`, { data: { path } });
+}

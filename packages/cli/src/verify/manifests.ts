@@ -1,0 +1,107 @@
+/** Compares folders with their manifests. The result is part of the verdict on the manifest itself. */
+import { statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestName } from "@attestry/core";
+import { compareManifest, type ManifestReport, manifestVerdict, type PresentFile } from "@attestry/core/manifest";
+import { asAttestryError } from "../errors.ts";
+import { comparablePath } from "../files/bag.ts";
+import { readManifest } from "../files/manifest.ts";
+import { count } from "../terminal/progress.ts";
+import type { FileReport } from "./verification.ts";
+
+export interface Manifests {
+  /** A file on the disk, and its hash when it could be read. */
+  addFile(path: string, digest: Uint8Array | undefined): void;
+  /** Keeps back the report on a manifest in one of the named folders; false for any other file. */
+  defer(path: string, report: FileReport): boolean;
+  /** A document that has its verdict. @param isInside it is in a mail or archive */
+  addDocument(name: string, isInside: boolean): void;
+  /** The reports that were kept back; then, if manifests are required, one for documents that have none. */
+  finish(): (readonly [path: string, report: FileReport | AttestryError])[];
+}
+
+export interface ManifestsOptions {
+  /** What the user named. */
+  readonly paths: readonly string[];
+  readonly isRequired: boolean;
+}
+
+export function createManifests({ paths, isRequired }: ManifestsOptions): Manifests {
+  const folders = paths
+    .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory())
+    .map((path) => comparablePath(join(path, manifestName)));
+  const files: PresentFile[] = [];
+  const deferred: [string, FileReport][] = [];
+  const [manifests, documents]: [string[], string[]] = [[], []];
+  const isCovered = (path: string, by: readonly string[]): boolean =>
+    by.some((manifest) => path === manifest || belowManifest(manifest, path) !== undefined);
+  const compare = ([path, report]: [string, FileReport]): [string, FileReport | AttestryError] => {
+    try {
+      return [path, withFolder(report, comparablePath(path), readManifest(path), files)];
+    } catch (error) {
+      return [path, asAttestryError(error)];
+    }
+  };
+  return {
+    addFile(path, digest) {
+      if (folders.length > 0) files.push([comparablePath(path), digest && encodeHex(digest)]);
+    },
+    defer(path, report) {
+      if (basename(path) !== manifestName || !isCovered(comparablePath(path), folders)) return false;
+      manifests.push(comparablePath(path));
+      deferred.push([path, report]);
+      return true;
+    },
+    addDocument(name, isInside) {
+      if (!isRequired) return;
+      documents.push(name);
+      if (isInside && isManifestPath(name)) manifests.push(comparablePath(name));
+    },
+    finish() {
+      const unlisted = documents.find((name) => !isCovered(comparablePath(name), manifests));
+      const lacking = unlisted === undefined ? [] : [[join(dirname(unlisted), manifestName), noManifest(unlisted)] as const];
+      return [...deferred.map(compare), ...lacking];
+    },
+  };
+}
+
+/** A verified manifest's report, with the verdict on its folder; any other report as it is. */
+export function withFolder(
+  report: FileReport,
+  path: string,
+  bytes: Uint8Array,
+  files: Iterable<PresentFile>,
+): FileReport {
+  const { verdict: own, statement } = report;
+  if (own !== "verified") return report;
+  const manifest = compareManifest({ path, bytes, statement, files });
+  const verdict = manifestVerdict(manifest);
+  const said = describe(manifest, `the manifest that ${statement?.issuer} signed`);
+  return { ...report, verdict, manifest, summary: verdict === "verified" ? `${said} ${report.summary}` : said };
+}
+
+function describe(report: ManifestReport | undefined, manifest: string): string {
+  if (report === undefined)
+    return "It is registered, but not as a manifest that this version reads. Its folder was not compared with it.";
+  return manifestVerdict(report) === "verified"
+    ? `The folder has exactly the files of ${manifest}: ${count(report.listed)}.`
+    : `The folder was compared with ${manifest}. Files: ${countDifferences(report)}.`;
+}
+
+const differences = ["missing", "added", "changed", "unchecked"] as const;
+
+/** "1 missing, 2 added" */
+function countDifferences(report: ManifestReport): string {
+  return differences.flatMap((kind) => (report[kind].length === 0 ? [] : `${count(report[kind].length)} ${kind}`)).join(", ");
+}
+
+/** Each file that differs, after its kind of difference. */
+export function listDifferences(report: ManifestReport): [kind: string, path: string][] {
+  return differences.flatMap((kind) => report[kind].map((path): [string, string] => [kind, path]));
+}
+
+function noManifest(document: string): FileReport {
+  const summary = `No manifest covers ${document}, so files may have been removed. Name the whole folder; if its manifest is gone, ask for it.`;
+  const checks = [{ name: "proof", status: "fail", detail: summary, trust: "the option --manifest" }] as const;
+  return { verdict: "not_found", summary, checks, later: [], warnings: [] };
+}

@@ -1,0 +1,119 @@
+/** `@attestry/core/manifest`: the signed list of a folder's files, as `sha256sum` reads it (docs/format/manifest.md). */
+import { decodeUtf8, encodeHex, encodeUtf8, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError, isAttestryError } from "../errors.ts";
+import type { Report } from "../verify/report.ts";
+import { belowManifest } from "./manifest-name.ts";
+
+/** A file's path, with "/" between its parts, and its SHA-256 in hexadecimal. */
+export type ListedFile = readonly [path: string, hash: string];
+
+/** A file that is there. Its hash is undefined if it could not be read. */
+export type PresentFile = readonly [path: string, hash: string | undefined];
+
+/** How a folder differs from its manifest. Paths are below that folder. */
+export interface ManifestReport {
+  /** How many files the manifest lists. */
+  readonly listed: number;
+  readonly missing: readonly string[];
+  readonly added: readonly string[];
+  readonly changed: readonly string[];
+  /** Listed, but not read. */
+  readonly unchecked: readonly string[];
+}
+
+/** Only a statement with this content type makes a file a manifest, so that notarizing an edited one does not. */
+export const manifestContentType = "text/vnd.attestry.manifest";
+
+/** About half a million files. */
+export const maxManifestLength: number = 64 * 1024 * 1024;
+
+const heading = "# Attestry manifest 1";
+const escapes = new Map([
+  ["\\", "\\\\"],
+  ["\n", "\\n"],
+  ["\r", "\\r"],
+]);
+const unescapes = new Map([...escapes].map(([plain, escaped]) => [escaped, plain]));
+
+/**
+ * The first line has a salt. Otherwise the files' names could be guessed from the log, which has all the hashes.
+ * @throws USAGE_FILE for two paths that differ only in how their accents are written, or too many files
+ */
+export function encodeManifest(files: readonly ListedFile[]): Uint8Array {
+  byPath(files);
+  const lines = files
+    .toSorted(([one], [other]) => (one < other ? -1 : 1))
+    .map(([path, hash]) => {
+      const escaped = path.replaceAll(/[\\\n\r]/g, (plain) => escapes.get(plain) ?? plain);
+      return `${escaped === path ? "" : "\\"}${hash}  ${escaped}\n`;
+    });
+  const bytes = encodeUtf8(`${heading} ${encodeHex(crypto.getRandomValues(new Uint8Array(16)))}\n${lines.join("")}`);
+  if (bytes.length <= maxManifestLength) return bytes;
+  throw new AttestryError("USAGE_FILE", "The folder has too many files for a manifest. Give each subfolder its own.");
+}
+
+export interface ManifestQuestion {
+  /** The manifest's path, in the same form as those of the files. */
+  readonly path: string;
+  readonly bytes: Uint8Array;
+  /** From the manifest's report. The caller decides whether its verdict is good enough. */
+  readonly statement: Report["statement"];
+  /** Those outside the manifest's folder are ignored. */
+  readonly files: Iterable<PresentFile>;
+}
+
+/** Undefined if the statement does not register these bytes as a manifest, or they are none that this version reads. */
+export function compareManifest({ path, bytes, statement, files }: ManifestQuestion): ManifestReport | undefined {
+  const isStated = statement?.contentType === manifestContentType && equalBytes(statement.digest, sha256(bytes));
+  const left = isStated ? parseManifest(bytes) : undefined;
+  if (left === undefined) return undefined;
+  const listed = left.size;
+  const [added, changed, unchecked]: [string[], string[], string[]] = [[], [], []];
+  for (const [whole, hash] of files) {
+    const name = belowManifest(path, whole)?.normalize("NFC");
+    if (name === undefined) continue;
+    if (!left.has(name)) added.push(name);
+    else if (hash === undefined) unchecked.push(name);
+    else if (hash !== left.get(name)) changed.push(name);
+    left.delete(name); // a second file of that name counts as added
+  }
+  return { listed, missing: [...left.keys()], added, changed, unchecked };
+}
+
+/** `verified` only if the folder has exactly the listed files. */
+export function manifestVerdict(report: ManifestReport | undefined): "verified" | "altered" | "incomplete" {
+  if (report === undefined) return "incomplete";
+  const { missing, added, changed, unchecked } = report;
+  if (missing.length + added.length + changed.length > 0) return "altered";
+  return unchecked.length > 0 ? "incomplete" : "verified";
+}
+
+function parseManifest(bytes: Uint8Array): Map<string, string> | undefined {
+  try {
+    const [first = "", ...lines] = decodeUtf8(bytes).split("\n");
+    if (!new RegExp(`^${heading} [0-9a-f]{32}$`).test(first) || lines.pop() !== "") return undefined;
+    const files = lines.map(parseLine);
+    return files.every((file) => file !== undefined) ? byPath(files) : undefined;
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
+
+function parseLine(line: string): ListedFile | undefined {
+  const [, isEscaped, hash, path] = /^(\\?)([0-9a-f]{64}) {2}(.+)$/s.exec(line) ?? [];
+  if (hash === undefined || path === undefined) return undefined;
+  return [isEscaped ? path.replaceAll(/\\[\\nr]/g, (escaped) => unescapes.get(escaped) ?? escaped) : path, hash];
+}
+
+/** Systems and archives compose or decompose accented letters, so paths are compared in NFC. @throws USAGE_FILE */
+function byPath(files: readonly ListedFile[]): Map<string, string> {
+  const hashes = new Map<string, string>();
+  for (const [path, hash] of files) {
+    if (hashes.has(path.normalize("NFC")))
+      throw new AttestryError("USAGE_FILE", `Two files are called ${path}, with differently written accents. Rename one.`);
+    hashes.set(path.normalize("NFC"), hash);
+  }
+  return hashes;
+}
