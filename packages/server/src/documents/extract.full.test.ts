@@ -1,6 +1,7 @@
 /** What an extract prints, as poppler reads it back. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { builtInNames, extractOf, furtherNames } from "../../test-kit/names.ts";
 import { createExtract } from "./extract.ts";
@@ -56,10 +57,18 @@ test("with the add-on every script can be copied", { skip: skip || noAddOn }, as
     ["މުހައްމަދު"],
     "from right to left, poppler puts marks before their letters",
   );
-  await assert.rejects(createExtract(extractOf(["𓀀"])), {
+  await assert.rejects(createExtract(extractOf(["\u{10fffd}"])), {
     code: "UNAVAILABLE_FONT",
-    message: /U\+13000.*ATTESTRY_FONTS/,
+    message: /U\+10FFFD.*fonts-noto-core.*ATTESTRY_FONTS/,
   });
+});
+
+const noNoto = !existsSync("/usr/share/fonts/truetype/noto/NotoSansYi-Regular.ttf") && "needs apt-get install fonts-noto-core";
+
+test("the system's fonts print the scripts that the add-on lacks", { skip: skip || noAddOn || noNoto }, async () => {
+  const names = ["ꆈꌠ", "ꕙꔤ", "ꓡꓲꓢꓴ", "ᠮᠣᠩᠭᠣᠯ", "ꦗꦮ", "𐓏𐓘𐓻𐓘𐓻𐓟", "𑄌𑄇𑄟"];
+  const text = textOf(await createExtract(extractOf(names)));
+  assert.deepEqual(names.filter((name) => !text.includes(name)), []);
 });
 
 test("Arabic letters are joined, and words run from right to left", { skip: skip || noAddOn }, async () => {

@@ -56,7 +56,13 @@ type Bidi = () => { getEmbeddingLevels(text: string): { levels: Uint8Array } };
  */
 const eastAsian = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
 
-/** Undefined when it is not installed. The fonts in the folder `$ATTESTRY_FONTS` come before its own. */
+/** Where Debian's and Ubuntu's package fonts-noto-core has the scripts of smaller communities. */
+const systemFonts = "/usr/share/fonts/truetype/noto";
+
+/**
+ * Undefined when it is not installed. The fonts in the folder `$ATTESTRY_FONTS` come before its own, and the system's
+ * Noto fonts after them.
+ */
 export async function openFontsAddOn(): Promise<FontsAddOn | undefined> {
   const path = findAddOn("fonts", "harfbuzzjs");
   if (path === undefined) return undefined;
@@ -66,7 +72,7 @@ export async function openFontsAddOn(): Promise<FontsAddOn | undefined> {
   const noto = listFonts(fileURLToPath(addOns.fonts.folder), "node_modules/@expo-google-fonts/*/400Regular/*.ttf");
   const opened = new Map<string, object>();
   return {
-    fonts: [...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"), ...noto.sort((a, b) => rank(a) - rank(b))],
+    fonts: [...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"), ...noto.sort((a, b) => rank(a) - rank(b)), ...listFonts(systemFonts, "Noto{Sans,Serif}*-Regular.ttf")],
     shape(file, text, isRightToLeft) {
       const font = opened.get(file) ?? new harfBuzz.Font(new harfBuzz.Face(new harfBuzz.Blob(readFileSync(file))));
       opened.set(file, font);

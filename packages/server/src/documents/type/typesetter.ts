@@ -135,7 +135,7 @@ function noFont(character: string, addOn: FontsAddOn | undefined): AttestryError
   const cure =
     addOn === undefined
       ? "Its administrator can install more fonts: attestry install fonts"
-      : "Its administrator can put a font that has it into the folder that ATTESTRY_FONTS names.";
+      : "Its administrator can install more fonts (apt-get install fonts-noto-core), or put one that has it into the folder that ATTESTRY_FONTS names.";
   const message = `The document was not issued: the notary has no font for the character ${codePoint(character)}. ${cure}`;
   return new AttestryError("UNAVAILABLE_FONT", message);
 }
