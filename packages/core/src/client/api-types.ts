@@ -863,6 +863,8 @@ export interface VersionStatus {
     /** ISO 8601 */
     readonly registeredAt: string;
   }[];
+  /** The entry of the extract with those signed facts, if there is one */
+  readonly entryIndex?: number;
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
 }

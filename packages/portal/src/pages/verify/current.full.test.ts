@@ -33,7 +33,7 @@ test("the verdict and an extract's page say as of when the log proves them curre
   await t.test("a stranger's phone shows the facts in the QR code, and sends no name", { skip: noScanner }, async () => {
     const registrar = createRegisterClient({ url: server.url, token: server.token });
     const fields = { name: "Nguyễn Thị Hồng", "date-of-birth": "2020-03-04", mother: "<b>Mara</b> Diaz" };
-    await registrar.importRecords("births", { records: [{ number: "B1", fields }] });
+    await registrar.importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
     const address = scan((await registrar.extract("births", "B1")).pdf);
     const [link = "", fragment = ""] = address.split("#");
     const sent: string[] = [];

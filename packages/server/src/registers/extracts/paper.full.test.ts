@@ -20,7 +20,7 @@ test("the code holds the facts, also with long names, and only those that were i
   const long = "Μαρία-Ελένη Παπαδημητρακοπούλου-Χατζηκωνσταντίνου του Αναστασίου";
   const fields = { name: long, "date-of-birth": "2020-03-04", mother: `Ἀ ${long}`, father: `Ὁ ${long}` };
   const holders = Array.from({ length: 12 }, (_, at) => ({ name: `${at} ${long}`, share: [1, 12] as const }));
-  await registrar.importRecords("births", { records: [{ number: "B1", fields }] });
+  await registrar.importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
   await registrar.importRecords("land", { records: [{ number: "1", holders }] });
   const [link, birth = ""] = scan((await registrar.extract("births", "B1")).pdf).split("#");
   const address = scan((await registrar.extract("land", "1", "es")).pdf);

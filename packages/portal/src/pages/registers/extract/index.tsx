@@ -48,7 +48,7 @@ async function load(register: string, number: string, version: number): Promise<
 async function loadFacts(register: string, record: string, version: number, fragment: string): Promise<PaperAnswer | undefined> {
   if (fragment === "") return undefined;
   const question = { url: location.origin, trust: trustInput(), register, record, version, fragment };
-  return askPaper(question).catch(() => ({ outcome: "unknown" }));
+  return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" }));
 }
 
 /** What follows the "#". The link that skips the header replaces it, which must not remove the facts. */
