@@ -67,7 +67,10 @@ export function configure(command: Command): void {
       tidyText,
     )
     .option(...excludeOption)
-    .option("--manifest", `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`)
+    .option(
+      "--manifest",
+      `also notarize a list of the folder's files, ${manifestName}, so that verify misses a removed one`,
+    )
     .option("--list <file>", 'notarize the files of this table (CSV), with its columns "file" and "record"')
     .option("--columns <file,record>", "the names of those two columns, if the table has others")
     .option("--encoding <name>", "code page of a table that is not in Unicode, such as windows-1250")
@@ -138,7 +141,10 @@ async function notarize(context: Context, options: Options, paths: readonly stri
       if (basename(file.path) === manifestName) onManifest(file);
       else yield file;
   }
-  followTotals(progress, walk({ onProblem() {}, onSkipped() {} }, () => {}));
+  followTotals(
+    progress,
+    walk({ onProblem() {}, onSkipped() {} }, () => {}),
+  );
   const manifest = manifests?.startManifest(paths[0] ?? "", summary);
   const events = manifest ?? summary;
   const skip = ({ path }: FoundFile): void => events.walk.onSkipped(path, "it is a manifest; --manifest updates it");

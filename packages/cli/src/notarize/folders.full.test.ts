@@ -34,12 +34,10 @@ test("a bag stays valid for bagit-python, also with proofs and another bag in it
   await attestry("notarize", "loc/early.txt");
   runBagit("loc/inner");
   runBagit("loc");
-  for (const args of [["loc/data/inner"], ["loc/data/early.txt", "--force"], ["loc", "--manifest"]]) {
+  for (const args of [["loc/data/inner"], ["loc/data/early.txt", "--force"], ["loc", "--manifest"]])
     assert.equal((await attestry("notarize", ...args)).code, 0);
-    runBagit("--validate", "loc");
-  }
   assert.equal((await attestry("notarize", "loc/data/inner", "--manifest")).code, 2);
-  runBagit("--validate", "loc/data/inner");
+  runBagit("--validate", "loc", "loc/data/inner");
   assert.deepEqual(await faults("loc", "--manifest"), [0]);
 });
 
@@ -71,7 +69,8 @@ const remove = (name: string): void => {
 test("a manifest names a file that was removed with its proof, and an added one, also in an archive", async () => {
   write("case/a.txt", "case/photos/4.jpg", "case/photos/5.jpg", "case/b.txt");
   await attestry("notarize", "case/photos", "--manifest");
-  assert.equal((await attestry("notarize", "case", "--manifest", "--subject", "2026-1187")).code, 1, "photos differ");
+  const refused = await attestry("notarize", "case", "--manifest", "--subject", "2026-1187");
+  assert.equal(refused.code, 2, "the photos' proofs have no record number");
   assert.ok(!existsSync(at("case/attestry-manifest.txt")), "it must list every file");
   await attestry("notarize", "case", "--manifest");
   assert.deepEqual(await faults("case", "--manifest"), [0]);

@@ -3,7 +3,14 @@ import { existsSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { AttestryError, defaultSubject, encodeHex, manifestName, type Relation, sha256 } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client/judge";
-import { compareManifest, encodeManifest, type ListedFile, type ManifestReport, manifestContentType, manifestVerdict } from "@attestry/core/manifest";
+import {
+  compareManifest,
+  encodeManifest,
+  type ListedFile,
+  type ManifestReport,
+  manifestContentType,
+  manifestVerdict,
+} from "@attestry/core/manifest";
 import { asAttestryError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { readManifest } from "../files/manifest.ts";
@@ -47,7 +54,8 @@ export function startManifest(folder: string, events: RunEvents): ManifestRun {
   const add = ({ relative }: FoundFile, digest: Uint8Array): void =>
     void files.push([relative.replaceAll(sep, "/"), encodeHex(digest)]);
   const notarize = async (options: ManifestOptions): Promise<Outcome> => {
-    if (!isWhole) throw refusal(own, "was not written, since it must list every file. Resolve the errors, and run this again.");
+    if (!isWhole)
+      throw refusal(own, "was not written, since it must list every file. Resolve the errors, and run this again.");
     for (const file of inner) add(file, (await hashFile(file.path)).digest);
     return notarizeManifest(own, files, options);
   };
@@ -86,7 +94,11 @@ export function checkManifestFolder(folder: string): void {
   checkWritable(path);
 }
 
-async function notarizeManifest(file: FoundFile, files: readonly ListedFile[], options: ManifestOptions): Promise<Outcome> {
+async function notarizeManifest(
+  file: FoundFile,
+  files: readonly ListedFile[],
+  options: ManifestOptions,
+): Promise<Outcome> {
   const { out, subject } = options;
   const earlier = await checkEarlier(file, files, options);
   if ("status" in earlier) return earlier;
@@ -95,7 +107,11 @@ async function notarizeManifest(file: FoundFile, files: readonly ListedFile[], o
   checkWritable(newProofPathFor(file, out));
   const connection = await options.connection;
   const claims = { contentType: manifestContentType, ...earlier, ...(subject !== undefined && { subject }) };
-  const registered = await registerOne(connection.identity, connection.notary, await signDigest(digest, connection, claims));
+  const registered = await registerOne(
+    connection.identity,
+    connection.notary,
+    await signDigest(digest, connection, claims),
+  );
   writeFileWhole(file.path, bytes);
   return writeProof(file, out, digest, registered);
 }
@@ -132,7 +148,8 @@ async function checkEarlier(
 function obstacleOf(report: ManifestReport | undefined, isOwn: boolean): string | undefined {
   if (report === undefined) return "it or its proof is missing, or does not verify as a current manifest";
   const lost = listDifferences({ ...report, added: [] }).map(([kind, path]) => `${path} is ${kind}`);
-  if (lost.length > 0) return lost.length > 10 ? `${lost.slice(0, 10).join(", ")}, and ${lost.length - 10} more` : lost.join(", ");
+  if (lost.length > 0)
+    return lost.length > 10 ? `${lost.slice(0, 10).join(", ")}, and ${lost.length - 10} more` : lost.join(", ");
   return isOwn ? undefined : "somebody else signed it, so yours would not supersede it";
 }
 

@@ -5,8 +5,8 @@ import {
   decodeSavedProof,
   encodeHex,
   isAttestryError,
-  isManifestPath,
   isContainerName,
+  isManifestPath,
   maxContainerLength,
   sha256,
 } from "@attestry/core";

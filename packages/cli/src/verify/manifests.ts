@@ -59,7 +59,8 @@ export function createManifests({ paths, isRequired }: ManifestsOptions): Manife
     },
     finish() {
       const unlisted = documents.find((name) => !isCovered(comparablePath(name), manifests));
-      const lacking = unlisted === undefined ? [] : [[join(dirname(unlisted), manifestName), noManifest(unlisted)] as const];
+      const lacking =
+        unlisted === undefined ? [] : [[join(dirname(unlisted), manifestName), noManifest(unlisted)] as const];
       return [...deferred.map(compare), ...lacking];
     },
   };
@@ -92,7 +93,9 @@ const differences = ["missing", "added", "changed", "unchecked"] as const;
 
 /** "1 missing, 2 added" */
 function countDifferences(report: ManifestReport): string {
-  return differences.flatMap((kind) => (report[kind].length === 0 ? [] : `${count(report[kind].length)} ${kind}`)).join(", ");
+  return differences
+    .flatMap((kind) => (report[kind].length === 0 ? [] : `${count(report[kind].length)} ${kind}`))
+    .join(", ");
 }
 
 /** Each file that differs, after its kind of difference. */

@@ -197,7 +197,11 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     },
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
     versionStatus: (register, number, version, paper) =>
-      getJson(send, `${recordAt(register, number)}/extracts/${version}${paper === undefined ? "" : `?paper=${paper}`}`, ["standing"]),
+      getJson(
+        send,
+        `${recordAt(register, number)}/extracts/${version}${paper === undefined ? "" : `?paper=${paper}`}`,
+        ["standing"],
+      ),
     async extract(register, number, language = "en") {
       const answer = await postJson<{ pdf: string; proof: string }>(send, `${recordAt(register, number)}/extracts`, {
         language,

@@ -45,7 +45,12 @@ test("nothing is compared with a file that is not the registered manifest, or is
   const text = Buffer.from(manifest).toString();
   assert.equal(compare(present, manifest, { contentType: "text/plain" }), undefined);
   assert.equal(compare(present, manifest, { digest: sha256(encodeManifest(listed)) }), undefined, "each has its salt");
-  for (const bad of [text.replace("manifest 1", "manifest 2"), text.slice(0, -1), `${text}x\n`, `${text}${one}  a.pdf\n`])
+  for (const bad of [
+    text.replace("manifest 1", "manifest 2"),
+    text.slice(0, -1),
+    `${text}x\n`,
+    `${text}${one}  a.pdf\n`,
+  ])
     assert.equal(compare(present, Buffer.from(bad)), undefined);
   assert.equal(compare(present, manifest.with(-2, 0xff)), undefined);
   assert.equal(manifestVerdict(undefined), "incomplete");

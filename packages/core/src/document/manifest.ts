@@ -112,7 +112,10 @@ function byPath(files: readonly ListedFile[]): Map<string, string> {
   const hashes = new Map<string, string>();
   for (const [path, hash] of files) {
     if (hashes.has(path.normalize("NFC")))
-      throw new AttestryError("USAGE_FILE", `Two files are called ${path}, with differently written accents. Rename one.`);
+      throw new AttestryError(
+        "USAGE_FILE",
+        `Two files are called ${path}, with differently written accents. Rename one.`,
+      );
     hashes.set(path.normalize("NFC"), hash);
   }
   return hashes;

@@ -35,7 +35,6 @@ export {
   type OrderedStep,
   orderedBy,
 } from "./court-step.ts";
-export { type PaperFacts, type PaperRow, type PaperSection, signPaper } from "./paper.ts";
 export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
@@ -76,6 +75,7 @@ export {
 export { hashOfValue, isNameField, nameFieldOf, partyField } from "./names.ts";
 export { liftedBy, listMissing, type Missing } from "./needs.ts";
 export { encodeOrder, fallenOrders, type Order, orderHash, parseOrder, type SealedOrder } from "./order.ts";
+export { type PaperFacts, type PaperRow, type PaperSection, signPaper } from "./paper.ts";
 export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
 export { type Assertion, isPasskeyApproval, type PasskeyApproval, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./port.ts";

@@ -70,7 +70,11 @@ function failure(message: VerifyMessage): AttestryError {
   return "failed" in message ? new AttestryError(message.failed, message.detail) : new AttestryError("FATAL_INTERNAL");
 }
 
-type Body = { readonly record: RecordQuestion } | { readonly paper: PaperRequest } | { readonly question: Question } | { readonly trustFile: Uint8Array };
+type Body =
+  | { readonly record: RecordQuestion }
+  | { readonly paper: PaperRequest }
+  | { readonly question: Question }
+  | { readonly trustFile: Uint8Array };
 
 function send(body: Body, { onBytes, signal }: AskOptions = {}): Promise<VerifyMessage> {
   requests += 1;

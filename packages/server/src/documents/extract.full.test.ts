@@ -63,12 +63,16 @@ test("with the add-on every script can be copied", { skip: skip || noAddOn }, as
   });
 });
 
-const noNoto = !existsSync("/usr/share/fonts/truetype/noto/NotoSansYi-Regular.ttf") && "needs apt-get install fonts-noto-core";
+const noNoto =
+  !existsSync("/usr/share/fonts/truetype/noto/NotoSansYi-Regular.ttf") && "needs apt-get install fonts-noto-core";
 
 test("the system's fonts print the scripts that the add-on lacks", { skip: skip || noAddOn || noNoto }, async () => {
   const names = ["ꆈꌠ", "ꕙꔤ", "ꓡꓲꓢꓴ", "ᠮᠣᠩᠭᠣᠯ", "ꦗꦮ", "𐓏𐓘𐓻𐓘𐓻𐓟", "𑄌𑄇𑄟"];
   const text = textOf(await createExtract(extractOf(names)));
-  assert.deepEqual(names.filter((name) => !text.includes(name)), []);
+  assert.deepEqual(
+    names.filter((name) => !text.includes(name)),
+    [],
+  );
 });
 
 test("Arabic letters are joined, and words run from right to left", { skip: skip || noAddOn }, async () => {

@@ -138,7 +138,13 @@ export interface Registers {
   /** @param file SHA-256 of an extract */
   extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;
   /** @param paper SHA-256 of the signed facts in an extract's QR code */
-  versionStatus(register: string, number: string, version: number, viewer: Viewer, paper?: string): Promise<Shown<VersionStatus>>;
+  versionStatus(
+    register: string,
+    number: string,
+    version: number,
+    viewer: Viewer,
+    paper?: string,
+  ): Promise<Shown<VersionStatus>>;
   /** @throws POLICY_FORBIDDEN as `View.everything`, and for a record whose existence is confidential */
   extract(
     register: string,

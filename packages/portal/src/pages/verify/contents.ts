@@ -1,7 +1,13 @@
 /** Verifies the documents in a dropped folder, mail or ZIP archive. It is loaded only for those. */
 import { isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
 import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";
-import { compareManifest, type ManifestReport, manifestVerdict, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
+import {
+  compareManifest,
+  type ManifestReport,
+  manifestVerdict,
+  maxManifestLength,
+  type PresentFile,
+} from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { pathOf } from "../../parts/dropped.ts";
 import { isLitter } from "../../parts/kinds-of-files.ts";
@@ -58,7 +64,11 @@ export async function judgeContents(container: File, watcher: Watcher): Promise<
 /** Undefined for too many documents. @throws as `judgeContents`; USAGE_FILE */
 export async function judgeFolder(files: readonly File[], watcher: Watcher): Promise<JudgedDocument[] | undefined> {
   const entries = files.filter((file) => !isLitter(file)).map((blob) => ({ name: pathOf(blob), blob }));
-  const found = pairWithProofs(entries).map(({ name, file, proof }) => ({ name, file: file?.blob, proof: proof?.blob }));
+  const found = pairWithProofs(entries).map(({ name, file, proof }) => ({
+    name,
+    file: file?.blob,
+    proof: proof?.blob,
+  }));
   return found.length > maxDocuments ? undefined : judgeAll(found, watcher);
 }
 
@@ -93,7 +103,11 @@ async function judgeOne(
 }
 
 async function withFolder(manifest: JudgedDocument, present: readonly PresentFile[]): Promise<JudgedDocument> {
-  const { name: path, files: [file], answer } = manifest;
+  const {
+    name: path,
+    files: [file],
+    answer,
+  } = manifest;
   if (file === undefined || answer?.outcome !== "verified") return manifest;
   const bytes = new Uint8Array(await file.slice(0, maxManifestLength).arrayBuffer());
   const report = compareManifest({ path, bytes, statement: answer.report?.statement, files: present });

@@ -30,25 +30,29 @@ test("the verdict and an extract's page say as of when the log proves them curre
   await page.getByText(/^Current as of .* this device has checked the proof\.$/).waitFor();
   await page.getByText("this page confirms no name on the paper").waitFor();
 
-  await t.test("a stranger's phone shows the facts in the QR code, and sends no name", { skip: noScanner }, async () => {
-    const registrar = createRegisterClient({ url: server.url, token: server.token });
-    const fields = { name: "Nguyễn Thị Hồng", "date-of-birth": "2020-03-04", mother: "<b>Mara</b> Diaz" };
-    await registrar.importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
-    const address = scan((await registrar.extract("births", "B1")).pdf);
-    const [link = "", fragment = ""] = address.split("#");
-    const sent: string[] = [];
-    page.on("request", (request) => sent.push(JSON.stringify([request.headers(), request.postData()])));
-    await page.setViewportSize({ width: 390, height: 800 });
-    await page.goto(address);
-    const facts = page.getByRole("region", { name: "Compare with the paper" });
-    await page.getByRole("heading", { name: "This extract is still current" }).waitFor();
-    assert.deepEqual(await facts.locator("dd").allTextContents(), ["Registered", ...Object.values(fields)]);
-    assert.ok(sent.length > 0 && !sent.join().includes(fragment.slice(-40)));
-    await screenshot(page, "extract-paper-phone");
+  await t.test(
+    "a stranger's phone shows the facts in the QR code, and sends no name",
+    { skip: noScanner },
+    async () => {
+      const registrar = createRegisterClient({ url: server.url, token: server.token });
+      const fields = { name: "Nguyễn Thị Hồng", "date-of-birth": "2020-03-04", mother: "<b>Mara</b> Diaz" };
+      await registrar.importRecords("births", { records: [{ number: "B1", holders: [], fields }] });
+      const address = scan((await registrar.extract("births", "B1")).pdf);
+      const [link = "", fragment = ""] = address.split("#");
+      const sent: string[] = [];
+      page.on("request", (request) => sent.push(JSON.stringify([request.headers(), request.postData()])));
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.goto(address);
+      const facts = page.getByRole("region", { name: "Compare with the paper" });
+      await page.getByRole("heading", { name: "This extract is still current" }).waitFor();
+      assert.deepEqual(await facts.locator("dd").allTextContents(), ["Registered", ...Object.values(fields)]);
+      assert.ok(sent.length > 0 && !sent.join().includes(fragment.slice(-40)));
+      await screenshot(page, "extract-paper-phone");
 
-    await page.goto(`${link}#${fragment.slice(0, -4)}`);
-    await page.getByRole("heading", { name: "Do not rely on this paper" }).waitFor();
-    assert.deepEqual([await facts.count(), await page.getByText("still current").count()], [0, 0]);
-    await screenshot(page, "extract-forged-phone");
-  });
+      await page.goto(`${link}#${fragment.slice(0, -4)}`);
+      await page.getByRole("heading", { name: "Do not rely on this paper" }).waitFor();
+      assert.deepEqual([await facts.count(), await page.getByText("still current").count()], [0, 0]);
+      await screenshot(page, "extract-forged-phone");
+    },
+  );
 });

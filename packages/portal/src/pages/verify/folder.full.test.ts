@@ -17,7 +17,9 @@ test("a file that was removed with its proof is missed, and an added one is name
   const at = (name: string): string => join(home, name);
   mkdirSync(at("case/photos"), { recursive: true });
   for (const name of ["case/deed.txt", "case/photos/4.jpg"]) writeFileSync(at(name), name);
-  const notarized = await run(["notarize", "case", "--manifest", "--server", server.url, "--data", server.data], { home });
+  const notarized = await run(["notarize", "case", "--manifest", "--server", server.url, "--data", server.data], {
+    home,
+  });
   assert.equal(notarized.code, 0, notarized.stderr);
   const drop = async (name: string, heading: string): Promise<string[]> => {
     await dropPaths(page.locator(".verify > .file-drop"), [at(name)]);

@@ -75,7 +75,11 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
         </>
       ) : (
         // Hidden rather than removed, so that the panel stays open when a change of trust settings repeats the check.
-        <Panel title={words.verdicts.summary.details} name="details" hidden={stage.kind !== "done" && stage.kind !== "folder"}>
+        <Panel
+          title={words.verdicts.summary.details}
+          name="details"
+          hidden={stage.kind !== "done" && stage.kind !== "folder"}
+        >
           {stage.kind === "done" && <Details words={words} subject={stage.subject} answer={stage.answer} />}
           {trust}
         </Panel>

@@ -85,8 +85,7 @@ export const words = {
   proofFile: "Proof",
   container: {
     title: (good: number, all: number): string => `Documents verified: ${good} of ${all}`,
-    text: (name: string): string =>
-      `${name} has no proof of its own, so each document in it was checked.`,
+    text: (name: string): string => `${name} has no proof of its own, so each document in it was checked.`,
     inFolder: "Each document in the folder was checked.",
     unlisted: "Nothing shows who sent them, or that they are all.",
     listed: "They were also compared with the signed list of the folder’s files.",

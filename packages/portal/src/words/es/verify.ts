@@ -83,8 +83,7 @@ export const words: typeof en = {
   proofFile: "Prueba",
   container: {
     title: (good, all) => `Documentos verificados: ${good} de ${all}`,
-    text: (name) =>
-      `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,
+    text: (name) => `${name} no tiene prueba propia, así que se comprobó cada documento que contiene.`,
     inFolder: "Se comprobó cada documento de la carpeta.",
     unlisted: "Nada muestra quién los envió, ni que estén todos.",
     listed: "También se compararon con la lista firmada de los archivos de la carpeta.",

@@ -72,7 +72,11 @@ export async function openFontsAddOn(): Promise<FontsAddOn | undefined> {
   const noto = listFonts(fileURLToPath(addOns.fonts.folder), "node_modules/@expo-google-fonts/*/400Regular/*.ttf");
   const opened = new Map<string, object>();
   return {
-    fonts: [...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"), ...noto.sort((a, b) => rank(a) - rank(b)), ...listFonts(systemFonts, "Noto{Sans,Serif}*-Regular.ttf")],
+    fonts: [
+      ...listFonts(process.env["ATTESTRY_FONTS"], "*.{ttf,otf}"),
+      ...noto.sort((a, b) => rank(a) - rank(b)),
+      ...listFonts(systemFonts, "Noto{Sans,Serif}*-Regular.ttf"),
+    ],
     shape(file, text, isRightToLeft) {
       const font = opened.get(file) ?? new harfBuzz.Font(new harfBuzz.Face(new harfBuzz.Blob(readFileSync(file))));
       opened.set(file, font);

@@ -81,9 +81,7 @@ export async function issueExtract(
     const issued = await context.transact(async (tx) => {
       const stored = await tx.reader.readRecord(register, number);
       if (stored === undefined) throw noRecord(register, number);
-      return stored.version === record.version
-        ? registerPages(tx, stored, printed, options.notary)
-        : undefined;
+      return stored.version === record.version ? registerPages(tx, stored, printed, options.notary) : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
   }
@@ -195,7 +193,12 @@ async function registerPages(
   await checkCurrentOnLedger(tx, record);
   const history = await gatherHistory(tx, record, notary);
   const extract = { register, record: number, version, step: sha256(last.step) };
-  const about = { contentType: "application/pdf", subject: recordSubject(register, number), extract, also: [defaultSubject(paper)] };
+  const about = {
+    contentType: "application/pdf",
+    subject: recordSubject(register, number),
+    extract,
+    also: [defaultSubject(paper)],
+  };
   const prove = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
     const { index, leafHash } = await issuer.register(file, about);
     await tx.addExtract({ entry: index, leafHash, register, record: number, version });

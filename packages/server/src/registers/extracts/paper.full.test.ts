@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRegisterClient, judgePaper, type PaperAnswer } from "@attestry/core/client";
 import { signPaper } from "@attestry/core/register";
+import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
+import { noScanner, scan } from "../../../test-kit/scan.ts";
 import { retireCustodyKey } from "../../app/keys/replace.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { openOrCreateSigner } from "../../keys/file-signer.ts";
-import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
-import { noScanner, scan } from "../../../test-kit/scan.ts";
 
 const pins = { list: () => [], add() {} };
 

@@ -126,21 +126,30 @@ export function addRegisterRecords(
     handler: async (request) => registers.extractStatus(request.params.sha256, accountOf(request)),
   });
 
-  app.get<{ Params: VersionParams; Querystring: VersionQuery }>("/v1/registers/:register/records/:number/extracts/:version", {
-    schema: {
-      tags,
-      summary: "Whether extracts of one version are still current",
-      description:
-        "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
-      params: versionParams,
-      querystring: versionQuery,
-      response: { 200: versionStatus, ...failures },
+  app.get<{ Params: VersionParams; Querystring: VersionQuery }>(
+    "/v1/registers/:register/records/:number/extracts/:version",
+    {
+      schema: {
+        tags,
+        summary: "Whether extracts of one version are still current",
+        description:
+          "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
+        params: versionParams,
+        querystring: versionQuery,
+        response: { 200: versionStatus, ...failures },
+      },
+      async handler(request) {
+        const { register, number, version } = request.params;
+        return registers.versionStatus(
+          register,
+          number,
+          version,
+          await viewerOf(registers, request),
+          request.query.paper,
+        );
+      },
     },
-    async handler(request) {
-      const { register, number, version } = request.params;
-      return registers.versionStatus(register, number, version, await viewerOf(registers, request), request.query.paper);
-    },
-  });
+  );
 
   app.post<{ Params: RecordParams; Body: ExtractBody }>("/v1/registers/:register/records/:number/extracts", {
     config: { permission: "register:read" },

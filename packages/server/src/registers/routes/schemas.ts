@@ -103,7 +103,10 @@ export const versionStatus: TSchema = resource(
   {
     standing,
     since,
-    entryIndex: Type.Optional({ ...uint, description: "The entry of the extract with those signed facts, if there is one" }),
+    entryIndex: Type.Optional({
+      ...uint,
+      description: "The entry of the extract with those signed facts, if there is one",
+    }),
     behind,
   },
 );

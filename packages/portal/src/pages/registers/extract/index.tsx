@@ -45,7 +45,12 @@ async function load(register: string, number: string, version: number): Promise<
 }
 
 /** Undefined without signed facts: the address was typed, or the extract is an older one. */
-async function loadFacts(register: string, record: string, version: number, fragment: string): Promise<PaperAnswer | undefined> {
+async function loadFacts(
+  register: string,
+  record: string,
+  version: number,
+  fragment: string,
+): Promise<PaperAnswer | undefined> {
   if (fragment === "") return undefined;
   const question = { url: location.origin, trust: trustInput(), register, record, version, fragment };
   return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" }));
