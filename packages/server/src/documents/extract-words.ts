@@ -34,6 +34,8 @@ export interface ExtractWords {
   readonly entries: {
     readonly heading: string;
     readonly none: string;
+    /** By the kinds of the shipped rules; others are printed as the rule file has them. */
+    readonly kinds: Readonly<Record<string, string>>;
     readonly rank: (rank: number) => string;
     readonly amount: (amount: number) => string;
     readonly until: (time: string) => string;
@@ -100,6 +102,7 @@ const en: ExtractWords = {
   entries: {
     heading: "Charges, restrictions and notices",
     none: "There are none.",
+    kinds: {},
     rank: (rank) => `rank ${rank}`,
     amount: (amount) => `amount ${amount.toLocaleString("en-US")}, in the smallest unit of the currency`,
     until: (time) => `until ${time}`,
@@ -205,6 +208,13 @@ const es: ExtractWords = {
   entries: {
     heading: "Cargas, restricciones y anotaciones",
     none: "No hay ninguna.",
+    kinds: {
+      mortgage: "hipoteca",
+      easement: "servidumbre",
+      lease: "arrendamiento",
+      notice: "anotación",
+      restriction: "restricción",
+    },
     rank: (rank) => `rango ${rank}`,
     amount: (amount) => `importe ${amount.toLocaleString("es-US")}, en la unidad menor de la moneda`,
     until: (time) => `hasta el ${time}`,

@@ -44,6 +44,14 @@ test("a birth is shown by its labeled fields, without the sections of a title", 
   assert.doesNotMatch(text, /Holders|Charges/);
 });
 
+test("a long title ends above the record's number", { skip }, async () => {
+  const boxes = poppler("pdftotext", await createExtract({ ...extractOf([]), language: "es" }), "-bbox", "-", "-");
+  const [first, last] = ["Extracto", "propiedad"].map(
+    (word) => new RegExp(`yMin="([^"]+)"[^>]*>${word}<`).exec(boxes)?.[1],
+  );
+  assert.ok(first !== undefined && first === last);
+});
+
 test("without the add-on other scripts are refused, and the error names the command that installs it", () => {
   const doc = createDocument({}, undefined);
   for (const name of furtherNames)

@@ -146,7 +146,8 @@ function entryRows({ entries }: RegisterRecord, { words: { entries: said }, time
       ...(amount === undefined ? [] : [currency === undefined ? said.amount(amount) : money({ amount, currency })]),
       ...(until === undefined ? [] : [said.until(time(until))]),
     ];
-    return row(`${kind} ${id}`, name ?? facts.shift() ?? kind, facts.length === 0 ? undefined : facts.join(" · "));
+    const label = (Object.hasOwn(said.kinds, kind) && said.kinds[kind]) || kind;
+    return row(`${label} ${id}`, name ?? facts.shift() ?? label, facts.length === 0 ? undefined : facts.join(" · "));
   });
 }
 

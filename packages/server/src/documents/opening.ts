@@ -37,11 +37,11 @@ export function drawBanner(
     doc.rect(0, height, page.width, 3).fill(colour.blue);
   });
   add(root, "H1", () => {
-    doc
-      .font("bold")
-      .fontSize(23)
-      .fillColor(colour.white)
-      .text(title, page.left, 25, { width: width - 110 });
+    const line = { width: width - 110 };
+    let size = 23;
+    // A long title is set smaller, so that it ends above the subtitle.
+    while (size > 8 && doc.font("bold").fontSize(size).heightOfString(title, line) > 31) size--;
+    doc.fontSize(size).fillColor(colour.white).text(title, page.left, 25, line);
   });
   add(root, "P", () => {
     doc

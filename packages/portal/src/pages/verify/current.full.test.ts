@@ -1,14 +1,18 @@
-/** "Current as of", in a real Chromium: from a status proof in the proof file, and behind an extract's QR code. */
+/** Whether what was received is current and complete, in a real Chromium: a file, an extract on paper, and a folder. */
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { withStatusProof } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
+import type { Page } from "playwright-core";
 import { run } from "../../../../cli/test-kit/program.ts";
+import { testZip } from "../../../../core/test-kit/containers.ts";
+import type { TestServer } from "../../../../server/test-kit/notary.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { noScanner, scan } from "../../../../server/test-kit/scan.ts";
 import { openPage, screenshot, startPortal } from "../../../test-kit/browser.ts";
+import { dropPaths } from "../../../test-kit/drag.ts";
 import { register, testFile } from "../../../test-kit/records.ts";
 
 test("the verdict and an extract's page say as of when the log proves them current", async (t) => {
@@ -55,4 +59,39 @@ test("the verdict and an extract's page say as of when the log proves them curre
       await screenshot(page, "extract-forged-phone");
     },
   );
+
+  await page.goto(server.url);
+  await t.test("in a dropped folder or archive, a removed file is missed and an added one is named", () =>
+    compareFolder(page, server, home),
+  );
 });
+
+async function compareFolder(page: Page, server: TestServer, home: string): Promise<void> {
+  const at = (name: string): string => join(home, name);
+  mkdirSync(at("case/photos"), { recursive: true });
+  for (const name of ["case/deed.txt", "case/photos/4.jpg"]) writeFileSync(at(name), name);
+  const notarized = await run(["notarize", "case", "--manifest", "--server", server.url, "--data", server.data], {
+    home,
+  });
+  assert.equal(notarized.code, 0, notarized.stderr);
+  const drop = async (name: string, heading: string): Promise<string[]> => {
+    await dropPaths(page.locator(".verify > .file-drop"), [at(name)]);
+    await page.getByRole("heading", { name: heading }).waitFor();
+    await screenshot(page, `verify-${name}`);
+    const differences = await page.locator(".contents__difference").allTextContents();
+    await page.getByRole("button", { name: "Start over" }).click();
+    return differences;
+  };
+  const remove = (name: string): void => {
+    for (const one of [name, `${name}.proof`]) rmSync(at(one));
+  };
+  const differs = "The folder differs from its signed list";
+  assert.deepEqual(await drop("case", "Documents verified: 3 of 3"), []);
+
+  remove("case/photos/4.jpg");
+  const files = globSync("case/*.*", { cwd: home }).map((name) => [name, readFileSync(at(name))] as const);
+  writeFileSync(at("case.zip"), testZip([...files, ["case/note.txt", "added"]]));
+  assert.deepEqual(await drop("case.zip", differs), ["Missing: photos/4.jpg", "Added: note.txt"]);
+  remove("case/deed.txt");
+  assert.deepEqual(await drop("case", differs), ["Missing: deed.txt", "Missing: photos/4.jpg"]);
+}
