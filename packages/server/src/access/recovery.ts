@@ -4,7 +4,7 @@
  */
 import { equalBytes, isAttestryError } from "@attestry/core";
 import type { OwnState } from "../log/map/own-state.ts";
-import type { RecordedAction } from "./action-event.ts";
+import { type RecordedAction, startName } from "./action-event.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { readEnding, stateEnding } from "./state/endings.ts";
@@ -19,8 +19,7 @@ export interface RecoveryParts {
   readonly now: () => number;
 }
 
-/** The principal of these recovery actions. No token can have this name. */
-const start: Principal = { name: "notary (start)", kind: "local", roles: new Set(["administrator"]) };
+const start: Principal = { name: startName, kind: "local", roles: new Set(["administrator"]) };
 
 /**
  * The actions that are in the log, but may not have been carried out. Pending actions that never reached the log are

@@ -82,7 +82,7 @@ export function listQuestions({ registers, vault, access, files, trust }: Scene)
  */
 function withoutBookkeeping(name: string, value: unknown): unknown {
   if (Array.isArray(value)) return value.toSorted((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
-  return /^(sequence|lastUsedAt|seenAt)$/.test(name) || (name === "id" && typeof value === "number")
+  return /^(sequence|lastUsedAt|lastSeen|seenAt)$/.test(name) || (name === "id" && typeof value === "number")
     ? undefined
     : value;
 }

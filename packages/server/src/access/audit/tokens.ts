@@ -27,9 +27,9 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
     if ((expected.key === undefined || expected.isAdopted) && token.revokedAt === undefined) unknown.push(token.name);
   }
   const ids = new Set(stored.map(({ id }) => id));
-  for (const [id, { name, addedBy, revokedBy }] of acts) {
-    // A revoked token gives no access, whether or not its row exists.
-    if (ids.has(id) || revokedBy !== undefined) continue;
+  for (const [id, { name, key, addedBy, revokedBy, hasNoRow }] of acts) {
+    // The row of a revoked token of the first release cannot be derived, and nothing needs it.
+    if (ids.has(id) || hasNoRow || (revokedBy !== undefined && !key)) continue;
     const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Run attestry repair.`;
     found.push({ record: "token", problem: "missing", at: { token: id, name, entry: addedBy }, message });
   }
@@ -40,14 +40,13 @@ function checkToken(token: Credential, expected: ExpectedToken, isWhole: boolean
   const { id, name, kind } = token;
   const what = kind === "token" ? "token" : "certificate";
   const { addedBy, revokedBy } = expected;
-  if (revokedBy !== undefined) {
-    if (token.revokedAt !== undefined) return;
+  if (revokedBy !== undefined && token.revokedAt === undefined) {
     const message = `The ${what} "${name}" was revoked by entry ${revokedBy}, but its revocation was removed from access.db. ${cure}`;
     const at = { token: id, name, entry: revokedBy, field: "revoked" };
     found.push({ record: "token", problem: "changed", at, expected: "revoked", found: "valid", message });
     return;
   }
-  if (token.revokedAt !== undefined) {
+  if (revokedBy === undefined && token.revokedAt !== undefined) {
     const message = `The ${what} "${name}" is revoked in access.db, but no administrator revoked it. ${cure}`;
     const at = { token: id, name, entry: addedBy, field: "revoked" };
     if (isWhole) found.push({ record: "token", problem: "changed", at, expected: "valid", found: "revoked", message });

@@ -1,6 +1,6 @@
 /** The settings that result from all administrative actions: issuers, credentials, retention periods. */
 import type { CborValue } from "@attestry/core";
-import type { RecordedAction } from "../action-event.ts";
+import { type RecordedAction, startName } from "../action-event.ts";
 
 /** The index of the log entry that records an action; undefined when only `notary.mark` records it. */
 type Entry = number | undefined;
@@ -33,6 +33,8 @@ export interface ExpectedToken {
   readonly key: string | undefined;
   /** Whether `key` was taken from the row at an upgrade. */
   readonly isAdopted?: boolean;
+  /** Whether a start revoked it because a crash had kept its row from being written. */
+  readonly hasNoRow?: boolean;
   readonly addedBy: number;
   readonly revokedBy: number | undefined;
   /** The times of the actions in `addedBy` and `revokedBy`. */
@@ -94,7 +96,7 @@ export function applyAction({ issuers, tokens, classes }: Expected, act: Recorde
   } else if (action === "token-revoked") {
     const known = tokens.get(id);
     if (known !== undefined && known.revokedBy === undefined)
-      tokens.set(id, { ...known, revokedBy: entry, revokedAt: time });
+      tokens.set(id, { ...known, revokedBy: entry, revokedAt: time, hasNoRow: act.who === startName });
   } else if (action === "class-added" || action === "class-changed") {
     const { name, retention } = facts;
     const isSet = typeof name === "string" && (typeof retention === "number" || retention === "forever");

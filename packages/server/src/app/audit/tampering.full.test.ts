@@ -62,6 +62,8 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
     ["DELETE FROM credentials WHERE name = 'clerk'", /"clerk" .* is missing/],
     ["UPDATE credentials SET roles = 'administrator'", /"clerk" was changed .* roles/],
     ["UPDATE credentials SET key = '1' WHERE name = 'clerk'", /"clerk" was changed .* secret/],
+    ["DELETE FROM credentials WHERE name = 'former'", /"former" .* is missing/],
+    ["UPDATE credentials SET key = '1' WHERE name = 'former'", /"former" was changed .* secret/],
     ["UPDATE credentials SET name = 'judge' WHERE name = 'clerk'", /"judge" was changed .* name/],
     ["UPDATE credentials SET expires_at = 4000000000", /"clerk" was changed .* expiry/],
     ["UPDATE credentials SET expires_at = 9000000000000000", /"clerk" was changed .* expiry/],
