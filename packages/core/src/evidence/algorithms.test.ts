@@ -40,6 +40,17 @@ test("an Intel quote needs a known version, signature algorithm and platform", a
   ]);
 });
 
+test("an Intel quote of version 5 needs a body of a known type and length, for the header's platform", async () => {
+  const earlier = (await testPlatform("tdx", at)).quote({ code: new Uint8Array(48), data });
+  const typeAndLength = Uint8Array.of(2, 0, 0x48, 2, 0, 0); // TDX 1.0, 584 bytes
+  const quote = Buffer.concat([earlier.subarray(0, 48).with(0, 5), typeAndLength, earlier.subarray(48)]);
+  assertRefusals(parseQuote, quote, [
+    [48, 4, /unknown type/],
+    [50, 0x49, /unknown type/],
+    [4, 0, /different platforms/],
+  ]);
+});
+
 test("a TPM quote must cover the SHA-256 bank and no other", () => {
   const { quote, pcrs } = tpmQuote(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey, data);
   const selection = Buffer.from(quote).indexOf("00000001000b", 0, "hex");
@@ -49,7 +60,7 @@ test("a TPM quote must cover the SHA-256 bank and no other", () => {
   ]);
 });
 
-test("an HCL report needs a known platform and SHA-256", () => {
+test("an HCL report needs a known platform, SHA-256 and an attestation key", () => {
   const { kty, n, e } = generateKeyPairSync("rsa", { modulusLength: 2048 }).publicKey.export({ format: "jwk" });
   const runtimeData = Buffer.from(JSON.stringify({ keys: [{ kid: "HCLAkPub", kty, n, e }] }));
   const platformAt = 32 + 1184 + 8;
@@ -61,6 +72,8 @@ test("an HCL report needs a known platform and SHA-256", () => {
     [0, 0x58, /not an HCL report/],
     [platformAt, 3, /unknown platform/],
     [platformAt + 4, 2, /another hash/],
+    [header.length, 0x58, /cannot be read/],
+    [header.length + runtimeData.indexOf("HCLAkPub"), 0x58, /no attestation key/],
   ]);
 });
 

@@ -103,6 +103,8 @@ test("a token counts only under the trusted service's signature, and only while 
     "another key's signature": ["VERIFY_EVIDENCE_SIGNATURE", () => appraise(tokenOf(namesake, claims))],
     "another key with its own certificate": ["VERIFY_CERTIFICATE", () => appraise(tokenOf(namesake, claims), namesake)],
     "another algorithm": ["MALFORMED_EVIDENCE", () => appraise(tokenOf(service, claims, { alg: "none" }))],
+    "a header that is not base64url": ["MALFORMED_EVIDENCE", () => appraise(encodeUtf8("!.e30.AA"))],
+    "a header that is null": ["MALFORMED_EVIDENCE", () => appraise(encodeUtf8("bnVsbA.e30.AA"))],
     "a critical header": ["MALFORMED_EVIDENCE", () => appraise(tokenOf(service, claims, { crit: ["b64"] }))],
     expired: ["VERIFY_EVIDENCE_TIME", () => withClaims({ nbf: at - 2 * 86_400, exp: at - 86_400 })],
     "not valid yet": ["VERIFY_EVIDENCE_TIME", () => withClaims({ nbf: at + 86_400, exp: at + 2 * 86_400 })],

@@ -82,6 +82,12 @@ for (const kind of ["sgx", "tdx"] as const) {
     assert.equal((await issuedWith({ identity: { tcbLevels } })()).level, "OutOfDate");
     if (kind === "sgx") return;
     const tdxModule = { mrsigner: "01".repeat(48), attributes: "0".repeat(16), attributesMask: "F".repeat(16) };
-    await assertOutcomes({ "another TDX module": [platform, issuedWith({ info: { tdxModule } })] });
+    await assertOutcomes({
+      "another TDX module": [platform, issuedWith({ info: { tdxModule } })],
+      "a TDX module with an unknown name": [
+        "MALFORMED_EVIDENCE",
+        issuedWith({ info: { tdxModuleIdentities: [{ ...tdxModule, id: "TDX_one", tcbLevels }] } }),
+      ],
+    });
   });
 }
