@@ -49,7 +49,7 @@ export const fabricStory: Play = async (story) =>
 
 export const gethStory: Play = (story) => {
   const trusted = async (_: Story, { chainId, contract, block }: Json): Promise<object> => {
-    const [{ url }] = await readNodes(story);
+    const { url } = (await readNodes(story)).find(({ healthy }: Json) => healthy);
     const { hash }: Json = await openRpc(url).call("eth_getBlockByNumber", [`0x${block.toString(16)}`, false]);
     return { kind: "evm", name: "the network", chainId, contract, blockHashes: [hash] };
   };
