@@ -35,9 +35,11 @@ async function anchors({ output }: Context, options: Options): Promise<ExitCode>
   return 0;
 }
 
-function describe({ place: ledger, kind, size, state, block, time, problem }: AnchorSummary): string {
+function describe({ place: ledger, kind, about, size, state, block, time, problem }: AnchorSummary): string {
   const hasBlock = kind === "ledger" && block !== undefined && block > 0; // a ledger without blocks gives 0
   const where = hasBlock ? `${ledger}, block ${block}` : ledger;
   const what = `${state.padEnd(9)} the first ${count(size)} ${size === 1 ? "entry" : "entries"}: ${where}`;
-  return [what, ...(time === undefined ? [] : [time]), ...(problem === undefined ? [] : [problem])].join(", ");
+  // On Corda the time is the end of a window, which may still be in the future.
+  const when = "bridge" in (about ?? {}) ? `no later than ${time}` : time;
+  return [what, ...(time === undefined ? [] : [when]), ...(problem === undefined ? [] : [problem])].join(", ");
 }

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createServer as createHttp } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -31,6 +32,27 @@ test("a bridge's own certificate authority is trusted only if it follows the tok
   };
   assert.match((await ask("secret\n")).stderr, /certificate that is not trusted .* below the token/);
   assert.match((await ask(`secret\n${parseCertificate(authority.certificate)}`)).stdout, /"Bearer secret"/);
+});
+
+test("an anchor's time on Corda, which may be in the future, is listed as an upper bound", async (t) => {
+  const time = "2030-01-01T00:02:00Z";
+  const anchor = {
+    place: "Corda",
+    kind: "ledger",
+    about: { bridge: "bridge" },
+    size: 1,
+    state: "final",
+    block: 0,
+    time,
+  };
+  const server = createHttp((_, response) => {
+    response.setHeader("content-type", "application/json").end(JSON.stringify({ anchors: [anchor] }));
+  }).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { stdout, stderr } = await run(["anchors", "--server", url], { home: temporaryHome(t) });
+  assert.match(stdout, /: Corda, no later than 2030-01-01T00:02/, stderr);
 });
 
 test("the CorDapp's source is written into a new folder, and never overwrites files", async (t) => {

@@ -60,7 +60,7 @@ function Witnesses({ words, status }: { readonly words: Words; readonly status: 
               <p>{url}</p>
               <p>
                 {words.cosigned(count(lastSize), count(treeSize))}
-                <Last words={words} at={lastTime} />
+                <Last label={words.last} at={lastTime} />
               </p>
             </div>
             <Mark good={healthy}>{healthy ? words.working : words.trouble}</Mark>
@@ -89,14 +89,14 @@ function Ledgers({ words, status }: { readonly words: Words; readonly status: No
         </p>
       )}
       <ul class="listed">
-        {targets.map(({ name, kind, finalSize, finalTime, submitted, included, final, lost, problem }) => (
+        {targets.map(({ name, kind, about, finalSize, finalTime, submitted, included, final, lost, problem }) => (
           <li key={name} class="listed__one">
             <div class="listed__words">
               <h4>{ledgerName(name)}</h4>
               <p>{words.kinds[kind]}</p>
               <p>
                 {words.covered(count(finalSize), count(treeSize))}
-                <Last words={words} at={finalTime} />
+                <Last label={"bridge" in about ? words.noLaterThan : words.last} at={finalTime} />
               </p>
               <p>{words.counts(count(final), count(submitted + included), count(lost))}</p>
               {problem !== undefined && (
@@ -137,11 +137,11 @@ function Anchors({ words, anchors }: { readonly words: Words; readonly anchors: 
   );
 }
 
-function Last({ words, at }: { readonly words: Words; readonly at: string | undefined }): VNode | null {
+function Last({ label, at }: { readonly label: string; readonly at: string | undefined }): VNode | null {
   if (at === undefined) return null;
   return (
     <>
-      , {words.last} <Time at={at} />
+      , {label} <Time at={at} />
     </>
   );
 }

@@ -52,7 +52,7 @@ function Ledger({ ledger, treeSize, words: { ledgers: said } }: LedgerProps): VN
       <p>{behind > 0 ? said.behind(count(behind)) : said.upToDate}</p>
       {ledger.finalTime !== undefined && (
         <p class="card__note">
-          {said.since} <Time at={ledger.finalTime} />
+          {"bridge" in ledger.about ? said.noLaterThan : said.since} <Time at={ledger.finalTime} />
         </p>
       )}
     </li>

@@ -188,6 +188,7 @@ export const words = {
     cosigned: (size: string, all: string): string => `Cosigned ${size} of ${all} entries`,
     covered: (size: string, all: string): string => `Covers ${size} of ${all} entries`,
     last: "most recently on",
+    noLaterThan: "the newest no later than",
     counts: (final: string, waiting: string, lost: string): string =>
       `${final} final, ${waiting} pending, ${lost} lost`,
     why: "Why",

@@ -48,6 +48,7 @@ export const words = {
     add: "How to anchor it",
     covered: (size: string): string => `Covers the first ${size} registrations`,
     since: "Newest one:",
+    noLaterThan: "Newest one: no later than",
     nothing: "Nothing is final there yet",
     behind: (count: string): string => `${count} registrations wait for the next one`,
     upToDate: "Every registration is covered",

@@ -196,6 +196,7 @@ export const words: typeof en = {
     cosigned: (size, all) => `Ha cofirmado ${size} de ${all} asientos`,
     covered: (size, all) => `Cubre ${size} de ${all} asientos`,
     last: "la última vez el",
+    noLaterThan: "el más reciente a más tardar el",
     counts: (final, waiting, lost) => `${final} definitivos, ${waiting} en camino, ${lost} perdidos`,
     why: "Motivo",
     anchors: "Anclajes y sellos de tiempo más recientes",

@@ -52,6 +52,7 @@ export const words: typeof en = {
     add: "Cómo anclarla",
     covered: (size: string) => `Cubre los primeros ${size} asientos`,
     since: "El más reciente:",
+    noLaterThan: "El más reciente: a más tardar el",
     nothing: "Allí todavía no hay nada definitivo",
     behind: (count: string) => `${count} asientos esperan el próximo`,
     upToDate: "Todos los asientos están cubiertos",
