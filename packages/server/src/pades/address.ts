@@ -63,9 +63,9 @@ function drawStrip(qr: readonly (readonly boolean[])[], address: string, width: 
   );
   const x = side + 3 * margin;
   const line = (text: string, y: number): string => {
-    const { path, length } = outlineOf(text);
+    const { operators, length } = outlineOf(text);
     const size = Math.max(2, Math.min(textSize, (width - x - margin) / length));
-    return `q ${numbers([size, 0, 0, size, x, y])} cm\n${path}\nf Q`;
+    return `q ${numbers([size, 0, 0, size, x, y])} cm\n${operators} Q`;
   };
   return [
     `${numbers([2 * margin, side + 2 * margin - 2, width - 4 * margin, 0.4])} re f`,

@@ -2,13 +2,15 @@
 import { fileURLToPath } from "node:url";
 import PDFDocument from "pdfkit";
 
-/** As much of fontkit's font as is used here. */
+/** As much of fontkit's glyph as is used here. */
+interface Glyph {
+  readonly advanceWidth: number;
+  readonly path: { readonly commands: readonly { readonly command: string; readonly args: readonly number[] }[] };
+}
+
 interface Font {
   readonly unitsPerEm: number;
-  glyphsForString(text: string): {
-    readonly advanceWidth: number;
-    readonly path: { readonly commands: readonly { readonly command: string; readonly args: readonly number[] }[] };
-  }[];
+  glyphsForString(text: string): Glyph[];
 }
 
 const file = fileURLToPath(import.meta.resolve("@uswds/uswds/fonts/public-sans/PublicSans-Regular.ttf"));
@@ -16,21 +18,30 @@ const file = fileURLToPath(import.meta.resolve("@uswds/uswds/fonts/public-sans/P
 const { font } = (new PDFDocument({ font: file, autoFirstPage: false }) as unknown as { _font: { font: Font } })._font;
 const operators: Readonly<Record<string, string>> = { moveTo: "m", lineTo: "l", closePath: "h" };
 
-/** The path, to be filled, and the line's length; both for a font size of 1. */
-export function outlineOf(text: string): { path: string; length: number } {
-  const lines: string[] = [];
-  let start = 0;
-  for (const { path, advanceWidth } of font.glyphsForString(text)) {
-    let pen: readonly number[] = [];
-    for (const { command, args } of path.commands) {
-      const points = command === "quadraticCurveTo" ? asCubic([...pen, ...args]) : args;
-      const placed = points.map((value, at) => ((at % 2 === 0 ? start + value : value) / font.unitsPerEm).toFixed(3));
-      lines.push([...placed, operators[command] ?? "c"].join(" "));
-      pen = args.slice(-2);
-    }
-    start += advanceWidth;
-  }
-  return { path: lines.join("\n"), length: start / font.unitsPerEm };
+const drawn = new WeakMap<Glyph, string>();
+
+/** The operators that fill the letters, and the line's length; both for a font size of 1. */
+export function outlineOf(text: string): { operators: string; length: number } {
+  const unit = (1 / font.unitsPerEm).toFixed(8);
+  const glyphs = font.glyphsForString(text);
+  const letters = glyphs.map((glyph) => {
+    const path = drawn.get(glyph) ?? fill(glyph);
+    drawn.set(glyph, path);
+    return `${path} 1 0 0 1 ${glyph.advanceWidth} 0 cm`;
+  });
+  const length = glyphs.reduce((sum, { advanceWidth }) => sum + advanceWidth, 0) / font.unitsPerEm;
+  return { operators: `q ${unit} 0 0 ${unit} 0 0 cm\n${letters.join("\n")}\nQ`, length };
+}
+
+/** In the font's units. Empty for a space. */
+function fill({ path }: Glyph): string {
+  let pen: readonly number[] = [];
+  const steps = path.commands.map(({ command, args }) => {
+    const points = command === "quadraticCurveTo" ? asCubic([...pen, ...args]) : args;
+    pen = args.slice(-2);
+    return [...points.map(Math.round), operators[command] ?? "c"].join(" ");
+  });
+  return steps.length === 0 ? "" : `${steps.join("\n")} f`;
 }
 
 /** PDF has only cubic curves. */
