@@ -20,7 +20,7 @@ const reporter = `process.on("exit", () => {
   console.error(JSON.stringify({ time: (user + system) / 1000, memory: (peak * 1024) / 1e6 }));
 });`;
 
-export const benchSeal: Bench = async ({ folder: parent, quick }) => {
+export const benchSeal: Bench = async ({ folder: parent }) => {
   const folder = join(parent, "seal");
   mkdirSync(folder);
   await using stack = new AsyncDisposableStack();
@@ -45,7 +45,7 @@ export const benchSeal: Bench = async ({ folder: parent, quick }) => {
   const figures: Figure[] = [];
   for (const [way, options, words] of ways) {
     const times: number[] = [];
-    for (let round = 0; round < (quick ? 5 : 15); round++) {
+    for (let round = 0; round < 15; round++) {
       writeScan(path, 1e6);
       times.push((await spent(() => seal(path, { ...common, ...options }))).processor * 1000);
     }
