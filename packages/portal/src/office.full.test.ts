@@ -39,8 +39,8 @@ test("a day at the office", async (t) => {
   const office = await openOffice(t);
   await t.test("fifty scans: progress and proofs are visible, and system files are skipped", () => fiftyScans(office));
   await t.test("the page asks about a missing record number and about duplicates", () => questions(office));
-  await t.test("a citizen sees signer, record, date and the file, also in print", () => result(office));
-  await t.test("the QR code's page names record and agency; a bad URL shows an error page", () => qrCode(office));
+  await t.test("a citizen sees signer, record, date and the file, also in print", (t) => result(t, office));
+  await t.test("the QR code's page names record and agency; a bad URL shows an error page", (t) => qrCode(t, office));
   await t.test("the signer replaces and revokes, with a reason", () => amend(office));
   await t.test("recordings of one case are told apart", () => recordings(office));
   await t.test("an exported package verifies", () => exportPackage(office));
@@ -91,12 +91,14 @@ async function inSight(locator: Locator): Promise<void> {
  * Scripts cannot look into the browser's PDF viewer. A screenshot of it has only a few hundred bytes until a page is
  * drawn.
  */
-async function showsPdf(page: Page, picture: string): Promise<void> {
+async function showsPdf(t: TestContext, page: Page, picture: string): Promise<void> {
   await page.getByRole("link", { name: "Open the file" }).waitFor();
-  if (!(await page.evaluate(() => navigator.pdfViewerEnabled))) return;
-  const patience = AbortSignal.timeout(60_000);
-  while ((await page.locator(".preview iframe").screenshot()).length < 5000) patience.throwIfAborted();
-  await screenshot(page, picture, { fullPage: false }); // the viewer goes blank while the screen is resized
+  const skip = !(await page.evaluate(() => navigator.pdfViewerEnabled)) && "this browser has no PDF viewer";
+  await t.test("the preview draws the PDF", { skip }, async () => {
+    const patience = AbortSignal.timeout(60_000);
+    while ((await page.locator(".preview iframe").screenshot()).length < 5000) patience.throwIfAborted();
+    await screenshot(page, picture, { fullPage: false }); // the viewer goes blank while the screen is resized
+  });
 }
 
 async function download(page: Page, button: string): Promise<ReturnType<typeof readZip>> {
@@ -148,14 +150,14 @@ async function questions(office: Office): Promise<void> {
   await clerk.locator(".items__one", { hasText: "B.txt" }).getByText("Already registered: A").waitFor();
 }
 
-async function result({ citizen }: Office): Promise<void> {
+async function result(t: TestContext, { citizen }: Office): Promise<void> {
   await chooser(citizen).setInputFiles(deed);
   await verdict(citizen, "verified").waitFor();
   assert.match(
     await citizen.locator(".summary dl").innerText(),
     /deeds\.kent.*2026-004711.*Existed by\s+\w+ \d+, \d{4}/s,
   );
-  await showsPdf(citizen, "office-verified");
+  await showsPdf(t, citizen, "office-verified");
   await inSight(citizen.getByRole("link", { name: "Certificate to print" }));
   assert.doesNotMatch(await citizen.locator("main").innerText(), /SHA-256|Every check|rests on/);
   await checkAccessibility(citizen);
@@ -174,7 +176,7 @@ async function result({ citizen }: Office): Promise<void> {
   await citizen.locator(".preview pre", { hasText: "<svg" }).waitFor();
 }
 
-async function qrCode(office: Office): Promise<void> {
+async function qrCode(t: TestContext, office: Office): Promise<void> {
   const { citizen, url } = office;
   const index = (await entriesOf(office, deed.buffer)).at(-1)?.index;
   await citizen.setViewportSize(widths.phone);
@@ -189,7 +191,7 @@ async function qrCode(office: Office): Promise<void> {
   await chooser(citizen).setInputFiles(corrected);
   await verdict(citizen, "altered").waitFor();
   assert.equal(await citizen.getByText("Certificate to print").count(), 0, "it would be taken for this file's");
-  await showsPdf(citizen, "office-altered");
+  await showsPdf(t, citizen, "office-altered");
   await checkAccessibility(citizen);
 
   for (const path of ["/entri/5", "/v1/entries/99999/certificate.pdf"]) {

@@ -66,8 +66,9 @@ export interface Asked extends Partial<Pick<Step, "register" | "instruments" | "
 export interface RegisterStage {
   readonly server: TestServer;
   readonly anybody: RegisterClient;
-  /** Has the data folder's token, and so every role. To test a permission, use `tokenWith`. */
+  /** Each of these two has only that role. */
   readonly registrar: RegisterClient;
+  readonly administrator: RegisterClient;
   readonly officer: Person;
   readonly senior: Person;
   readonly surveyor: Person;
@@ -120,12 +121,13 @@ export interface RegisterOptions extends Partial<ServerOptions> {
 export async function startRegister(t: TestContext, given: RegisterOptions = {}): Promise<RegisterStage> {
   const { judge = person(), ...options } = given;
   const server = await startTestServer(t, options);
-  const registrar = createRegisterClient({ url: server.url, token: server.token });
+  const registrar = createRegisterClient({ url: server.url, token: await tokenWith(server, "registrar") });
+  const administrator = createRegisterClient({ url: server.url, token: await tokenWith(server, "administrator") });
   const anybody = createRegisterClient({ url: server.url });
   const [officer, senior, surveyor] = [person(), person(), person()];
   const offices = { officer: [officer], senior: [senior], surveyor: [surveyor], court: [judge] };
   const parties = Object.entries(offices).map(([office, people]) => [office, people.map(({ party }) => party)]);
-  await registrar.proposeOfficials("land", Object.fromEntries(parties));
+  await administrator.proposeOfficials("land", Object.fromEntries(parties));
 
   const approve: RegisterStage["approve"] = async (application, ...people) => {
     let state = application;
@@ -150,6 +152,7 @@ export async function startRegister(t: TestContext, given: RegisterOptions = {})
     server,
     anybody,
     registrar,
+    administrator,
     officer,
     senior,
     surveyor,

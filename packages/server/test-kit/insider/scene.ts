@@ -154,7 +154,7 @@ export const sale = (from: Person, to: Person): Change[] => [
 
 /** Title 1 is mortgaged, 2 frozen, 3 about to be sold, 4 sold against an objection, 5 and 6 are to be merged. */
 async function fillRegisters(t: TestContext, stage: RegisterStage): Promise<Registers> {
-  const { server, anybody, registrar, apply, officer, judge } = stage;
+  const { server, anybody, registrar, administrator, apply, officer, judge } = stage;
   const [owner, buyer, bank, thief] = [person(), person(), person(), person()];
   const titles = ["1", "2", "3", "4", "5", "6"].map((number) => ({
     number,
@@ -198,7 +198,7 @@ async function fillRegisters(t: TestContext, stage: RegisterStage): Promise<Regi
   );
   const waiting: ApplicationState[] = [frozen, pending, objected, merging, named];
   for (const { state, message } of waiting) assert.equal(state, "waiting", message);
-  assert.ok((await registrar.proposeOfficials("land", { officer: [thief.party] })).proposal);
+  assert.ok((await administrator.proposeOfficials("land", { officer: [thief.party] })).proposal);
   const erasure = { order: "3".repeat(64), reason: "by order", fields: ["price"] };
   await createRegisterDataClient(contactOf(server)).erase("land", "4", erasure);
   const extracts = [outdated, current].map(({ pdf }) => encodeHex(sha256(pdf)));

@@ -27,10 +27,10 @@ const paper = testFile("paper.txt", new TextEncoder().encode("signed and sealed\
 
 test("births are declared, annotated, certified and closed after an adoption, and new officials are appointed", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const { server, anybody, registrar, officer, senior, judge } = await startRegister(t, { portal: await builtPortal() }); // biome-ignore format: one line
+  const { server, anybody, registrar, administrator, officer, senior, judge } = await startRegister(t, { portal: await builtPortal() }); // biome-ignore format: one line
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const clerk = partyOf(signerOf(privateKey).publicKey);
-  await registrar.proposeOfficials("births", {
+  await administrator.proposeOfficials("births", {
     clerk: [clerk],
     officer: [clerk, officer.party],
     senior: [senior.party],
@@ -107,7 +107,7 @@ test("births are declared, annotated, certified and closed after an adoption, an
   await assert.rejects(anybody.record("births", "B17"), { code: "NOT_FOUND" });
 
   // New officials are appointed with the approval of the current ones.
-  await registrar.proposeOfficials("births", { clerk: [clerk, judge.party] });
+  await administrator.proposeOfficials("births", { clerk: [clerk, judge.party] });
   await desk.goto(`${site}/registers/births/work`);
   await desk.getByText("this person is appointed").waitFor();
   await look(desk, "work-proposal");

@@ -37,12 +37,12 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
   let late = 120 * day;
   const judge = passkeyHolder();
   const stage = await startRegister(t, { portal: await builtPortal(), clock: () => Date.now() - late, judge });
-  const { server, anybody, registrar, officer, senior, apply, approve, ownTitle } = stage;
+  const { server, anybody, registrar, administrator, officer, senior, apply, approve, ownTitle } = stage;
   const site = server.url.replace("127.0.0.1", "localhost");
 
   await t.test("a court makes, varies, stays and sets aside an order, and what it froze is free again", async (t) => {
     const other = person(); // a judge whom the land register does not know
-    await registrar.proposeOfficials("court-orders", { judge: [judge.party, other.party], clerk: [judge.party] });
+    await administrator.proposeOfficials("court-orders", { judge: [judge.party, other.party], clerk: [judge.party] });
     await ownTitle("KT1", person());
     const page = await openOwnPhone(t, `${site}/registers/court-orders/apply?step=make`, judge, { locale: "es" });
     const next = (step: string): Promise<void> => choose(page, es, "17/26", step);

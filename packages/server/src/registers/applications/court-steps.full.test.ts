@@ -32,9 +32,9 @@ const naming = (record: string): Change[] => [
 const effect: Change[] = [{ verb: "set", field: "effect", digest: "5".repeat(64) }];
 
 test("an order freezes the title that it names, and a sale under way goes through once the order is set aside", async (t) => {
-  const { anybody, registrar, officer, judge, apply, approve, ownTitle, server } = await startRegister(t);
+  const { anybody, administrator, officer, judge, apply, approve, ownTitle, server } = await startRegister(t);
   const [owner, buyer, clerk] = [person(), person(), person()];
-  await registrar.proposeOfficials("court-orders", { judge: [judge.party], clerk: [clerk.party] });
+  await administrator.proposeOfficials("court-orders", { judge: [judge.party], clerk: [clerk.party] });
   await ownTitle("1", owner);
   const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
   const sale = await apply({ record: "1", name: "transfer", change }, owner, buyer);
@@ -78,9 +78,9 @@ test("an order freezes the title that it names, and a sale under way goes throug
 });
 
 test("an order signed by somebody who is not a court of the land register waits for that court", async (t) => {
-  const { anybody, registrar, judge, apply, approve, ownTitle } = await startRegister(t);
+  const { anybody, administrator, judge, apply, approve, ownTitle } = await startRegister(t);
   const other = person();
-  await registrar.proposeOfficials("court-orders", { judge: [other.party] });
+  await administrator.proposeOfficials("court-orders", { judge: [other.party] });
   await ownTitle("1", person());
   const made = await apply(
     { register: "court-orders", record: "17/26", name: "make", change: naming("land/1") },
@@ -98,9 +98,9 @@ test("an order signed by somebody who is not a court of the land register waits 
 });
 
 test("an ended order freezes nothing, even if somebody still signs it", async (t) => {
-  const { anybody, registrar, judge, apply, approve, ownTitle } = await startRegister(t);
+  const { anybody, administrator, judge, apply, approve, ownTitle } = await startRegister(t);
   const other = person();
-  await registrar.proposeOfficials("court-orders", { judge: [other.party], clerk: [other.party] });
+  await administrator.proposeOfficials("court-orders", { judge: [other.party], clerk: [other.party] });
   await ownTitle("1", person());
   const order = { register: "court-orders", record: "17/26" };
   await apply({ ...order, name: "make", change: naming("land/1") }, other);

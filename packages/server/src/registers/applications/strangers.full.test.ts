@@ -152,9 +152,9 @@ test("an outline that only a stranger has signed is not drawn for the public", a
 });
 
 test("a damaged birth record is named only to officers, and blocks no other parent's list", async (t) => {
-  const { server, apply, anybody, registrar } = await startRegister(t);
+  const { server, apply, anybody, registrar, administrator } = await startRegister(t);
   const [hospital, mother, stranger] = [person(), person(), person()];
-  await registrar.appoint("births", "hospital", [hospital.party]);
+  await administrator.appoint("births", "hospital", [hospital.party]);
   const birth = { register: "births", version: 0, change: [{ verb: "open", holders: [] }] } as const;
   await apply({ ...birth, record: "B9", name: "notify" }, hospital);
   await apply({ ...birth, record: "B9", name: "declare" }, stranger);
@@ -230,9 +230,9 @@ test("the parties of a listed application can sign it when the strangers' allowa
 });
 
 test("a stranger's application does not reserve a record's number", async (t) => {
-  const { apply, registrar } = await startRegister(t);
+  const { apply, administrator } = await startRegister(t);
   const [hospital, stranger] = [person(), person()];
-  await registrar.appoint("births", "hospital", [hospital.party]);
+  await administrator.appoint("births", "hospital", [hospital.party]);
   const birth = { register: "births", record: "B9", version: 0, change: [{ verb: "open", holders: [] }] } as const;
   assert.equal((await apply({ ...birth, name: "declare" }, stranger)).state, "waiting");
   assert.equal((await apply({ ...birth, name: "notify" }, hospital)).state, "registered");

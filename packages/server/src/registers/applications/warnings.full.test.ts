@@ -6,9 +6,9 @@ import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
 import { clientOf, hashOf, person, startRegister } from "../../../test-kit/register.ts";
 
 test("a child who may be registered already is pointed out, until somebody has decided", async (t) => {
-  const { server, registrar, anybody } = await startRegister(t);
+  const { server, registrar, administrator, anybody } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
-  await registrar.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });
+  await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });
   const known = { name: "Ana Moreau", mother: "Eva Moreau", "date-of-birth": "2026-03-01" };
   const other = { name: "Ana Moreau", mother: "Mia Diaz", "date-of-birth": "2020-07-09" };
   const records = [known, other].map((fields, at) => ({ number: `B${at + 1}`, holders: [], fields }));

@@ -13,13 +13,14 @@ import { createNotary } from "../../notary/create-notary.ts";
 import { openRegisterStore } from "../store.ts";
 
 test("a pending sale survives the replacement of an officer, and only a current officer can approve it", async (t) => {
-  const { anybody, registrar, officer, senior, apply, approve, ownTitle, server } = await startRegister(t);
+  const { anybody, registrar, administrator, officer, senior, apply, approve, ownTitle, server } =
+    await startRegister(t);
   const [owner, buyer, successor] = [person(), person(), person()];
   await ownTitle("1", owner);
   const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
   const sale = await apply({ record: "1", name: "transfer", change }, owner);
 
-  const { proposal, inForce } = await registrar.proposeOfficials("land", { officer: [successor.party] });
+  const { proposal, inForce } = await administrator.proposeOfficials("land", { officer: [successor.party] });
   assert.ok(proposal);
   assert.deepEqual(
     [proposal.missing, proposal.changes],
@@ -44,7 +45,7 @@ test("a pending sale survives the replacement of an officer, and only a current 
 });
 
 test("offices are filled one after the other, and a pending appointment carries over to the new version", async (t) => {
-  const { anybody, registrar, officer, senior } = await startRegister(t);
+  const { anybody, administrator, officer, senior } = await startRegister(t);
   const [judge, surveyor] = [person(), person()];
   const approve = async (): Promise<number> => {
     const [{ id } = { id: "" }] = await anybody.proposals("land");
@@ -52,8 +53,8 @@ test("offices are filled one after the other, and a pending appointment carries 
     await anybody.approveRules("land", id, await senior.sign(id));
     return (await anybody.proposals("land")).length;
   };
-  await registrar.proposeOfficials("land", { court: [judge.party] });
-  await registrar.proposeOfficials("land", { surveyor: [surveyor.party] });
+  await administrator.proposeOfficials("land", { court: [judge.party] });
+  await administrator.proposeOfficials("land", { surveyor: [surveyor.party] });
   assert.deepEqual([await approve(), await approve()], [1, 0]);
   const { officials } = parseRules((await anybody.rules("land")).text);
   assert.deepEqual([officials["court"], officials["surveyor"]], [[judge.party], [surveyor.party]]);

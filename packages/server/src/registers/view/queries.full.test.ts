@@ -83,9 +83,9 @@ test("anybody finds a title and what is applied for; only those with a role find
 });
 
 test("an office holder's application appears on the work list of those who must approve it", async (t) => {
-  const { registrar, apply, approve } = await startRegister(t);
+  const { registrar, administrator, apply, approve } = await startRegister(t);
   const [clerk, officer, other] = [person(), person(), person()];
-  await registrar.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party, other.party] });
+  await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party, other.party] });
   const birth = { register: "births", record: "B17" };
   await apply({ ...birth, name: "declare", change: [{ verb: "open", holders: [] }] }, clerk);
   const awaiting = async ({ party }: typeof clerk): Promise<number[]> =>
