@@ -30,9 +30,9 @@ export interface Reply {
 export interface TdsOptions {
   /** The answer to a statement. With undefined, the server stays silent until the client times out. */
   answer(asked: Asked): Reply | undefined;
-  /** The error with which it answers a login. */
+  /** The error with which the server answers a login. */
   readonly refusal?: Reply["error"];
-  /** Where it sends a client that logs in, as Azure SQL does by default inside Azure. */
+  /** Where the server redirects a client that logs in, as Azure SQL does by default inside Azure. */
   readonly redirect?: { readonly host: string; readonly port: number };
   readonly certificate?: { readonly key: string; readonly cert: string };
   /**

@@ -20,7 +20,7 @@ test("the demo", async (t) => {
   const stray = join(home, ".attestry-demo/half-written");
 
   const killed = start(["demo", "--port", "0"], options);
-  await once(killed.stderr ?? killed, "data"); // it says that it makes the county
+  await once(killed.stderr ?? killed, "data"); // the demo reports that it is making the county
   killed.kill("SIGKILL");
   await once(killed, "exit");
   writeFileSync(stray, "");
@@ -32,7 +32,8 @@ test("the demo", async (t) => {
   await t.test("continues after SIGKILL, and its commands work in a shell", async (t) => {
     const { view } = await first.ask("chapters/sale");
     await first.end("SIGKILL");
-    const demo = await startDemo(t, { ...options, ownProcess: true }); // its scripts start the program that it runs in
+    // The demo needs its own process, since its shell scripts start the same program that runs the demo.
+    const demo = await startDemo(t, { ...options, ownProcess: true });
     assert.deepEqual((await demo.ask("chapters/sale")).view, view);
     async function paste(chapter: string, step: string): Promise<string> {
       const lines = [(await demo.ask("demo")).enter, ...(await demo.ask(`chapters/${chapter}`)).commands[step]];

@@ -25,7 +25,7 @@ import { firstDay } from "./register-stage.ts";
 export interface Forgery {
   /** The rule that the step claims to follow. */
   readonly step: string;
-  /** Who has signed, beside the log. The thief applies. */
+  /** The signers other than the log's key. The applicant is always the thief. */
   readonly by: string;
   /** Whether a court has frozen the title before the forged step. */
   readonly freeze?: boolean;

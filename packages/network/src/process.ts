@@ -34,7 +34,10 @@ export async function lastProcess(folder: string): Promise<ProcessRecord | undef
   return existsSync(recordFile(folder)) ? readJson<ProcessRecord>(recordFile(folder)) : undefined;
 }
 
-/** @throws USAGE in a copy of the folder that the process runs from; the folder itself may be moved */
+/**
+ * The folder's process, if it is still running.
+ * @throws USAGE if this folder is a copy and the process runs from the original; a folder that was moved is accepted
+ */
 export async function runningProcess(folder: string): Promise<ProcessRecord | undefined> {
   const record = await lastProcess(folder);
   if (record === undefined || (await startOf(record.pid)) !== record.started) return undefined;

@@ -15,7 +15,7 @@ const longestStep = 24 * 3600 * 1000;
 /** Packets within this many milliseconds are yielded together. */
 const together = 100;
 
-/** Detects the format from the file's name or its first two packets. @param name of the file */
+/** Detects the format from the file's name or its first two packets. @param name the file's name */
 export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | undefined {
   return [mavlink, klv].find(({ packetLength, extension }) => {
     const first = packetLength(head) ?? 0;

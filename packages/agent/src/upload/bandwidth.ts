@@ -19,7 +19,7 @@ export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | und
         const part = content.subarray(at, at + most);
         free = Math.max(free, performance.now()) + (part.length / bytesPerSecond) * 1000;
         state = await vault.append(id, offset + at, part);
-        if (state.offset !== offset + at + part.length) break; // the caller sees the offset that was reached
+        if (state.offset !== offset + at + part.length) break; // the vault is at another offset: the caller gets it
       }
       return state;
     },

@@ -169,7 +169,7 @@ function exported(trust: Trust, { format, contact, perDay }: ExportOptions): str
   if (contact === undefined)
     throw new AttestryError("USAGE", "A list of logs requires --contact, such as a mail address.");
   const qpd = wholeNumber(perDay, "--per-day", 1, 2 ** 31 - 1);
-  // A list has each origin once, with an Ed25519 key: that of the last generation.
+  // A list of logs names each origin once, with the Ed25519 key of that log's newest generation.
   const newest = new Map(unstolen.map((log) => [log.origin, log.verifierKeys]));
   const logs = [...newest].map(([origin, keys]) => {
     const vkey = keys.find(({ type }) => type === signatureType.ed25519)?.text;

@@ -14,7 +14,7 @@ interface NamedFile {
 
 /**
  * Assigns the proof paths of one run, in the order of the files; undefined when both paths of a file are taken.
- * @param out the folder of proofs; undefined: as `usualProof`
+ * @param out the folder of proofs; if undefined, each proof goes beside its file or into its bag's folder of proofs
  * @param isOneFolder all files come from one folder, so no paths collide
  */
 export function proofLocations(out: string | undefined, isOneFolder: boolean): (file: NamedFile) => string | undefined {

@@ -92,14 +92,14 @@ async function connect(register: string, options: ReadOptions): Promise<Register
   return createRegisterClient({ url, ...defined({ token }), pass: key && (() => signPass(key, origin)) });
 }
 
-/** A party as the commands take it. */
+/** Converts a party to the text that the command line accepts for it. */
 function partyText(party: PartyKey, option: string): string {
   if (typeof party === "string") return party;
   if (party?.publicKey !== undefined) return partyOf(party.publicKey);
   throw new AttestryError("USAGE", `The option ${option} takes a loaded key, or the path of a public key.`);
 }
 
-/** A name and its value as the commands take them. */
+/** Formats an option as `NAME=VALUE`, the form that the command line accepts. */
 function pair(option: string, name: string, value: string): string {
   if (!name.includes("=") && typeof value === "string") return `${name}=${value}`;
   throw new AttestryError("USAGE", `In the option ${option}, "${name}" must be a name without "=" for a string.`);

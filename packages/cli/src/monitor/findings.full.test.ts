@@ -105,7 +105,7 @@ test("a growing log is followed across tile boundaries; each entry is reported o
   assert.deepEqual([stopped.verdict, stopped.hasMore], ["incomplete", false]);
 });
 
-test("an old copy, a fork, a view that the witness does not share, and a successor are each named", async (t) => {
+test("an old copy, a fork, a history that the witness disagrees with, and a successor are reported", async (t) => {
   const first = await grow(await startTestServer(t), 2);
   const early = await look(first);
   const [data, forSuccessor] = [await copyOf(t, first), await copyOf(t, first)];

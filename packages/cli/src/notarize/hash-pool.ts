@@ -1,8 +1,8 @@
 /**
  * Hashes many files, on all cores if that is faster, and signs statements on the same threads. Synchronous reads on
  * threads measured ten times faster for small files than the runtime's asynchronous reads: opening, reading and closing
- * 4 KB takes less time than one turn of the event loop's pool. Signing on the threads saves more than half of its time
- * for the same reason.
+ * 4 KB takes less time than one turn of the event loop's pool. Signing on the threads saves more than half of the
+ * signing time for the same reason.
  */
 import { once } from "node:events";
 import { statSync } from "node:fs";
@@ -21,7 +21,7 @@ export interface HashOutcome {
   readonly size: number;
   readonly digest?: Uint8Array;
   readonly error?: AttestryError;
-  /** Its statement, if a thread signed one; the state of its proof if it needs none. */
+  /** The file's statement, if a thread signed one; or the status of its proof, if no statement is needed. */
   readonly statement?: Uint8Array | Exclude<ProofStatus, "open">;
 }
 
@@ -42,7 +42,7 @@ export async function* hashFiles(
   onBytes: (count: number) => void,
   signing?: Promise<SigningContext | undefined>,
 ): AsyncGenerator<readonly HashOutcome[]> {
-  signing?.catch(() => {}); // it may not be needed
+  signing?.catch(() => {}); // `signing` may never be awaited, which would leave its rejection unhandled
   const iterator = files[Symbol.asyncIterator]();
   const first = await take(iterator, fewFiles);
   if (first.length < fewFiles && totalSize(first) <= fewBytes) {

@@ -80,7 +80,9 @@ async function sealWithAdditions(
   additions: Additions,
   options: SealOptions,
 ): Promise<Sealed> {
-  await options.connect(); // the notary is also the time stamp authority, and this has the better errors
+  // The notary is also the time stamp authority. Connecting first gives a clearer error than a failed time stamp
+  // request would.
+  await options.connect();
   const { pdf, subject, hasAddress } = await refusing(original.path, async () => {
     const added = await additions.addTo(original.pdf, options.subject);
     checkSealable(added.pdf);
@@ -105,7 +107,7 @@ async function earlierProof(out: string, pdf: Uint8Array, options: SealOptions):
   );
 }
 
-/** @returns also the mode of the copy, which no more people may read than the original */
+/** Reads the PDF. Also returns the file mode for the sealed copy, so that the copy is as private as the original. */
 function readWhole(path: string): { pdf: Uint8Array; mode: number } {
   try {
     const { size, mode } = statSync(path);
@@ -116,7 +118,7 @@ function readWhole(path: string): { pdf: Uint8Array; mode: number } {
   throw refusal(path, "It is larger than 500 MiB.", "too_large");
 }
 
-/** Adds the file's name and the cure to the reason why a PDF cannot be sealed. */
+/** Adds the file's name and the remedy to the reason why a PDF cannot be sealed. */
 async function refusing<T>(path: string, act: () => T | Promise<T>): Promise<T> {
   try {
     return await act();

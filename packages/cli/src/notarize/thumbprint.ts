@@ -36,7 +36,11 @@ export interface StatementOptions {
   readonly isIssuerNamed?: boolean;
 }
 
-/** The statement about a file with that hash; the state of its proof if it needs none. @throws as `signDigest` */
+/**
+ * Signs a statement about the file with that hash. If the file needs no new statement, returns the status of its
+ * existing proof instead.
+ * @throws as `signDigest`
+ */
 export async function stateFile(
   file: FoundFile,
   digest: Uint8Array,
@@ -92,7 +96,10 @@ export function proofPathFor(file: FoundFile, out?: string): string {
   return file.proof ?? (out === undefined ? usualProof(file) : `${join(out, file.relative)}.proof`);
 }
 
-/** As `proofPathFor`, except that an earlier proof in a bag's payload must stay as it is. */
+/**
+ * Where to write a file's new proof. For a file in a BagIt bag the default is the bag's folder of proofs, even if an
+ * earlier proof is beside the file, because the bag's payload must not change.
+ */
 export function newProofPathFor(file: FoundFile, out?: string): string {
   return (out === undefined ? proofsInBags(file)[0] : undefined) ?? proofPathFor(file, out);
 }

@@ -20,7 +20,7 @@ import { fragmentsOf, type Recording } from "./recording.ts";
 export interface FileToSign {
   /** Below the watched folder, with slashes. */
   readonly name: string;
-  /** As in `FileSubject`. */
+  /** 1 for the first content that the device signed under this name, 2 for the next. */
   readonly version: number;
   /** For a file that is still being written: whether it is finished, given the milliseconds since its last write. */
   readonly isFinished?: ((idle: number) => Promise<boolean>) | undefined;
@@ -33,7 +33,7 @@ export async function recordFile(path: string, recording: Recording): Promise<vo
   if (!recording.resumed.includes(path)) await signFile(path, { name: basename(path), version: 1 }, recording);
 }
 
-/** @throws USAGE_FILE when it cannot be read; what stops the device */
+/** @throws USAGE_FILE when the file cannot be read; also any error that stops the device */
 export async function signFile(
   path: string,
   { name, version, isFinished }: FileToSign,
@@ -53,7 +53,7 @@ export async function signFile(
   await device.record({ pieces: timed, segment: size, path, name, version, contentType }, stop);
 }
 
-/** Enough to tell the format. @throws USAGE_FILE */
+/** Reads enough of the file's first bytes to detect its format. @throws USAGE_FILE */
 export function readHead(path: string): Promise<Uint8Array> {
   return withContent(path, ({ size, read }) => read(0, Math.min(size, readLength)));
 }
@@ -62,7 +62,7 @@ async function* readWhole(path: string): AsyncGenerator<Piece> {
   for await (const bytes of createReadStream(path, { highWaterMark: readLength })) yield { bytes };
 }
 
-/** A card may be pulled out at any moment: the error then names the file. */
+/** Adds the file's name to read errors, which occur when a memory card is pulled out, for example. */
 async function* named(path: string, pieces: AsyncIterable<Piece>): AsyncGenerator<Piece> {
   try {
     yield* pieces;

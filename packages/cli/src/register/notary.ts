@@ -31,13 +31,13 @@ export function addSigner(command: Command): Command {
   );
 }
 
-/** Without a token or a pass, the client reads public data. @throws as `bearerToken` for a file that was named */
+/** Without a token or a pass, the client reads public data. @throws as `tokenIfAny` */
 export function reader(options: RegisterOptions, pass?: RegisterClientOptions["pass"]): RegisterClient {
   const token = tokenIfAny(options);
   return createRegisterClient({ ...notaryAt(options.server), ...(token !== undefined && { token }), pass });
 }
 
-/** @throws as `bearerToken` for a file that was named */
+/** The user's token; undefined if there is none. @throws as `bearerToken`, but only if the user named a token file */
 export function tokenIfAny(options: AdministratorOptions): string | undefined {
   try {
     return bearerToken(options, "a token");

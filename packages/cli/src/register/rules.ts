@@ -113,7 +113,7 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     const proposal = findProposal(await client.proposals(register), options.approve);
     output.line(`You approve version ${proposal.version} of the rules of ${plain(register)}:`);
     for (const line of proposal.changes) output.line(`  ${plain(line)}`);
-    // The signed data is computed from the text, not taken from the notary.
+    // The hash to sign is computed here from the proposal's text, not taken from the notary.
     const { draft } = parseRules(proposal.text);
     const approval = await signApproval(draft, await openSigner(options, output));
     const change = await client.approveRules(register, draft, approval);

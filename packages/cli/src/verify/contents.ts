@@ -19,7 +19,10 @@ import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } 
 
 export type NamedReport = readonly [name: string, report: FileReport];
 
-/** The reports on the documents inside; the file's own if it is no container, has a proof, or cannot be looked into. */
+/**
+ * Returns a report for each document in the mail or archive. Returns only `own`, the report on the file itself, if the
+ * file is not a container, has a proof, or cannot be unpacked.
+ */
 export async function lookInside(path: string, own: FileReport, context: VerifyContext): Promise<NamedReport[]> {
   if (own.proof !== undefined || !isContainerName(path)) return [[path, own]];
   const contents = await listFile(path).catch((error: unknown) => fileError(error, path, "read"));

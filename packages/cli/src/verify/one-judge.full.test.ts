@@ -218,7 +218,8 @@ testBoth("a notary with other than the pinned keys causes a warning, and no verd
   const forged = await register(impostor, { name: "forged.pdf" });
   const reader = await open(front.url);
   assert.equal((await reader.verify(file)).verdict, "verified");
-  const stranger = await reader.verify(forged.file, forged.proof); // a proof by itself can pose as the log too
+  // An impostor's proof can claim the log's name even while the real notary answers.
+  const stranger = await reader.verify(forged.file, forged.proof);
   assert.equal(stranger.verdict, "untrusted");
   assert.match(stranger.words, /Somebody may be impersonating/);
   front.target = impostor.url;

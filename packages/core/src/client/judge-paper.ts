@@ -46,7 +46,10 @@ export async function judgePaper(
   }
 }
 
-/** A signature alone would not do: a key that the notary has replaced can still sign, but no longer register. */
+/**
+ * Looks for the extract's entry in the log. A signature alone is not enough: a key that the notary has replaced can
+ * still sign, but can no longer register.
+ */
 async function findInLog(
   { facts, digest, toBeSigned, signature }: ParsedPaper,
   url: string,

@@ -60,25 +60,25 @@ export interface RegisterClient {
   refuse(register: string, application: number, reason: string, approval?: Approval): Promise<ApplicationState>;
   /** The application waits until the objection is withdrawn, dismissed, or overruled by a court. */
   object(register: string, application: number, objection: SignedAnswer): Promise<ApplicationState>;
-  /** A registrar finds an objection groundless, or settled. */
+  /** Dismisses a party's objection, because a registrar finds it groundless or settled. */
   setAside(register: string, application: number, party: Party, reason: string): Promise<ApplicationState>;
   /** Withdraws the application (if signed by the applicant) or an objection (if signed by the objector). */
   withdraw(register: string, application: number, withdrawal: SignedAnswer): Promise<ApplicationState>;
-  /** A court's order. Sending it again is safe. */
+  /** Submits a court's order. Sending it again is safe. */
   order(register: string, given: NewCourtOrder): Promise<CourtOrder>;
   readOrder(register: string, number: string): Promise<CourtOrder>;
   /** The court ends its order; steps already taken under it remain in force. */
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
   /** Changes of the rules, and of who is in office, that wait for approvals. */
   proposals(register: string): Promise<readonly RulesProposal[]>;
-  /** The next version of a rule file, or the first one of a new register. */
+  /** Proposes the next version of a rule file, or the first one of a new register. */
   proposeRules(register: string, text: string): Promise<RulesChange>;
   /** Proposes new holders for these offices, replacing the current ones. */
   proposeOfficials(register: string, officials: Readonly<Record<string, readonly Party[]>>): Promise<RulesChange>;
   /** @param id the proposal's id, which is what the approval signs */
   approveRules(register: string, id: Hash, approval: Approval): Promise<RulesChange>;
   /**
-   * As `proposeOfficials` for one office; returns all registers.
+   * Replaces the holders of one office at once, and returns all registers.
    * @throws POLICY_FORBIDDEN if the change needs approvals
    */
   appoint(register: string, office: string, parties: readonly Party[]): Promise<readonly RegisterSummary[]>;
@@ -93,7 +93,7 @@ export interface RegisterClient {
    */
   extractStatus(file: Hash): Promise<ExtractStatus>;
   /**
-   * For the QR code of an extract.
+   * The status of one version of a record, for checking the QR code of an extract.
    * @param paper SHA-256 of the code's signed facts; the answer then names the extract's entry, if there is one
    * @throws NOT_FOUND for a version that is unknown, or not shown to the caller
    */

@@ -99,7 +99,10 @@ function parseGrants(value: unknown, jsonPath: string): Grants {
   return grants;
 }
 
-/** A misspelt name must not hide something unnoticed, and an application must not show what the record hides. */
+/**
+ * Refuses grants that name an unknown office, state or step, since a misspelt name would hide something unnoticed. Also
+ * refuses to show applications to an audience that may not see everything that a signed step contains.
+ */
 export function checkVisibility(
   visibility: Visibility,
   names: { readonly states: readonly string[]; readonly steps: object; readonly officials: object },

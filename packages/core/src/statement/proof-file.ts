@@ -149,7 +149,7 @@ function parseAlone(bytes: Uint8Array): { readonly proof: ProofFile; readonly so
   return { proof, source: source === undefined ? undefined : asBytes(source, "The source's proof", code) };
 }
 
-/** The recording's start names its evidence by the hash, so that no byte of it can be changed. */
+/** Checks the attached hardware evidence against its hash in the recording's start mark, to detect any change. */
 function checkHardware(recording: Recording | undefined, { hardware }: Evidence): Recording | undefined {
   if (hardware === undefined) return recording;
   if (recording === undefined || startOf(recording).evidence !== nameEvidence(hardware))

@@ -85,7 +85,7 @@ test("a request with invalid parts is refused before it is sent", () => {
     assert.throws(() => encodeTimeStampRequest({ imprint, policy }), refused, policy);
 });
 
-test("what the writer writes, the strict reader reads as the same value", () => {
+test("the strict DER reader reads back the values that the DER writer wrote", () => {
   const bytes = fc.uint8Array({ maxLength: 70_000, size: "max" });
   fc.assert(
     fc.property(bytes, (value) => Buffer.compare(new DerReader(derElement(4, value)).element(4).value, value) === 0),

@@ -19,7 +19,7 @@ class Contradiction extends Error {}
 
 /**
  * One record, or why its rows do not make one.
- * @param isOwn `export` wrote the table, which repeats nothing
+ * @param isOwn whether Attestry's own `export` wrote the table; such a table has no repeated values
  */
 export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: boolean): OldRecord | string {
   const number = rows[0]?.number ?? "";
@@ -47,7 +47,7 @@ export function mergeRows(rows: readonly ReadRow[], isOwn: boolean, hasHolders: 
   }
 }
 
-/** The value of the rows that have one. @throws Contradiction */
+/** The value that the rows agree on, ignoring rows without one. @throws Contradiction if two rows differ */
 function agreed<T>(rows: readonly ReadRow[], what: string, read: (row: ReadRow) => T | undefined): T | undefined {
   const [first, ...others] = rows.filter((row) => read(row) !== undefined);
   if (first === undefined) return undefined;

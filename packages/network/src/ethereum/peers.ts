@@ -41,7 +41,7 @@ async function dial(ipc: string, address: string): Promise<boolean> {
     if ((await readPeers(ipc)).others.includes(idOf(address))) return true;
     if (Date.now() > deadline) break;
   }
-  // Stops the retries: otherwise both nodes may later dial at once, and refuse each other.
+  // Removing the peer stops geth's retries: otherwise both nodes may later dial at once, and refuse each other.
   await callIpc(ipc, "admin_removePeer", [address]);
   return false;
 }

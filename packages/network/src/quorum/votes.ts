@@ -13,7 +13,7 @@ import { openVoter } from "./voter.ts";
 /** By the validator's address. `made` is in milliseconds since 1970. */
 type Votes = Record<string, { readonly isToJoin: boolean; readonly made: number }>;
 
-/** As long as the contract keeps the proposal that belongs to a vote. */
+/** How long a vote is remembered: as long as the contract keeps the proposal that belongs to it. */
 const lifeMs = 30 * 86_400_000;
 
 const fileOf = ({ path }: NetworkFolder): string => join(path, "votes.json");

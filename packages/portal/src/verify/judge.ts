@@ -29,7 +29,7 @@ export async function judge(
   let pins: readonly Pin[] = trust.pins;
   let firstContact: LogKeys | undefined;
   const add = (keys: LogKeys): void => {
-    firstContact = keys; // the page pins them: a worker has no storage
+    firstContact = keys; // the page pins these keys, since a worker has no storage
     const isKnown = pins.some(({ origin }) => origin === keys.origin);
     pins = isKnown
       ? pins.map((pin) => followPin(pin, keys))

@@ -59,7 +59,7 @@ export async function askCurrent(record: RecordQuestion): Promise<number | undef
   throw failure(message);
 }
 
-/** As `judgePaper`, in the worker. */
+/** Checks the facts in an extract's QR code, by running core's `judgePaper` in the worker. */
 export async function askPaper(paper: PaperRequest): Promise<PaperAnswer> {
   const message = await send({ paper });
   if ("paper" in message) return message.paper;

@@ -68,7 +68,8 @@ export function createNewestHead({ store, checkHead, onHead }: NewestHeadOptions
   }
 
   async function lost(known: Head, message: string, cause?: unknown): Promise<AttestryError> {
-    await store.shared?.reportLoss(known).catch(() => {}); // this process refuses in any case, and reports it again next time
+    // A failed report is ignored: this process refuses the store anyway, and reports the loss again next time.
+    await store.shared?.reportLoss(known).catch(() => {});
     return corrupt(message, cause);
   }
 

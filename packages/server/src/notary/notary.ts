@@ -104,7 +104,7 @@ export interface Notary
    * notary never says that anything is current.
    */
   readonly behind: string | undefined;
-  /** As `behind`, after asking the ledgers and reading a shared database's newest head. Never rejects. */
+  /** Asks the ledgers and reads a shared database's newest head, then returns `behind`. Never rejects. */
   checkBehind(): Promise<string | undefined>;
   /**
    * Sets the function that lists, for the map's root statements, the registers whose steps always name their records in
@@ -147,7 +147,7 @@ export interface Notary
   entry(index: number): Promise<FoundEntry>;
   /**
    * An entry's certificate, a PDF.
-   * @param stranger as for `Printer.print`
+   * @param stranger the network of a client who is not signed in; such clients have a separate limit in the queue
    * @throws NOT_FOUND, PUSHBACK when too many wait, FATAL_CORRUPT when the proof is not valid
    */
   certificate(

@@ -120,7 +120,7 @@ test("only the log's own key states a root, and no byte of a status proof can be
   assert.equal((await deed.check(await elsewhere.status())).verdict, "invalid");
 });
 
-test("strangers add one entry in ten seconds at most, and an idle log does not grow", async (t) => {
+test("requests for status proofs add at most one entry in ten seconds, and an idle log does not grow", async (t) => {
   const { clock, notary, register, size } = await open(t);
   const deed = await register();
   await notary.registerRoot();

@@ -28,8 +28,8 @@ export function isSigned({ parts }: PdfEditor): boolean {
 }
 
 /**
- * PDF/A-1 wants an appearance even of a field that has no area. A time stamp shares that of its signature, since
- * validators take a new one for a filled-in form.
+ * Adds an empty appearance stream, which PDF/A-1 requires even for an invisible field. A time stamp's field reuses the
+ * signature's appearance, since validators would mistake a new one for a form that was filled in after signing.
  */
 export function addAppearance(pdf: PdfEditor): Reference {
   return pdf.addStream(new Uint8Array(), dictionaryOf({ Subtype: "/Form", BBox: nothing }));

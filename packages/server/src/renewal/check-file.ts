@@ -1,4 +1,4 @@
-/** Checks a stored renewal as a whole. The notary checks only the block that it serves. */
+/** Checks a stored renewal as a whole. A running notary checks only the block of proofs that it is serving. */
 import { AttestryError, equalBytes, isAttestryError, parseProofFile, parseStatement } from "@attestry/core";
 import {
   asRenewalHash,

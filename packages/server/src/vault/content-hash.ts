@@ -17,7 +17,7 @@ export interface ContentHash {
   readonly memory: Uint8Array;
   /** Hashes the first `length` bytes of that memory. Waits when the thread is behind. */
   update(length: number): Promise<void>;
-  /** Ends it. */
+  /** Ends the hash and returns the digest. */
   digest(): Promise<Uint8Array>;
   /** Wipes and frees the memory, and aborts an unfinished hash. */
   drop(): void;

@@ -25,7 +25,10 @@ export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
 }
 
 export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): LookUp {
-  /** The objects with that content according to the log: each has the record number of a statement about it. */
+  /**
+   * Finds the objects with that content through the log: looks up the statements about the content, then the objects
+   * under their record numbers.
+   */
   async function findLogged(digest: Uint8Array): Promise<ProvedObject[]> {
     const { entries } = await notary.find({ digest, limit: maxSame });
     const objects: ProvedObject[] = [];

@@ -32,8 +32,8 @@ export async function openSession(row: LockedUpload, parts: SessionParts, openin
   const begin = { row, objects, memory, dataKey, stream: createStream(dataKey, row.id, row.header) };
   if (row.leftBy === undefined) {
     const stored = await readStored(begin, opening, async () => {});
-    // A writer that released the lock as settled saved the tail after its last segment. If the stored segments reach
-    // the tail, none is missing.
+    // The previous writer released the lock cleanly, so it saved the tail after its last segment. If the stored
+    // segments reach the tail, none is missing.
     if (!stored.hasEnded && stored.index === (row.tail?.index ?? 0) && stored.isTailWhole) {
       return createSession({ ...begin, ...stored });
     }

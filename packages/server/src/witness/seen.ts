@@ -21,7 +21,7 @@ export interface WitnessesSeenOptions {
 export interface WitnessesSeen {
   /** Asks all of them at once. A witness that does not answer in time is ignored. */
   askAll(): Promise<void>;
-  /** For `WitnessClientOptions.onRefusal`. */
+  /** Called when a witness refuses a checkpoint (`WitnessClientOptions.onRefusal`). */
   onRefusal(target: WitnessTarget, size: number | undefined): Promise<void>;
 }
 

@@ -5,7 +5,7 @@ import { knownSchemas } from "./schemas.ts";
 
 export interface Serialized {
   readonly object: Uint8Array;
-  /** The schema, and how its types have changed, up to the end. */
+  /** All bytes after the object: the schema, and the list of changes to its types. */
   readonly schema: Uint8Array;
 }
 

@@ -98,7 +98,7 @@ test("a field of the wrong form is refused", () => {
   refuses(encodeRlp(hash32), "a string");
 });
 
-test("what is read is exactly what was written: a damaged header is refused or has another hash", () => {
+test("a damaged header is refused or has another hash", () => {
   const headers = realBlocks.map(({ header }) => hex(header));
   fc.assert(
     fc.property(fc.constantFrom(...headers), fc.nat(), fc.integer({ min: 1, max: 255 }), (header, at, flip) => {

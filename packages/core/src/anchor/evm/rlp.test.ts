@@ -94,7 +94,7 @@ test("every other way to write the same item is refused", () => {
   }
 });
 
-/** A list in a list in a list … as many levels deep. */
+/** Encodes lists that are nested `levels` deep. */
 function nested(levels: number): Uint8Array {
   const prefixes: Uint8Array[] = [];
   for (let length = 0; prefixes.length < levels; length += prefixes.at(-1)?.length ?? 0) {

@@ -55,7 +55,7 @@ async function findSuccession(
 ): Promise<{ index: number; lastKnown: number } | undefined> {
   const own = (await notary.listIssuers()).flatMap(({ isNotary, issuer }) => (isNotary && issuer) || []);
   const { entries } = await collectEntries(notary, { subject }, 100);
-  // Any issuer can register such a statement, so the notary's own comes first.
+  // Any issuer can register such a statement, so statements by the notary's own keys are tried first.
   const inOrder = entries.toSorted((a, b) => Number(own.includes(b.issuer)) - Number(own.includes(a.issuer)));
   for (const { index } of inOrder.filter((one) => isSuccession(one) && one.index < tree.size)) {
     const [entry = new Uint8Array()] = await tree.entriesFrom(index);

@@ -20,7 +20,7 @@ export interface CameraOptions {
 }
 
 /**
- * In words, for the report.
+ * Describes the signer in words, for the report.
  * @param chain the signer's certificate first
  */
 export async function describeSigner(

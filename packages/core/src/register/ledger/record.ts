@@ -52,7 +52,7 @@ export interface LedgerRecord extends Pick<LedgerRecordState, "version" | "made"
 export const nobody: Party = "0".repeat(64);
 /** Marks a charge whose amount is not public. */
 export const unknownAmount: bigint = 2n ** 64n - 1n;
-/** So that no product of two shares overflows the contract's numbers. */
+/** The limit on the shares' denominator, so that no product of two shares overflows the contract's numbers. */
 export const maxWhole: bigint = 2n ** 128n;
 
 /** Solidity's `abi.encode(record)`. */

@@ -23,7 +23,7 @@ export interface List {
   setTrouble(trouble: SendBlocker | undefined): void;
   setListed(names: readonly string[]): void;
   readonly items: readonly Item[];
-  /** Removes the items in that state. @returns them */
+  /** Removes the items that have one of these statuses, and returns them. */
   take(...statuses: readonly ItemStatus[]): Item[];
   /** Calls back with the state, now and after each change. @returns the function that ends this */
   watch(listen: (state: ListState) => void): () => void;

@@ -7,7 +7,7 @@ let own: string | undefined;
 export function thisTab(): string {
   if (own === undefined) {
     own = crypto.randomUUID();
-    navigator.locks.request(prefix + own, () => new Promise(() => {})).catch(() => {}); // browsers without locks
+    navigator.locks.request(prefix + own, () => new Promise(() => {})).catch(() => {}); // some browsers refuse locks
   }
   return own;
 }

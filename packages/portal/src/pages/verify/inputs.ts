@@ -12,7 +12,8 @@ export interface Dropped {
 }
 
 /**
- * Whether each file gets a verdict of its own. A folder's manifest is never verified alone: all other files may be gone.
+ * Whether the dropped files count as a folder, in which each file gets its own verdict. A folder with only its manifest
+ * counts too, because all of its other files may have been deleted.
  * @param dropped the result of `sortDropped`
  */
 export function isFolder(files: readonly File[], dropped: Dropped | undefined): boolean {

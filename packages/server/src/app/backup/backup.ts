@@ -77,7 +77,8 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   if (previous !== undefined) await checkContinues(live, previous, options.location);
   const writer = await openWriter(repository, options.reread ?? false);
   const { time, records, damaged } = await copyWithRecords(options, copy, writer);
-  // The copy of a retired folder is retired too, unless the final backup is being repeated.
+  // A retired folder's marker file is normally backed up too. If an earlier final backup wrote the marker and that
+  // backup is now repeated, the marker is left out, so that the restored folder can register.
   if (isFinal && whyRetired(copy)?.startsWith(moved)) rmSync(join(copy, retiredName));
   const files = await storeFiles(copy, writer);
   await using log = await openStoredLog(copy);
@@ -102,7 +103,7 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
     erased: listErasures(copy),
     problems,
   };
-  // This comes before the snapshot is written, since the snapshot records that it was done.
+  // The folder is retired before the snapshot is written, since a final snapshot states that it is retired.
   if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
   await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
@@ -191,7 +192,10 @@ async function checkCopy(copy: string, log: StoredLog): Promise<string[]> {
   return problems;
 }
 
-/** Yields the keyrings to try. One may be lost or, on a shared database, lack a key that another notary has added. */
+/**
+ * Yields a problem if the copied keyring lacks a key that the registers or the vault need. The keyring may be lost or,
+ * on a shared database, lack a key that another notary has added.
+ */
 function* checkKeyrings(copy: string): Generator<string> {
   const folder = dataFolder(copy);
   for (const { wrapped } of rowsOf<{ wrapped: Uint8Array }>(copy, "registers.db", "secrets_key"))

@@ -2,7 +2,10 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { lockFolder } from "../../db/sqlite/database.ts";
 
-/** As `lockFolder`. @param taken the message when another process has the lock */
+/**
+ * Locks the folder, and returns the function that releases the lock.
+ * @param taken the error message when another process has the lock
+ */
 export function lock(folder: string, taken: string): () => void {
   try {
     return lockFolder(folder);

@@ -19,7 +19,7 @@ export interface Older extends Disposable {
   readonly newer: readonly number[];
   /** Its tables. */
   readonly storage: Storage;
-  /** It has the content of stored records, which is read only where it is needed. */
+  /** The backup itself. The content of stored records is read from it only when needed. */
   readonly repository: Repository;
 }
 

@@ -12,7 +12,8 @@ const messages = {
   FATAL_INTERNAL: "The database failed unexpectedly.",
 } as const satisfies Partial<Record<ErrorCode, string>>;
 
-// Duplicates, nulls and checks that this program respects; missing tables and columns; unreadable pages.
+// Errors that indicate damage: violated constraints (unique, not null, check), which this program never violates
+// itself; missing tables and columns; unreadable pages.
 const corrupt = new Set([2627, 2601, 547, 515, 207, 208, 605, 823, 824, 825]);
 
 // Errors of the program itself: syntax, types, arguments. All others may be temporary.

@@ -7,7 +7,7 @@ import { scanPages } from "./scan.ts";
 export async function* checkUnexpectedEntries(context: AuditContext, size: number): AsyncGenerator<void> {
   for await (const page of scanPages(context, "entries", 256, { index: size - 1, entry: new Uint8Array() })) {
     for (const { index } of page) {
-      if (await context.hasGrownTo(index + 1)) return; // from here on the log has grown
+      if (await context.hasGrownTo(index + 1)) return; // this entry and later ones were added during the audit
       const message = `Entry ${index} is beyond the log's size of ${size}.`;
       context.found.push({ record: "entry", problem: "extra", at: { index }, message });
     }
@@ -22,7 +22,7 @@ export async function* checkTileRows(context: AuditContext, size: number, after?
       const needed = sizeFor(tile);
       if (needed <= size) continue;
       const { level, index } = tile;
-      // From here on this level has grown: continue with the next.
+      // If the rest of this level was added during the audit, continue with the next level.
       if (await context.hasGrownTo(needed))
         return yield* checkTileRows(context, size, { ...tile, level: level + 1, index: -1 });
       const message = `The tile at level ${level}, index ${index} has more hashes than a log of ${size} entries needs.`;

@@ -48,7 +48,8 @@ export function createLookUpChecker(context: AuditContext): LookUpChecker {
     async finish(size: number): Promise<void> {
       await checkRun(Math.floor(size / entriesPerRun), size);
       for await (const row of cursor.takeWhile(() => true)) {
-        if (row.index >= size && (await context.hasGrownTo(row.index + 1))) return; // from here on the log has grown
+        // This row's entry was added during the audit.
+        if (row.index >= size && (await context.hasGrownTo(row.index + 1))) return;
         report(row, "extra");
       }
     },

@@ -32,7 +32,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
   const { store, found } = context;
   let right = 0;
   let recalls = 0;
-  let lastIssued = Number.NEGATIVE_INFINITY; // counted among the audited entries
+  let lastIssued = Number.NEGATIVE_INFINITY; // the latest time of issue among the audited entries
   const expected = new Map<number, Uint8Array>(); // the rows of entries that are already reported
   const wrong = new Set<string>(); // rows that `check` has reported
 

@@ -32,7 +32,7 @@ const hashLength = 32;
 const slotLength = 2 * hashLength;
 const [empty, unhashed, hashed] = [0, 1, 2];
 
-/** Bytes of buckets that are cached, and that may be unsaved. */
+/** The limit in bytes on cached buckets, and separately on unsaved ones. */
 const cacheBytes = 8 * 2 ** 20;
 
 const schema = `

@@ -5,7 +5,7 @@ import { decodeStream } from "./stream.ts";
 import { type Cursor, isReference, parseValue, type Reference, readToken, type Value, wholeNumber } from "./syntax.ts";
 
 export interface PdfReader extends Omit<CrossReference, "find"> {
-  /** Of a stream, its dictionary; `null` for an object that does not exist. @throws USAGE_FILE */
+  /** Reads an object. For a stream it returns the dictionary, and for a missing object `null`. @throws USAGE_FILE */
   read(reference: Reference): Value;
 }
 
@@ -18,7 +18,7 @@ export function openReader(bytes: Buffer): PdfReader {
   if (last.trailer.has("/Encrypt")) throw encrypted();
   const containers = new Map<number, Map<number, Cursor>>();
 
-  /** The position after `obj`. The generation is not compared for the file's own structure. */
+  /** Returns the position after the object's `obj` keyword. The generation is checked only if one is given. */
   function enter(number: number, generation?: number): Cursor {
     const place = find(number);
     const cursor = { bytes, at: place.kind === "file" ? place.offset : bytes.length };

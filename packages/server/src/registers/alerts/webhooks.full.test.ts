@@ -153,7 +153,7 @@ test("the first start seals the subscriptions of an earlier version, and no late
   const { url } = await listen(t, { status: 200 });
   const options = { alertNetworks: ["127.0.0.1"] };
   const server = await startTestServer(t, options);
-  // An earlier version registered the registers' secret without a further subject.
+  // Imitates an earlier version, whose statement about the registers' secret had no "further subjects" claim.
   const [folder, secret] = [dataFolder(server.data), randomBytes(32)];
   const now = (): number => Math.floor(Date.now() / 1000);
   const issuer = await openNotaryIssuer({ notary: server.notary, path: folder.custodyKey, now });

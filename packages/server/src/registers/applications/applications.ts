@@ -165,7 +165,10 @@ export async function approve(
   return outcome;
 }
 
-/** A program that shows no pass gets the stand-in of a stranger's step, and signs that. Its user is told what to do. */
+/**
+ * Checks the approval's signature. A client without a pass gets only the stand-in of a stranger's step, and may sign
+ * that by mistake. The error then tells the user what to do.
+ */
 async function checkApproval(application: Application, approval: Approval, { page }: Rules): Promise<void> {
   await checkApprovals(hashOf(application), [approval], page).catch(async (error: unknown) => {
     await checkApprovals(standInHash(application.step), [approval], page).catch(() => Promise.reject(error));

@@ -62,7 +62,7 @@ export interface RegisterLedgers extends Pick<LedgerQueue, "endsFrom" | "problem
    */
   take(asked: Asked): Promise<SubmissionStatus>;
   /**
-   * As `take`, once the ledger uses newer rules: a step that it has not accepted is void.
+   * Replaces `take` once the ledger uses newer rules: returns the step if the ledger accepted it, or else "void".
    * @throws UNAVAILABLE_LEDGER
    */
   conclude(asked: Asked): Promise<Taken | "void">;

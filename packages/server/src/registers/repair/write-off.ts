@@ -35,7 +35,8 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
     // A lost objection ends its application; otherwise deleting an objection would let the application through.
     const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
-    if (isClosed && kind === "application") continue; // a value of a registered step
+    // What is lost is a value of a registered step, which cannot be written off.
+    if (isClosed && kind === "application") continue;
     if (application !== doubtful && application?.state === "submitted") continue; // its ledger may have taken it
     losses.set(`${register}/${id}`, kinds.map((one) => ({ kind: one, register, id }))); // biome-ignore format: one line
   }

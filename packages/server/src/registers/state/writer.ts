@@ -45,7 +45,7 @@ import { hashesOf, markValues } from "./values.ts";
 export interface RegisterWriter {
   /** The register's next application number. It is used up only by an application or step that has it. */
   nextNumber(register: string): Promise<number>;
-  /** As `nextNumber`, for transactions that run beside others: each gets a number of its own. */
+  /** Calls `use` with the next application number. Concurrent transactions each get a different number. */
   withNextNumber<T>(register: string, use: (number: number) => Promise<T>): Promise<T>;
   /**
    * Stores the application, new or not, in its next state, and returns it.
@@ -58,18 +58,18 @@ export interface RegisterWriter {
   dropUnsigned(before: number): Promise<void>;
   /** Deletes those of these applications that were never listed, with their values. Returns how many. */
   dropUnlisted(register: string, numbers: readonly number[]): Promise<number>;
-  /** Adds it, or replaces that party's earlier objection. */
+  /** Adds the objection, or replaces that party's earlier objection. */
   putObjection(objection: Objection): Promise<void>;
-  /** Inserts or replaces it. */
+  /** Inserts or replaces the court order. */
   putOrder(order: StoredOrder): Promise<void>;
   /** Registers steps in the log. They change their records, and their applications become `registered`. */
   registerSteps(steps: readonly NewStep[], secrets?: readonly Secret[]): Promise<void>;
   /** Registers the hash of the erasure (`encodeErasure`), then deletes its values. Returns the log entry. */
   erase(body: Uint8Array): Promise<number>;
 
-  /** As `RuleWriter.begin`. */
+  /** Returns the rule file in force, and registers it first if the log lacks it. See `RuleWriter.begin`. */
   beginRegister(register: string): Promise<RuleFile>;
-  /** As `RuleWriter.put`. */
+  /** Puts a rule file in force. */
   putRules(register: string, text: string): Promise<RuleFile>;
   putProposal(proposal: Proposal): Promise<void>;
   dropProposals(register: string): Promise<void>;

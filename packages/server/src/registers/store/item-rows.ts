@@ -7,8 +7,8 @@ import { putSecrets } from "./secret-rows.ts";
 import type { Application, Extract, Objection, Proposal, StoredOrder } from "./values.ts";
 
 /**
- * Also stores the events of its new state. Its values become permanent if it is registered, and are deleted if it is
- * refused.
+ * Stores the application and the events of its new state. Its values become permanent if it is registered, and are
+ * deleted if it is refused.
  * @param seal In base64, for an application that is not in the log.
  */
 export async function writeApplication(on: RegisterSql, application: Application, seal = ""): Promise<void> {

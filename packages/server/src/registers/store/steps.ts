@@ -16,7 +16,7 @@ export async function readSteps(on: RegisterSql, register: string, record: strin
   return (await stepsOf(on, register, [record])).map(({ number, step, entry }) => ({ number, step, entry }));
 }
 
-/** As `readSteps` and `keysOf`, for many records at once. */
+/** Reads the steps and the stored search keys of many records at once. */
 export async function readHistories(
   on: RegisterSql,
   register: string,
@@ -58,12 +58,12 @@ export async function scanEntries({ db, dialect }: RegisterSql, after: number, l
   return [...some, ...texts, ...erased].sort((a, b) => a.entry - b.entry).slice(0, limit);
 }
 
-/** By their entries in the log. */
+/** A page of steps, in log order. */
 export function scanSteps({ db, dialect }: RegisterSql, after: number, limit: number): Promise<LoggedStep[]> {
   return take(dialect, db.selectFrom("steps").selectAll().where("entry", ">", after).orderBy("entry"), limit).execute();
 }
 
-/** The last one in the log. */
+/** The last step in the log. */
 export function newestStep({ db, dialect }: RegisterSql): Promise<LoggedStep | undefined> {
   return take(dialect, db.selectFrom("steps").selectAll().orderBy("entry", "desc"), 1).executeTakeFirst();
 }

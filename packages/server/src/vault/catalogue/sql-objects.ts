@@ -62,5 +62,5 @@ export function sqlObjects({
   };
 }
 
-/** In UTF-16 code units, as JavaScript counts them. */
+/** A text column's length on SQL Server, in UTF-16 code units as JavaScript counts them. */
 const lengthOf = (column: string): RawBuilder<number> => sql<number>`datalength(${sql.ref(column)}) / 2`;

@@ -99,7 +99,7 @@ export const digestNames: ReadonlyMap<string, DigestName> = new Map([
   ["sha512", "SHA-512"],
 ]);
 
-/** §8.4: relative to the manifest, or to the whole store. */
+/** The assertion's label in a URL, which is relative to the manifest or to the whole store (§8.4). */
 function labelOf(url: string, manifest: Superbox): string {
   const [, path = ""] = /^self#jumbf=(.*)$/s.exec(url) ?? [];
   const steps = path.replace(/^\//, "").split("/");

@@ -18,7 +18,7 @@ test("parcels are found in a survey by their numbers, whatever the office calls 
     assert.equal(readFeatures(text), undefined, text);
 });
 
-test("land that passes on undivided keeps its outline, and a part of it does not get that of the whole", () => {
+test("all parcels of a record together get the record's outline, but a subset of them does not", () => {
   const record = { outline: polygon(3), parcels: [{ number: "1" }, { number: "2" }] } as unknown as RegisterRecord;
   assert.equal(findOutline(featuresOf(record), record.parcels), JSON.stringify(polygon(3)));
   assert.equal(findOutline(featuresOf(record), [{ number: "1" }]), undefined);

@@ -60,7 +60,7 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
   useEffect(() => {
     const player = element.current;
     if (player === null) return;
-    player.focus(); // its keys work at once
+    player.focus(); // so that the keyboard controls the player at once
     if (source === "address") return;
     const stop = new AbortController();
     feed(player, source, stop.signal).catch((error: unknown) => {
