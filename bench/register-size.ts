@@ -1,6 +1,6 @@
 /**
- * A register of a million records: imported and asked over HTTP, as the command line and the portal do. On PostgreSQL it
- * has a tenth of that.
+ * Measures importing and querying a register of a million records over HTTP, as the command line and the portal do. On
+ * PostgreSQL the register has a tenth as many records.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

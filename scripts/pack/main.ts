@@ -24,7 +24,7 @@ function addOnLibraries(): string[] {
   );
 }
 
-/** `.` is `index`, `./client` is `client`. */
+/** The entry points for core's exports, by name: `.` becomes `index`, and `./client` becomes `client`. */
 function libraryEntries(): Record<string, string> {
   const named = Object.entries(readManifest(core).exports);
   return Object.fromEntries(named.map(([name, path]) => [name.slice(2) || "index", join(core, String(path))]));

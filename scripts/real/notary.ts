@@ -1,4 +1,4 @@
-/** What every story asks of its notary. */
+/** What all stories (end-to-end scenarios) do with their notary: start it, notarize, await anchors, verify. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

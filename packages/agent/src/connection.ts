@@ -27,7 +27,10 @@ export interface ConnectionOptions {
   readonly isNamed: boolean;
   /** @throws UNAVAILABLE_*, and VERIFY_UNTRUSTED when the notary's keys differ from the pinned ones */
   contact(): Promise<{ readonly notary: NotaryClient; readonly status: NotaryStatus }>;
-  /** Opens the signing key. @param name from the last contact, if the notary cannot be reached now */
+  /**
+   * Opens the signing key.
+   * @param name the signer's name from the last contact, if the notary cannot be reached now
+   */
   openIdentity(notary: NotaryClient, name: string | undefined): Promise<Identity>;
   enrolledName(signer: Signer, notary: NotaryClient): Promise<string>;
   /** Adds advice for the user to a refusal. */

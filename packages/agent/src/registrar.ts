@@ -32,7 +32,7 @@ export interface Registrar {
   settle(patience: number): Promise<AttestryError | undefined>;
   /** What is not registered yet. */
   backlog(): Backlog;
-  /** Nothing more is sent when it resolves. */
+  /** Stops registering. Once the promise resolves, nothing more is sent. */
   stop(): Promise<void>;
 }
 

@@ -19,7 +19,7 @@ const { device, link } = testDevice({
   clock: { now: () => (logTime + Number(clock)) * 1000, elapsed: () => performance.now() },
   async makeRoom() {
     if (room === undefined || ++refused % 3 > 0) return false;
-    rmSync(filler, { force: true }); // as if it were a recording that is stored elsewhere
+    rmSync(filler, { force: true }); // frees space, like deleting a recording that was uploaded
     return true;
   },
   step(what, about) {

@@ -1,4 +1,7 @@
-/** Every command works at least once in `npm test`. This file has those whose detailed tests are all in the full tier. */
+/**
+ * Every command works at least once in `npm test`. This file runs the commands whose detailed tests are all in the full
+ * tier.
+ */
 import assert from "node:assert/strict";
 import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +11,7 @@ import { awaitLedger, sellTitle } from "../../server/test-kit/register-sale.ts";
 import { type Json, run, runEach, runJson, startNotary, temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 
-test("a quick test runs each command, except the one that downloads", () => {
+test("each command is run by a test of the quick tier, except install, which downloads", () => {
   const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["**/*.full.test.ts"] })
     .map((file) => readFileSync(join(import.meta.dirname, file), "utf8"))
     .filter((source) => source.includes("test-kit/program.ts"));

@@ -82,7 +82,7 @@ export async function main(args: readonly string[]): Promise<never> {
 
 /** Handles signals and uncaught errors; called once in a process. */
 export function handleProcessEvents(): void {
-  process.stderr.on("error", () => {}); // the reader has ended, but the work continues
+  process.stderr.on("error", () => {}); // the work continues even if the pipe's reader has exited
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupt(signal));
   process.on("uncaughtException", (error) => process.exit(report(error)));
 }

@@ -1,6 +1,6 @@
 /**
- * Loaded before a command: its clock is $CLOCK_AHEAD seconds ahead of the machine's. With $CLOCK_LEAPS it is right until SIGUSR2 comes,
- * and again after the next one.
+ * Loaded before a command: its clock is $CLOCK_AHEAD seconds ahead of the machine's. With $CLOCK_LEAPS the clock is
+ * correct at first, jumps ahead at SIGUSR2, and is correct again after the next SIGUSR2.
  */
 const { now } = Date;
 const seconds = Number(process.env["CLOCK_AHEAD"]);

@@ -5,7 +5,7 @@ import { Command } from "commander";
 
 export type Interfaces = Record<string, string[]>;
 
-/** @param url of a notary that runs this clone */
+/** @param url the address of a notary that runs this clone */
 export async function readInterfaces(root: string, url: string): Promise<Interfaces> {
   const { paths } = await (await fetch(`${url}/openapi.json`)).json();
   const { errorCatalogue } = await import(join(root, "packages/core/src/errors.ts"));

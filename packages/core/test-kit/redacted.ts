@@ -84,7 +84,7 @@ export const interleaved: readonly Uint8Array[] = seconds.flatMap((at) => [
 ]);
 export const good: Uint8Array = redacted(changedHeader, ...interleaved);
 
-/** As the camera signs it. */
+/** The size and root hash of the whole recording's marks, which the camera signs. */
 export const head: RecordingHead = ((): RecordingHead => {
   const frontier = createFrontier();
   for (const { mark } of whole.marks) frontier.append(leafHash(encodeMark(mark)));

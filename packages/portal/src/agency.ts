@@ -1,7 +1,7 @@
 /** The agency that runs this portal. The notary writes these details into the HTML document, from its `agency.json`. */
 export interface Agency {
   readonly name: string;
-  /** Address of a picture. */
+  /** The URL of the agency's emblem. */
   readonly seal?: string;
   readonly phone?: string;
   readonly email?: string;

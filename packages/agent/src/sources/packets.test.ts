@@ -18,7 +18,7 @@ for (const { file, length, timeAt } of samples) {
   try {
     sample = readFileSync(join(evidence, file)).subarray(0, length);
   } catch {
-    // the samples are not part of the project
+    // the sample files are not in the repository, so they may be missing
   }
   test(`${file}: packets are not split, and their timestamps are read`, {
     skip: sample ? false : "no samples here",

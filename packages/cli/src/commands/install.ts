@@ -42,7 +42,7 @@ export function configure(command: Command): void {
   });
 }
 
-/** @returns their folder */
+/** @returns the folder that the add-on's libraries were installed in */
 function installLibraries(name: AddOnName): string {
   const folder = fileURLToPath(addOns[name].folder);
   try {

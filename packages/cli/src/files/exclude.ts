@@ -12,7 +12,7 @@ export function isExcluded(path: string, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => [path, basename(path)].some((one) => matchesGlob(folded(one), folded(pattern))));
 }
 
-/** As `isExcluded`, for the path or a folder in it. */
+/** Whether the path, or one of the folders that contain it, is excluded (see `isExcluded`). */
 export function isInExcluded(path: string, patterns: readonly string[]): boolean {
   return dirname(path) !== path && (isExcluded(path, patterns) || isInExcluded(dirname(path), patterns));
 }

@@ -75,7 +75,7 @@ test("the log's keys: pins and trust files follow a planned change; a theft need
   await offline(0, "old");
 });
 
-test("the log's keys on a shared database: a notary with the old ones stops", { skip: postgres.skip }, async (t) => {
+test("the log's keys on a shared database: a notary with old keys stops", { skip: postgres.skip }, async (t) => {
   const { home, data, replace } = office(t);
   const database = await (await postgres.server()).createDatabase();
   await (await startTestServer(t, { data, database })).close();
@@ -132,7 +132,7 @@ test("the log's keys on the local ledger: anchors' and registers' contracts foll
   assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 });
 
-test("a consortium's contract: the log's key by consent and by vote, and a writer's account", async (t) => {
+test("a consortium's contract: the log's key is replaced with the old key or by vote, a writer by vote", async (t) => {
   const { data, attestry, replace, write } = office(t);
   const node = await startAnvil();
   t.after(() => node.close());
@@ -172,7 +172,7 @@ test("a consortium's contract: the log's key by consent and by vote, and a write
   await server.close();
 });
 
-test("custody key, time stamp keys, administrator's token, passphrase and the vault's key", async (t) => {
+test("the custody, time stamp and vault keys, the administrator's token and the passphrase are replaced", async (t) => {
   const { home, data, attestry, replace, write, at } = office(t);
   const old = await startTestServer(t, { data });
   for (const name of ["deed", "one", "two"]) write(name, name);

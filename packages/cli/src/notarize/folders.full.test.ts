@@ -95,7 +95,7 @@ test("a manifest names a file that was removed with its proof, and an added one,
   assert.deepEqual(await faults("case", "--manifest"), [1, "case/attestry-manifest.txt not_found"]);
 });
 
-test("a new manifest supersedes the earlier one, and only a reason signs away a loss", async () => {
+test("a new manifest supersedes the earlier one, and needs --reason to drop a missing file", async () => {
   const list = "file/attestry-manifest.txt";
   const update = async (...args: string[]) => (await attestry("notarize", "file", "--manifest", ...args)).values.at(-1);
   write("file/a.txt", "file/b.txt");

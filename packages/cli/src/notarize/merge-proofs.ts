@@ -17,7 +17,7 @@ import {
 /** The most receipts and later statements in a proof file. */
 const room = 16;
 
-/** Both must be of the same entry and consistent. The fresh one's parts come first. */
+/** Both proofs must be for the same entry, and consistent. In the result, the fresh proof's parts come first. */
 export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
   const known = new Set(fresh.receipts.flatMap(evidenceOf));
   const kept = old.receipts.filter(
@@ -35,7 +35,10 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
   });
 }
 
-/** Whether the fresh one has anything that the old one lacks; the log's own signatures may differ each time. */
+/**
+ * Whether the fresh proof has anything that the old one lacks. The log's own signatures do not count, since they may
+ * differ each time.
+ */
 export function hasMore(fresh: ProofFile, old: ProofFile): boolean {
   const known = new Set([...old.receipts.flatMap(evidenceOf), ...old.later.map(entryOf)]);
   if (fresh.evidence.checkpointAfter !== undefined && old.evidence.checkpointAfter === undefined) return true;
@@ -91,7 +94,7 @@ function isEarlier({ claims }: Receipt, others: readonly Receipt[]): boolean {
   return others.every((other) => other.claims.iss !== iss || iat < (other.claims.iat ?? Number.POSITIVE_INFINITY));
 }
 
-/** Undefined when it cannot be parsed: then it is ignored. */
+/** The proof's log entry in hexadecimal; undefined if the proof cannot be parsed, so that it is ignored. */
 function entryOf(proof: Uint8Array): string | undefined {
   try {
     return encodeHex(parseProofFile(proof).statement.entry);

@@ -49,7 +49,10 @@ const filesAtOnce = 3;
  */
 const patience = [0.25, 0.75, 2, 4, 8, 15, 15, 15, 15] as const;
 
-/** As `notarizeFiles`: every file gets one result; resolves with the error that stopped the run early, if any. */
+/**
+ * Notarizes and stores the files. Every file gets one result. Resolves with the error that stopped the run early, if
+ * any.
+ */
 export async function storeFiles(
   files: AsyncGenerator<FoundFile>,
   options: StoreOptions,
@@ -237,7 +240,7 @@ async function send(
   return { hash };
 }
 
-/** The statement of an earlier attempt, that of an existing proof, or a new one. */
+/** Reuses the statement of an earlier attempt or of an existing proof, or else signs a new one. */
 async function statementFor(
   { file, options, connection }: Storing,
   entry: JournalEntry,

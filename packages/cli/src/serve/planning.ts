@@ -10,7 +10,7 @@ import { createTarGz } from "../files/tar.ts";
 // Imported on demand, since it loads slowly.
 const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network");
 
-/** @param folder of the network that the notary anchors on */
+/** @param folder the folder of the network that the notary anchors on */
 export function planNetworks(folder: string | undefined): Networks {
   return {
     kinds: async () => (await load()).listKinds(),
@@ -31,7 +31,8 @@ async function make(wish: NetworkRequest): Promise<Uint8Array> {
   try {
     const network = join(made, "network");
     const { target, withNotary = false } = wish;
-    // These need addresses, and the form asks for none. The ending .internal is reserved for private networks.
+    // These two targets need host names, and the form asks for none. The ending .internal is reserved for private
+    // networks.
     const domain = target === "kubernetes" || target === "systemd" ? "ledger.internal" : undefined;
     await createNetwork(network, makePlan({ ...wish, domain }));
     if (target !== undefined) await writeFiles(network, target, join(made, target), { withNotary });

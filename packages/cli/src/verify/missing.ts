@@ -43,7 +43,10 @@ export function createInventory(proofs: string | undefined, exclude: readonly st
   };
 }
 
-/** Whether the proof's file was not seen in this run; counts it as seen from then on. */
+/**
+ * Whether the proof is for a file that this run has not seen; a revocation has no file. Adds the file's hash to
+ * `contents`, so that it is reported only once.
+ */
 function isRecord(path: string, contents: Set<string>): boolean {
   if (basename(path) === "standard-input.proof") return false;
   let proof: ProofFile;

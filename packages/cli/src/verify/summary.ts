@@ -15,7 +15,7 @@ export interface Summary {
 
 const results = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
 
-/** @param hasTrustFile whether the logs' keys come from one */
+/** @param hasTrustFile whether the logs' keys come from a trust file */
 export function createSummary(hasTrustFile: boolean): Summary {
   const tally: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();

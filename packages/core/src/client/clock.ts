@@ -8,7 +8,7 @@ import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from 
  * A notary refuses a statement dated in the future, but not one dated in the past, since recorders register what they
  * signed days ago. So a signer has to detect a slow clock itself. Passes if the notary's answer has no date (RFC 9110
  * §6.6.1).
- * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict it
+ * @throws POLICY_CLAIMS when this clock is so slow that every verdict would contradict the statement's time
  */
 export async function checkClock(options: HttpOptions): Promise<void> {
   const theirs = await readClock(options);
@@ -31,7 +31,10 @@ async function readClock(options: HttpOptions): Promise<number> {
   }
 }
 
-/** As `createNotaryClient`, but while this clock is slow each statement is refused, as the notary does for a fast one. */
+/**
+ * A notary client that refuses to register statements while this machine's clock is slow. The notary itself refuses
+ * them if the clock is fast.
+ */
 export function createSignerClient(options: NotaryClientOptions): NotaryClient {
   const notary = createNotaryClient(options);
   return {

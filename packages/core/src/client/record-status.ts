@@ -26,7 +26,7 @@ export interface Withdrawal {
 
 export interface RecordStatus {
   readonly contact: NotaryContact;
-  /** Why some questions are open, as a sentence. */
+  /** Why the notary could not answer some questions, as a sentence. */
   readonly why?: string | undefined;
   /** The notary's current proof of the entry. */
   readonly proof?: Uint8Array | undefined;

@@ -28,7 +28,7 @@ export interface ObjectQuery {
   readonly recordClass?: string;
   readonly state?: VaultObject["state"];
   readonly limit?: number;
-  /** `next` of the page before. */
+  /** The value of `next` in the previous page. */
   readonly cursor?: string;
 }
 
@@ -56,7 +56,7 @@ export interface VaultClient {
   object(ref: string): Promise<VaultObject>;
   /** The content as it arrives. Its hash is for the caller to check. */
   read(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
-  /** As `read`, for content that leaves the agency. */
+  /** Like `read`, but recorded as an export: for content that leaves the agency. */
   export(ref: string, purpose: string): Promise<AsyncIterable<Uint8Array>>;
   custody(ref: string): Promise<Custody>;
   hold(ref: string, order: string, purpose: string): Promise<VaultObject>;

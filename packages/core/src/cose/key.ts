@@ -117,7 +117,7 @@ function algorithmFromKeyMember(id: unknown): Algorithm {
 
 const thumbprints = new WeakMap<PublicKey, Uint8Array>();
 
-/** SHA-256 over the key's required members (RFC 9679 §3): 32 bytes, not to be written to. */
+/** SHA-256 over the key's required members (RFC 9679 §3): 32 bytes. The result is cached: do not modify it. */
 export function keyThumbprint(key: PublicKey): Uint8Array {
   const thumbprint = thumbprints.get(key) ?? sha256(encodeCoseKey(key));
   thumbprints.set(key, thumbprint); // cached, since the same key comes with each of its signer's statements

@@ -26,7 +26,7 @@ function sealRefusal(reason: SealRefusal): AttestryError {
   return new AttestryError("USAGE_FILE", refusals[reason], { data: { reason } });
 }
 
-/** Call it before the file is registered. @throws USAGE_FILE with a `SealRefusal` */
+/** Checks that the PDF can be sealed. Call it before the file is registered. @throws USAGE_FILE with a `SealRefusal` */
 export function checkSealable(pdf: Uint8Array): void {
   sealableTrailer(pdf);
 }

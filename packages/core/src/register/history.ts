@@ -1,6 +1,6 @@
 /**
  * The history that an extract includes: the rule files, and every step back to the first registration, each with the
- * proof that it is in the log. Whoever checks the extract replays them, and needs nobody for that.
+ * proof that it is in the log. Whoever checks the extract can replay the steps without asking anybody.
  */
 
 import { decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
@@ -89,7 +89,7 @@ export interface CheckedHistory {
   /** Undefined if the history has no name for the party. */
   nameOf(party: Party): string | undefined;
   /**
-   * Where the record's ledger has it, and what that ledger's proof must show; undefined if the notary decides alone.
+   * Where the record is on its ledger, and what that ledger's proof must show; undefined if the notary decides alone.
    */
   readonly ledger: ExpectedVersion | undefined;
 }

@@ -23,7 +23,7 @@ const maxSigners = 2;
 
 /**
  * What is signed.
- * @param origin of the notary's log, so that no other notary accepts the pass
+ * @param origin the origin of the notary's log, so that no other notary accepts the pass
  * @param until seconds of Unix time
  */
 export function passHash(origin: string, until: number): Hash {
@@ -31,7 +31,10 @@ export function passHash(origin: string, until: number): Hash {
   return encodeHex(sha256(encodeCbor(members)));
 }
 
-/** The value of the header `x-attestry-pass`. @param approvals of its `passHash` */
+/**
+ * The value of the header `x-attestry-pass`.
+ * @param approvals signatures over the pass's `passHash`
+ */
 export function encodePass(until: number, approvals: readonly Approval[]): string {
   return encodeBase64Url(encodeUtf8(JSON.stringify({ until, approvals: approvals.map(writeApproval) })));
 }
@@ -40,7 +43,7 @@ export interface PassContext {
   readonly origin: string;
   /** Seconds of Unix time. */
   readonly now: number;
-  /** As `Rules.page`. */
+  /** The origin of the page where passkeys approve (`Rules.page`). */
   readonly page: string | undefined;
 }
 

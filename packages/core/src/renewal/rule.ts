@@ -18,7 +18,7 @@ export interface RenewalRule {
   readonly keys: readonly string[];
   /** DER certificates of time stamp authorities that are trusted for it. */
   readonly timeStampRoots: readonly Uint8Array[];
-  /** Undefined: any. */
+  /** The hash algorithm that a renewal must use; undefined if any will do. */
   readonly hash: RenewalHash | undefined;
   /** Whether the file itself must have been hashed again. */
   readonly content: boolean;

@@ -30,7 +30,10 @@ export function digestOf(name: DigestName | "SHA-1", data: Uint8Array): Uint8Arr
   return (name === "SHA-384" ? sha384 : name === "SHA-512" ? sha512 : sha1)(data);
 }
 
-/** Reads an AlgorithmIdentifier as `readDigestAlgorithm` does, and throws what `digestNamed` throws. */
+/**
+ * Reads an AlgorithmIdentifier, and returns the digest's name.
+ * @throws VERIFY_TIME_STAMP if it is weak or unsupported
+ */
 export function parseDigestAlgorithm(reader: DerReader): DigestName {
   return digestNamed(readDigestAlgorithm(reader));
 }

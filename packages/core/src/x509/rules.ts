@@ -32,12 +32,18 @@ const rsaBits = { least: 2048, most: 8192 } as const;
  */
 const mostExponentBits = 33;
 
-/** §6.1.3 a 4. Byte for byte, because §4.1.2.4 has CAs repeat their subject as it is. */
+/**
+ * Whether the certificate names `issuer` as its issuer (§6.1.3 a 4). The names are compared byte for byte, because
+ * §4.1.2.4 requires CAs to repeat their subject unchanged.
+ */
 export function isNamedIssuer(issuer: Certificate, certificate: Certificate): boolean {
   return equalBytes(issuer.raw.subject, certificate.raw.issuer);
 }
 
-/** §6.1.3 a 1. @throws VERIFY_CERTIFICATE weak_algorithm, unsupported_algorithm or bad_signature */
+/**
+ * Checks the issuer's signature on the certificate (§6.1.3 a 1).
+ * @throws VERIFY_CERTIFICATE weak_algorithm, unsupported_algorithm or bad_signature
+ */
 export async function checkSigned(certificate: Certificate, issuer: Certificate): Promise<void> {
   const scheme = parseSignatureScheme(certificate.raw.signatureAlgorithm);
   if (scheme === "weak") throw certificateFault("weak_algorithm", certificate, "It is signed with a weak hash.");
@@ -63,7 +69,7 @@ export function checkKeyLength(certificate: Certificate): void {
 }
 
 /**
- * §6.1.3 a 2, §6.1.4 o and §6.1.5 f
+ * Checks the validity period, and that no critical extension is unknown (§6.1.3 a 2, §6.1.4 o and §6.1.5 f).
  * @param at seconds since the epoch
  * @throws VERIFY_CERTIFICATE not_yet_valid, expired or critical_extension
  */
@@ -78,7 +84,7 @@ export function checkUsable(certificate: Certificate, at: number): void {
 }
 
 /**
- * §6.1.4 k to n.
+ * Checks that the certificate may issue other certificates (§6.1.4 k to n).
  * @param below the CAs between it and the first certificate of the path
  * @throws VERIFY_CERTIFICATE not_a_ca, key_usage or path_length
  */

@@ -17,7 +17,7 @@ import { readHeader } from "./header.ts";
 import { asRecord, parseData, toQuantity } from "./rpc.ts";
 
 /**
- * The proof in the state after a block, checked.
+ * Collects and checks the anchor's proof in the chain's state after the given block.
  * @param name the ledger's name
  * @throws UNAVAILABLE_LEDGER
  */

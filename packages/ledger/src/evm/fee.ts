@@ -26,8 +26,8 @@ export async function readFee(rpc: Rpc, broke: boolean): Promise<Fee> {
 }
 
 /**
- * Nodes require a tenth more of each part before they replace a transaction, some an eighth; a quarter is enough for
- * all.
+ * The fee for replacing a pending transaction. Nodes require each part of the fee to rise by a tenth, some by an
+ * eighth, so it is raised by a quarter, which is enough for all.
  */
 export function raiseFee(before: Fee, wanted: Fee): Fee {
   const raised = (value: bigint) => value + value / 4n + 1n;

@@ -54,7 +54,7 @@ function readJson(text: string): Journal | undefined {
   }
 }
 
-/** `Ledger.submitAnchor`. */
+/** Implements `Ledger.submitAnchor`. */
 export async function submitAnchor(
   connection: Connection,
   account: EvmAccount,
@@ -80,7 +80,7 @@ export async function submitAnchor(
     ...(patience === undefined ? {} : { patience }),
   });
   await sending.catch(async (error: unknown) => {
-    // It may have been included since the contract was read: then the contract refuses a second one.
+    // The anchor may have been included in a block since the contract was read; the contract then refuses a second one.
     if (isAttestryError(error) && error.code === "CONFLICT_ANCHOR" && (await isAnchored(connection, target))) return;
     throw error;
   });
@@ -93,7 +93,8 @@ export async function submitAnchor(
 const deepestReorganisation = 100;
 
 /**
- * The anchor; or first the registration of the log, if the account is the contract's only member and can decide alone.
+ * Chooses the next transaction: the anchor, or first the log's registration if the contract does not know the log. The
+ * account can register the log only if it is the contract's sole member.
  * @throws POLICY_LEDGER with the reason `log-unregistered` or `log-key`
  */
 async function chooseStep(

@@ -50,7 +50,10 @@ const longestCall = 30_000;
 /** Fabric's own chaincode that answers from the peer's blocks. */
 const blocks = "qscc";
 
-/** Connects with the first call. @throws USAGE for an invalid address, MALFORMED_KEY, MALFORMED_CERTIFICATE */
+/**
+ * The connection is opened at the first call.
+ * @throws USAGE for an invalid address, MALFORMED_KEY, MALFORMED_CERTIFICATE
+ */
 export function openChannel(options: ChannelOptions): Channel {
   const { channel, chaincode } = options;
   const { host, isPlain } = parseAddress(options.peer);

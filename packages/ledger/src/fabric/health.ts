@@ -10,7 +10,7 @@ import type { Caller } from "./proposal.ts";
 /** Fabric's authorities issue certificates for a year, and renewing one takes an operator. */
 const warningDays = 30;
 
-/** `Ledger.health`. */
+/** Implements `Ledger.health`. */
 export async function readHealth(channel: Channel, caller: Caller, logKey: PublicKey): Promise<LedgerHealth> {
   const block = await channel.height();
   const { transactions } = await channel.readBlock(block);
@@ -30,7 +30,7 @@ function findExpiry({ certificate }: Caller): string[] {
   ];
 }
 
-/** Sends the chaincode a read-only query. */
+/** Sends the chaincode a read-only query, and returns the reason if the ledger refuses it. */
 async function findRefusal(channel: Channel, logKey: PublicKey): Promise<string[]> {
   try {
     await readNewest(channel, logKey, "health");

@@ -51,7 +51,10 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   return { contract: cordaContract, nodes: await Promise.all(running) };
 }
 
-/** A second notary with the real one's key would sign a second history. */
+/**
+ * Refuses to start a network here if its plan places nodes on real machines. A second Corda notary with the real one's
+ * key would sign a second history.
+ */
 function refuseSecondCopy(network: NetworkFolder): void {
   const placed = nodesOf(network.plan).find(({ host }) => host !== undefined);
   if (placed === undefined || !hasCards(network)) return;

@@ -36,7 +36,10 @@ export async function observeOther(
   }
 }
 
-/** @returns A description of the problem, if there is one. */
+/**
+ * Checks that the node is a validator and has made a recent block.
+ * @returns A description of the problem, if there is one.
+ */
 export async function judgeByBlocks(voter: Voter, validator: string): Promise<string | undefined> {
   const validators = await voter.validators();
   if (!validators.includes(validator)) {

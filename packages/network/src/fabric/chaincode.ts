@@ -14,7 +14,10 @@ export interface Chaincode {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** An organization approves one package for all its peers, so each peer fills in the address itself. */
+/**
+ * Builds the chaincode's package with a placeholder for its address. An organization approves one package for all its
+ * peers, so each peer fills in the address itself.
+ */
 export async function readChaincode(): Promise<Chaincode> {
   const folder = await mkdtemp(join(tmpdir(), "attestry-chaincode-"));
   try {

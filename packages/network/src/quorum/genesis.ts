@@ -7,8 +7,8 @@ import type { Plan } from "../plan.ts";
 const mixHash = "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6365";
 
 /**
- * Seconds between blocks while there is no transaction. A longer pause would save little disk, and votes wait for it,
- * as does a transaction whose proposer is down (Besu's QbftBlockHeightManager).
+ * Seconds between blocks while there is no transaction. A longer pause would save little disk, and would delay votes,
+ * as well as any transaction whose proposer is down (Besu's QbftBlockHeightManager).
  */
 export const emptyBlockPeriod = 10;
 

@@ -35,7 +35,7 @@ const links: readonly Link[] = [
   { name: "help", href: "/help" },
 ];
 
-/** The pages that show stored data. A verdict has its own warning. */
+/** The pages that show stored data, where the header warns if the notary is behind. A verdict has its own warning. */
 const pagesOfRecords = ["search", "registers", "vault", "admin"];
 
 function isFor({ needs }: Link, session: Session | undefined): boolean {

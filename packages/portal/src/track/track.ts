@@ -21,7 +21,7 @@ const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Sig
 /** Maximum bytes searched for positions: days of telemetry. */
 export const mostBytes: number = 64 * 1024 * 1024;
 
-/** As `readTracks`, of a file; it is read only if its first bytes are those of telemetry. */
+/** The tracks in a file. The whole file is read only if its first bytes look like telemetry. */
 export async function findTracks(file: Blob): Promise<Track[]> {
   const read = async (to: number): Promise<Uint8Array> => new Uint8Array(await file.slice(0, to).arrayBuffer());
   const head = headOf(await read(headLength));

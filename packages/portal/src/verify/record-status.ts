@@ -3,7 +3,11 @@ import { parseTrustFile, verifyRecordStatus } from "@attestry/core";
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
 import type { RecordQuestion } from "./question.ts";
 
-/** As of when that is proved, in whole seconds of Unix time; undefined when it is not. @throws as `NotaryClient` */
+/**
+ * The time as of which the record is proved current, in whole seconds of Unix time; undefined if the proof does not
+ * verify.
+ * @throws as `NotaryClient`
+ */
 export async function proveCurrent({ notary, trust: input, ...record }: RecordQuestion): Promise<number | undefined> {
   const reached = await reachNotary({ url: notary });
   if ("error" in reached) throw reached.error;

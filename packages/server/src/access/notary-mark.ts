@@ -41,7 +41,7 @@ export interface NotaryMark extends MarkCounts {
 }
 
 export interface MarkedIssuer {
-  /** As `Issuer.issuer`. */
+  /** `iss` of the statements; undefined for a root whose certificates may use any of their own names. */
   readonly issuer: string | undefined;
   readonly isRevoked: boolean;
 }

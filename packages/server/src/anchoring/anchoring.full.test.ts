@@ -458,7 +458,8 @@ test("an inserted anchor is never signed or sent, and an edited one is not liste
   };
   const ledger = (await config.open({ origin, receiptKey: createIssuer().signer.publicKey })).ledger.name;
   const forged = { ledger, kind: "ledger", origin, rootHash: sha256(rootHash), submittedAt: 1 } as const;
-  // The first start seals rows without a seal as an earlier version's, except the one whose root the log never had.
+  // The first start assumes that an earlier version wrote the unsealed rows, and seals them. It skips the forged row,
+  // because the log never had that root hash.
   await putAnchors(data, [await storedAnchor(checkpoints[0]), { ...forged, size: 1, state: "submitted" }]);
   await (await startTestServer(t, { data })).close();
   await putAnchors(data, [{ ...forged, size: 9, state: "included", place: { block: 1, id: "00", time: 1 } }]);

@@ -28,9 +28,9 @@ export interface Devices {
   list(): Promise<readonly Device[]>;
 }
 
-/** Seconds: a technician takes the code to the device. */
+/** Seconds for which an enrollment code is valid: long enough for a technician to take it to the device. */
 const lifetime = 24 * 3600;
-/** So that no code begins with a dash, which a command would take for an option. */
+/** The prefix ensures that no code begins with a dash, which a command would take for an option. */
 const prefix = "atd_";
 
 export interface DevicesParts {

@@ -33,7 +33,7 @@ export function findCandidates(
   let before = to;
   let lookUps = 0;
 
-  /** A function that returns the key's newest index below `before`, or one below the range. */
+  /** A function that returns the key's newest index below `before`, or `from - 1` if there is none. */
   function createCursor(key: Uint8Array): () => Promise<number> {
     let rows: number[] = []; // oldest first
     let wanted = limit;

@@ -16,9 +16,9 @@ export interface LedgerDoubts {
 }
 
 export interface Currency {
-  /** As `Notary.behind`. */
+  /** Why this notary may lack entries of its log; undefined if nothing suggests that (`Notary.behind`). */
   readonly behind: string | undefined;
-  /** As `behind`, after asking the ledgers and reading the database's newest head. Never rejects. */
+  /** Asks the ledgers and reads the database's newest head, then returns `behind`. Never rejects. */
   check(): Promise<string | undefined>;
   /** Thumbprints of the notary's own current and earlier keys. */
   ownKeys(): Promise<Uint8Array[]>;

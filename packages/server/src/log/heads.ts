@@ -84,7 +84,7 @@ export function defaultOrigin(keys: LogKeys): string {
   return `attestry.localhost/${encodeHex(sha256(keys.ed25519.publicKey.bytes).subarray(0, 4))}`;
 }
 
-/** The public halves, as `LogKeys`. */
+/** The public halves of `LogKeys`. */
 export interface LogPublicKeys {
   readonly ed25519: PublicKey;
   readonly mlDsa44: PublicKey;
@@ -126,7 +126,7 @@ export interface HeadVerifier {
    */
   readOwnCheckpoint(note: Uint8Array): Promise<Checkpoint>;
 
-  /** As `check`, and that the note is of this head. @throws as `checkNote` */
+  /** Checks a head's signatures, and that its note is the checkpoint of this head. @throws as `checkNote` */
   checkCurrent(head: CurrentHead): Promise<void>;
 }
 

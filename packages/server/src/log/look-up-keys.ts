@@ -15,7 +15,7 @@ export function lookUpKeys(claims: Omit<StatementClaims, "issuedAt">): Uint8Arra
   return concatBytes(...keys);
 }
 
-/** A hash is uniformly distributed already. */
+/** The key is simply the start of the file's hash, which is uniformly distributed already. */
 export function digestKey(digest: Uint8Array): Uint8Array {
   return digest.subarray(0, keyLength);
 }

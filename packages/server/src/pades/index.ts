@@ -23,7 +23,8 @@ export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, fr
   if (signer !== undefined && !bytes.includes(encodeHex(signer.certificate.der), from)) return false;
   if (address === undefined || bytes.includes(`/AttestryAddress <${encodeHex(Buffer.from(address))}`, from))
     return true;
-  // The address is left out after an earlier signature. The signer's own adds two: itself and a time stamp.
+  // No address is printed on a PDF that was already signed, so count the signatures. Our signer adds two of them: its
+  // signature and a time stamp.
   let [count, at] = [0, -1];
   do at = bytes.indexOf("/ByteRange", at + 1);
   while (at >= 0 && ++count < 3);

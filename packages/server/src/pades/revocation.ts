@@ -68,7 +68,7 @@ async function obtain(
     return { kind: "/OCSPs", der, ...(await checkStatusResponse(der, certificate, issuer, at)) };
   };
   const problems = new Set<string>();
-  // A responder's answer is much shorter than a list, and every signed file carries it.
+  // OCSP is tried before downloading a list: its answer is much shorter, and every signed file carries the result.
   for (const attempt of [
     ...lists.map(fromList),
     ...responderAddresses(certificate).map(fromResponder),

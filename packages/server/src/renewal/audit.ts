@@ -8,7 +8,10 @@ import { renewalsFolder } from "./folder.ts";
 
 const cure = "Run attestry repair --from BACKUP.";
 
-/** A file is restored as a whole, so its first flaw is enough. @returns what was not checked, as sentences */
+/**
+ * Reports only the first flaw of each renewal file, since a file is restored as a whole.
+ * @returns what was not checked, as sentences
+ */
 export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding, string[]> {
   const folder = renewalsFolder(data);
   if (!existsSync(folder)) return [];

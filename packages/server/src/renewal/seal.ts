@@ -56,7 +56,7 @@ export function createSealer({ hash: name, keys, authorities, clock = Date.now }
 }
 
 /**
- * @returns its name in trust files
+ * @returns the new key's name in trust files
  * @throws as `writePrivateFile`
  */
 export async function createRenewalKey(path: string, passphrase: string | undefined): Promise<string> {

@@ -133,7 +133,7 @@ async function stopWithAnchors(server: TestServer, anchors: readonly AnchorRecor
 
 const textOf = (value: Value): string => (Buffer.isBuffer(value) ? value.toString("latin1") : String(value));
 
-/** This also puts a root of the map into the log. */
+/** Verifies a status proof of the file. Requesting that proof also registers a root of the map in the log. */
 async function checkStatusProof(
   { notary }: TestServer,
   file: Scene["files"][number] | undefined,

@@ -9,7 +9,7 @@ import { describeSegments, withContent } from "../../verify/segments.ts";
 import type { DockedFile } from "./scan.ts";
 
 export type Comparison =
-  /** It has its proof. */
+  /** The file is already signed, and has a proof. */
   | { readonly kind: "signed" }
   /** `grown`: an earlier version is a prefix of the file. `version`: the next free version number. */
   | { readonly kind: "new" | "grown"; readonly version: number }
@@ -17,7 +17,7 @@ export type Comparison =
   | { readonly kind: "edited"; readonly version: number; readonly changes: string };
 
 /**
- * @param folder of the proofs
+ * @param folder the folder that contains the proofs
  * @throws as `hashFile`
  */
 export async function compareWithSigned({ path, name }: DockedFile, folder: string): Promise<Comparison> {
@@ -55,7 +55,10 @@ async function hashBeginning(path: string, length: number): Promise<Uint8Array> 
   return hash.digest();
 }
 
-/** Undefined unless the file has more than half of the recording: two files of one camera may share a header or padding. */
+/**
+ * Describes how the file differs from the recording. Undefined unless the file has more than half of the recording,
+ * since two unrelated files of one camera may share a header or padding.
+ */
 async function findEdits(
   path: string,
   recording: Recording,

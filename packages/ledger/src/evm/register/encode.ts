@@ -32,7 +32,7 @@ const commitmentLength = 6 + 60;
 /**
  * The data of a call that takes the step, without approvals that the contract cannot check.
  * @param signer the log
- * @param until when the log's signature ends, by the ledger's clock: seconds of Unix time
+ * @param until when the log's signature expires, by the ledger's clock: seconds of Unix time
  */
 export async function encodeTake(
   rules: Rules,
@@ -105,7 +105,7 @@ const unsigned = 2n ** 256n - 1n;
 /** The log's admission of a step: for these rules and record versions, for a limited time. */
 interface Admission {
   readonly step: Uint8Array;
-  /** As `termsInForce`. */
+  /** The first 24 bytes of the terms' hash, and the rules' version (`termsInForce`). */
   readonly terms: Hex;
   readonly until: number;
   readonly dropped: readonly bigint[];

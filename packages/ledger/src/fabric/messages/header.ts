@@ -15,7 +15,7 @@ export function encodeIdentity(organisation: string, certificate: string): Uint8
   return encode(identities.SerializedIdentity, { mspid: organisation, idBytes: encodeUtf8(certificate) });
 }
 
-/** Peers refuse any other id, and let each take effect once. */
+/** The hash of nonce and creator. Peers refuse any other transaction id, and accept each id only once. */
 export function transactionId({ creator, nonce }: Sender): string {
   return encodeHex(sha256(concatBytes(nonce, creator)));
 }

@@ -30,7 +30,7 @@ export async function start(network: EvmNetwork): Promise<StartedNetwork> {
   const [geth, home] = [await findGeth(), await findLodestar()];
   const nodes = await describeBeacons(network);
   for (const { folder, executionFolder } of nodes) {
-    // Its geth node will restart on another port.
+    // A stopped geth node will restart on another port, so its beacon node is stopped too.
     if ((await runningProcess(executionFolder)) === undefined) await stopProcess(folder);
   }
   const urls = (await startNodes(geth, network)).map(({ url }) => url);

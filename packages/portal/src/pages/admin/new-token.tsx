@@ -164,7 +164,7 @@ function LastDay({ words, day, error, onChange }: LastDayProps): VNode {
   );
 }
 
-/** In the order of the form. */
+/** The error messages for invalid fields, in the order of the form. */
 function wrongIn({ kind, name, certificate, roles, day }: Typed, words: AdminWords["tokens"]): Wrong {
   return {
     ...(!nameForm.test(name.trim()) && { name: words.nameWrong }),

@@ -73,7 +73,7 @@ function Classes({ context, onChange }: PartProps): VNode {
 
 const day = 86_400;
 
-/** In years if possible, otherwise in days. */
+/** Formats a retention period: in years if possible, otherwise in days. */
 function useRetention(words: AdminWords["vault"]): (retention: RecordClass["retention"]) => string {
   const { language } = useShell();
   const text = (value: number, unit: "year" | "day"): string =>

@@ -41,7 +41,7 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
         const unknown: CheckedEvent = { ...read, status: "unknown" };
         const checked = context && (await checkCustodyEvent(read, issuers, context).catch(() => undefined));
         if (!wanted) return;
-        if (checked !== undefined) done.current.add(keyOf(read)); // failed requests are repeated
+        if (checked !== undefined) done.current.add(keyOf(read)); // after a failed request it is checked again
         setChecks((last) => new Map([...last, [keyOf(read), checked ?? unknown]]));
       }
     };

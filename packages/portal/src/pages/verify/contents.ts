@@ -22,7 +22,7 @@ export interface JudgedDocument {
   readonly files: readonly File[];
   /** Undefined when only its proof is there. */
   readonly answer: Answer | undefined;
-  /** Of a manifest that is verified itself: the verdict on its folder. */
+  /** Set if the document is a manifest that passed verification: the verdict on its folder. */
   readonly folder?: FolderVerdict;
 }
 
@@ -42,7 +42,7 @@ interface Found {
   readonly proof: Blob | undefined;
 }
 
-/** Each is a question to the notary. */
+/** The most documents that are verified, since each needs a request to the notary. */
 const maxDocuments = 1000;
 
 /** @throws the signal's reason; as `ask` */
@@ -94,7 +94,7 @@ async function judgeOne(
   const short = name.slice(name.lastIndexOf("/") + 1);
   const file = new File([content], short);
   const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
-  // A longer one is no proof, even in base64, and the verdict says so.
+  // Only the start is read: a longer file cannot be a proof, even in base64, and the verdict says so.
   const proof = saved && new Uint8Array(await saved.slice(0, 2 * maxProofLength).arrayBuffer());
   const question = { notary: location.origin, trust: trustInput(), file, hash, ...(proof && { proof }) };
   const answer = await ask(question, { signal });

@@ -3,7 +3,7 @@ import { verdicts } from "./verdicts.ts";
 
 export const words = {
   verdicts: verdicts as typeof verdicts,
-  /** Replaces the verdict's usual sentence. */
+  /** Shown instead of the verdict's usual sentence for a part of a recording, or a redacted one. */
   recordingVerified: {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",

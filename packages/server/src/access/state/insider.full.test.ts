@@ -84,7 +84,7 @@ test("a token has the roles and the secret that the log has, and stays revoked",
     assert.equal(mismatches().length, 4, round);
     await whileStopped(() => {});
   }
-  await putBack(); // without the revocation's event
+  await putBack(); // the restored files lack the revocation's event
   assert.deepEqual(await Promise.all([camera.token, former.token, chief.token].map(statusOf)), [403, 401, 200]);
   assert.ok(mismatches().includes("the action of entry 3"));
 });

@@ -1,4 +1,7 @@
-/** Replaces the log's three keys in one batch: its entry is the key change, and its head the first that the new keys sign. */
+/**
+ * Replaces the log's three keys by appending one batch. The batch's entry is the key change, and its head is the first
+ * that the new keys sign.
+ */
 
 import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";

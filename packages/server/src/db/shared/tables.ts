@@ -14,7 +14,7 @@ const mostRuns = 5;
 /** Milliseconds that a statement of a migration may take. */
 const migrationTimeout = 3_600_000;
 
-/** Opens them on a handle of their own. @throws as `prepareTables` */
+/** Opens the schema's tables on a separate handle of the shared database. @throws as `prepareTables` */
 export function openSharedTables<DB>(shared: Database, schema: Schema<DB>, options?: OpenOptions): Promise<Tables<DB>> {
   return onOwnHandle(shared, async (database) => {
     await prepareTables(database, schema, options);

@@ -52,7 +52,7 @@ export async function repairLog(parts: LogRepairParts): Promise<LogRepair> {
   const { newest } = heads;
   const cosigned = await deriveCosigned(copies, createNoteChecker(signer, witnessKeys.map(parseVerifierKey)), model);
   const mark = readHighWaterMark(storage.folder.folder);
-  // A negative size records a reported loss.
+  // After a notary has reported lost entries, the row of `log` stores the log's earlier size as a negative number.
   const known = Math.max(cosigned, mark?.size ?? 0, -toInteger(before?.["size"] ?? 0));
   if (known > newest.size) return lacks(`the log from entry ${newest.size} on: it had ${known} entries`);
   const marked = mark && (await model.db.selectFrom("head").selectAll().where("size", "=", mark.size).execute())[0];

@@ -25,12 +25,15 @@ export function toCosigned([size, note]: Row): LogRows["cosigned"] {
   return { size: toInteger(size), note: toBytes(note) };
 }
 
-/** STRICT tables enforce the column types, but a flipped bit in the file can produce anything. */
+/**
+ * Returns -1 for anything but a number. STRICT tables enforce the column types, but a flipped bit in the file can
+ * produce anything.
+ */
 export function toInteger(value: unknown): number {
   return typeof value === "number" ? value : -1;
 }
 
-/** As `toInteger`: anything but bytes becomes no bytes. */
+/** Returns an empty array for anything but bytes, which a damaged file can produce. */
 export function toBytes(value: unknown): Uint8Array {
   return value instanceof Uint8Array ? value : new Uint8Array();
 }

@@ -42,7 +42,7 @@ test("a name supplied with an application is stored if the step is registered, a
   const sign = async (application: number, step: string, signer: typeof ana, client = anybody) =>
     client.approve("births", application, await signApproval(encodeHex(sha256(decodeBase64Url(step))), signer));
 
-  // SQL Server could not tell these from the numbers without the space.
+  // Numbers with a trailing space are refused, because SQL Server ignores that space in comparisons.
   const padded = { code: "MALFORMED_STEP", message: /"Q?1 " ends with a space/ };
   await assert.rejects(lodge("1 "), padded);
   await assert.rejects(lodge("1", { parcels: [{ number: "Q1 ", area: 25 }] }), padded);

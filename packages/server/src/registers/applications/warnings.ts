@@ -53,7 +53,7 @@ async function likenessWarnings(
   return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
 }
 
-/** The buyer of a charged title takes over the charge. */
+/** Warns of each charge that stays on the record in a transfer, since the buyer takes it over. */
 function chargeWarnings({ change }: Step, record: RecordState | undefined): ApplicationWarning[] {
   if (record === undefined || !change.some(({ verb }) => verb === "move")) return [];
   const ended = new Set(change.flatMap((one) => (one.verb === "end" ? [one.entry] : [])));

@@ -28,7 +28,7 @@ export function markWhenBehind(app: FastifyInstance, parts: BehindParts): void {
   app.addHook("preSerialization", async ({ method, params }, reply, answer: object) => {
     if (method !== "GET" || reply.statusCode !== 200) return answer; // writes fail anyway if the log lacks entries
     const { register, number } = params as Params;
-    // The answer about one record has that record's own state on the ledger.
+    // An answer about one record reports that record's own state on the ledger, so the whole register is not checked.
     const behind = await doubtList(parts, number === undefined ? register : undefined);
     if (behind === undefined) return answer;
     sayBehind(reply, behind);

@@ -132,7 +132,10 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     return new AttestryError("CONFLICT_EXISTS", "Another change came first, so this one was not made. Try again.");
   }
 
-  /** The log may have accepted earlier what it refuses now, if the response was lost. */
+  /**
+   * Returns a refused statement's index if it is in the log after all, or else the error. An earlier attempt may have
+   * succeeded although its response was lost.
+   */
   async function findOrRefuse({ pending }: Waiting, error: unknown): Promise<number | AttestryError> {
     if (!isAttestryError(error) || !/^(MALFORMED|POLICY|VERIFY)_/.test(error.code) || error.facts.retry) throw error;
     return (await issuer.state.findEvent(parseStatement(pending.statement))) ?? error;

@@ -70,12 +70,13 @@ export type WriteRules = (register: string, text: string) => Promise<void>;
 
 export interface RuleWriter {
   /**
-   * The rule file in force, with the notary as keeper, registered before any step follows it. For a register on a
-   * ledger, new rules take effect on the ledger first, so the notary's own changes wait (`renewal`).
+   * Returns the rule file in force, with the notary as keeper. Registers it in the log first if need be, so that it
+   * precedes every step under it. For a register on a ledger, new rules take effect on the ledger first, so the
+   * notary's own changes wait (`renewal`).
    * @throws as `current`, `RegisterLogWriter.write`
    */
   begin(register: string, write: WriteRules): Promise<RuleFile>;
-  /** Puts it in force. @throws as `RegisterLogWriter.write` */
+  /** Puts the rule file `text` in force. @throws as `RegisterLogWriter.write` */
   put(register: string, text: string, write: WriteRules): Promise<RuleFile>;
 }
 

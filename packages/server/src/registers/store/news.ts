@@ -120,7 +120,10 @@ export function delay({ writeAnytime }: StoreContext, delivery: number, until: n
   });
 }
 
-/** The subscriber's next event then waits behind those of others, so that slow subscribers cannot hold up the rest. */
+/**
+ * Removes a completed delivery. The subscriber's next event then waits behind those of other subscribers, so that slow
+ * subscribers cannot hold up the rest.
+ */
 export function delivered({ writeAnytime }: StoreContext, { id, follow }: Delivery, now: number): Promise<void> {
   return writeAnytime(async ({ db }) => {
     await db.deleteFrom("deliveries").where("id", "=", id).execute();

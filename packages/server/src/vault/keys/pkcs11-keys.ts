@@ -121,7 +121,7 @@ export function keyOperations({ cryptoki, constants: ck }: Pkcs11Library, label:
     const nonce = beginSeal(session, key, context);
     const into = Buffer.alloc(dataKeyLength + tagLength);
     const sealed = await cryptoki.C_EncryptAsync(session.handle, Buffer.from(dataKey), into);
-    // A repeated nonce would reveal the key, so a result with one is discarded.
+    // A nonce that is still all zeros would repeat, which would reveal the key, so the result is discarded.
     if (nonce.every((byte) => byte === 0)) {
       throw new AttestryError("UNAVAILABLE_KEYS", "The hardware module accepts no nonce for AES-GCM and returns none.");
     }

@@ -12,7 +12,7 @@ export interface BoxRange {
   readonly header: number;
 }
 
-/** A day of one-second fragments has 260,000. */
+/** The most boxes in a file. A day of one-second fragments has 260,000 boxes. */
 export const maxBoxes = 300_000;
 
 /** The boxes in a range of the file, in order, up to the first incomplete one. */
@@ -29,7 +29,7 @@ export async function boxRangesIn(
   return extents;
 }
 
-/** As `boxRangesIn`, one by one. */
+/** Yields the boxes in a range of the file one by one, up to the first incomplete box. */
 export async function* walkBoxRanges(content: Content, start: number, end: number): AsyncGenerator<BoxRange> {
   for (let from = start; from < end; ) {
     const found = readHeader(await content.read(from, Math.min(from + boxHeader, end)));

@@ -17,7 +17,7 @@ const mostBoxes = 10_000;
 const ownTypes = "00110010800000aa00389b71";
 
 /**
- * @param body of a box `jumb`, which it must fill exactly.
+ * @param body the content of a `jumb` box, with no bytes left over
  * @throws MALFORMED_EVIDENCE
  */
 export function openSuperbox(body: Uint8Array): Superbox {

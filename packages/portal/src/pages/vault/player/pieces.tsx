@@ -1,6 +1,6 @@
 /**
- * Shows which seconds of a recording in the vault are unchanged since signing. Their list is verified first, like any
- * proof.
+ * Shows which seconds of a recording in the vault are unchanged since signing. The list of its segments is verified
+ * first, like any proof.
  */
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

@@ -23,7 +23,7 @@ export interface SharedLogOptions extends LogOptions {
 }
 
 /**
- * Opens or creates the log of a database, which it closes; read-only access needs SELECT only.
+ * Opens or creates the log of a database. Closing the store closes the database. Read-only access needs SELECT only.
  * @throws as `openLogStore`
  */
 export async function openSharedLog(database: Database, sql: LogSql, options: SharedLogOptions): Promise<LogStore> {
@@ -41,7 +41,7 @@ export async function openSharedLog(database: Database, sql: LogSql, options: Sh
   return createStore(database, sql, origin, regression, options);
 }
 
-/** The stored origin; that of the options if there is none yet. */
+/** Returns the stored origin, or the one from the options if none is stored yet. */
 async function openLog(database: Database, sql: LogSql, { origin, readOnly }: SharedLogOptions): Promise<string> {
   const read = async () => (await database.read(sql.readOrigin))[0]?.[0];
   let stored = await read();
