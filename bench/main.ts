@@ -52,7 +52,7 @@ try {
       const bench = await parts[name]?.();
       figures.push(...((await bench?.({ folder, quick })) ?? []));
     } catch (error) {
-      // The other parts' figures took long to measure, and are still printed.
+      // Continue after a failure, so that the other parts' figures, which take long to measure, are still printed.
       console.error(`bench: ${name} failed:`, error);
       process.exitCode = 1;
     }

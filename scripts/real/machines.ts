@@ -67,7 +67,7 @@ export async function inContainers(story: Story, product: Product): Promise<Mach
     async start(folder, nodes) {
       await story.attestry("network", "files", folder, "--for", "compose", "--out", `${folder}-files`);
       for (const node of nodes) await writeProject(folder, node);
-      // All must have ended before a failure removes them.
+      // Wait for every `compose up` to end, so that none is still running when a failure removes the containers.
       const started = await Promise.allSettled(
         nodes.map((node) => compose(node, ["up", "--detach", "--force-recreate"], story.signal)),
       );
@@ -77,7 +77,10 @@ export async function inContainers(story: Story, product: Product): Promise<Mach
   };
 }
 
-/** @throws if a neighbour of the free port is taken */
+/**
+ * Maps the product's ports to local ones, at the same distances from one free port.
+ * @throws if one of the resulting ports belongs to another node
+ */
 async function placePorts({ ports }: Product, taken: readonly number[]): Promise<Map<number, number>> {
   const [{ first } = { first: 0 }] = await findPorts(["first"], 1);
   const placed = new Map(ports.map((port) => [port, port - ports[0] + first]));

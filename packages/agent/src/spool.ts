@@ -60,7 +60,7 @@ const schema = `
   PRAGMA user_version = 1;
 `;
 const version = 1;
-/** Added later; earlier versions ignore this table. */
+/** The table of pending uploads. It was added after the first schema, and earlier versions of the agent ignore it. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */

@@ -62,7 +62,7 @@ describe("a clock that is ahead", () => {
     const home = temporaryHome(t);
     const wrong = await startNotary(t, home, ["--no-ledger"], ahead); // a new log, with no other clock to compare with
     assert.equal((await notarize(home, wrong, "a.txt")).code, 0);
-    assert.equal((await notarize(home, wrong, "quoting.txt")).code, 0); // it quotes a checkpoint of the wrong time
+    assert.equal((await notarize(home, wrong, "quoting.txt")).code, 0); // quotes a wrongly dated checkpoint
     assert.ok((await checkpointAhead(wrong.url)) > 3000);
     await wrong.stop();
     const up = ["up", "--data", wrong.data, "--port", "0", "--no-ledger"];

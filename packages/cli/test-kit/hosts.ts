@@ -22,7 +22,7 @@ export interface RunningCommand {
   readonly ended: Promise<Ran>;
 }
 
-/** A host writes it to both outputs after a command, followed by the exit code and a line feed. */
+/** A host writes this marker to stdout and stderr after each command, followed by the exit code and a line feed. */
 export const endMark = "\0end of the command\0";
 
 const idle: ChildProcess[] = [];

@@ -42,7 +42,7 @@ export interface PlayedLedger {
 
 export interface PlayedStep extends LedgerStep {
   readonly rules: Rules;
-  /** As `encodeStep` gives it. */
+  /** The step, encoded by `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly Approval[];
   readonly now: number;

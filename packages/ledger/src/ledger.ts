@@ -34,7 +34,7 @@ export interface Submission {
   save(journal: string): Promise<void>;
 }
 
-/** The proof for core, and the position that it proves. */
+/** An anchor's proof, in the form that `@attestry/core` verifies, and the position that it proves. */
 export interface ProvenAnchor {
   readonly proof: Uint8Array;
   readonly place: BlockPosition;

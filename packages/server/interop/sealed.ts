@@ -1,4 +1,4 @@
-/** Has others' validators and readers look at sealed PDFs. Each validator is started once, for all files. */
+/** Checks sealed PDFs with third-party validators and readers. Each validator is started once, for all files. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { filesIn, portal, type SealedPdfs, sealPdfs, subject } from "./pdfs.ts";
@@ -115,7 +115,7 @@ const askPdfsig: Look = async (pdfs) => {
   return `${expected.length} files; one with a changed byte is refused`;
 };
 
-/** Pages with a printed address are higher, so the same area from the top is compared. */
+/** A printed address makes a page taller, so only the original page's area, from the top, is compared. */
 const comparePixels: Look = async ({ originals, sealed, signed }) => {
   const area = ["-r", "36", "-gray", "-l", "1", "-W", "300", "-H", "300"];
   const pixels = async (file: string): Promise<Buffer> => {

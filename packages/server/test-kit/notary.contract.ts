@@ -9,7 +9,7 @@ import type { AuditState } from "../src/app/audit/schedule.ts";
 import { bytesOf, randomDigest, refusal, startTestServer, temporaryFolder, trustIn } from "./notary.ts";
 import { until } from "./postgres/until.ts";
 
-/** For another notary with the same keys. */
+/** Creates a data folder with a copy of a notary's keys, for a second notary of the same log. */
 export function folderWithKeysOf(t: TestContext, data: string): string {
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, "keys"), { mode: 0o700 });

@@ -59,7 +59,10 @@ export interface HealthParts {
   clockError(): number;
 }
 
-/** A bus may be offline in a garage for some hours. */
+/**
+ * Seconds that a segment may wait for registration before that is reported as a problem. A whole day, since a bus may
+ * be offline in a garage for hours.
+ */
 const longWait = 24 * 3600;
 const minFreeFraction = 0.05;
 
@@ -94,7 +97,7 @@ function healthOf({ name, trouble, files, device }: RunningSource): SourceHealth
   };
 }
 
-/** 40 s, 12 min, 7 h, 365 days. */
+/** Formats a duration for people: "40 s", "12 min", "7 h", "365 days". */
 export function duration(seconds: number): string {
   const units = [
     ["s", 1, 120],

@@ -6,7 +6,10 @@ import { serverUrl } from "../settings/settings.ts";
 export interface Additions {
   /** @throws as `addToPdf` */
   addTo(pdf: Uint8Array, subject: string | undefined): Promise<Added>;
-  /** As `hasAdditions`. */
+  /**
+   * Whether the PDF already has these additions.
+   * @param from the length of the original PDF, if it is known
+   */
   areIn(pdf: Uint8Array, from?: number): boolean;
 }
 
@@ -18,7 +21,7 @@ interface Added {
   readonly hasAddress: boolean | undefined;
 }
 
-/** A longer address would be too small to read. */
+/** The most characters of a printed address. A longer one would be printed too small to read. */
 const longestAddress = 200;
 
 /** Undefined when nothing is to be added. @throws USAGE; as `PdfSigner.check` */

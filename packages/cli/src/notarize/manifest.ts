@@ -38,9 +38,9 @@ export interface ManifestOptions extends Pick<NotarizeOptions, "connection" | "o
   readonly reason: string | undefined;
 }
 
-/** Its events note each file, and pass it on. */
+/** Wraps a run's event handlers: each file is recorded for the manifest, and the event is then forwarded. */
 export interface ManifestRun extends RunEvents {
-  /** A manifest in the folder or below it, which is not notarized as an ordinary file. */
+  /** Adds an existing manifest that was found in the folder or below it. It is not notarized as an ordinary file. */
   addManifest(file: FoundFile): void;
   /** Reports the manifest's result as that of a further file. */
   finish(options: ManifestOptions): Promise<void>;
@@ -88,7 +88,7 @@ export function checkManifestFolder(folder: string): void {
   const path = join(folder, manifestName);
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new AttestryError("USAGE", `--manifest accepts one folder, and ${folder} is none.`);
-  // Only at the top of the outermost bag is it in no payload.
+  // A manifest must not be added to a BagIt bag's payload, so the only place for it is the top of the outermost bag.
   if (proofsInBags({ path }).length > Number(existsSync(join(folder, "bagit.txt"))))
     throw new AttestryError("USAGE", `A manifest in ${folder} would make its BagIt bag invalid. Name the whole bag.`);
   checkWritable(path);
@@ -117,8 +117,9 @@ async function notarizeManifest(
 }
 
 /**
- * The claims that a new manifest takes from the earlier one, or the result if that still fits. Without a reason only
- * files may be added: a routine run must not sign away a loss.
+ * Returns the claims with which a new manifest supersedes the earlier one, or the outcome "already" if the earlier one
+ * still matches the folder. Without `--reason`, files may only have been added: a routine run must not sign a manifest
+ * that hides a lost or changed file.
  * @throws VERIFY_DIGEST
  */
 async function checkEarlier(

@@ -7,7 +7,7 @@ import { createRunSummary, type RunSummary } from "./output.ts";
 const place = { server: "http://127.0.0.1:8080", origin: "log.example/a" };
 const file = (path: string) => ({ path, relative: path });
 
-/** A summary, with what it prints. */
+/** Creates a run summary whose output is captured in `lines`, `notes` and `values`. */
 function summary(json: boolean): RunSummary & { lines: string[]; notes: string[]; values: unknown[] } {
   const [lines, notes, values]: [string[], string[], unknown[]] = [[], [], []];
   const output = {

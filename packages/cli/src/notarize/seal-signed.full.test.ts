@@ -53,7 +53,7 @@ test("a signed seal verifies alone, is made once, and keeps its signature throug
   assert.deepEqual(openSealedPdf(refreshed)?.original, openSealedPdf(before)?.original);
   assert.deepEqual([signerOf("deed.sealed.pdf"), (await offline("deed.sealed.pdf")).verdict], ["Deeds", "verified"]);
 
-  // Also the signatures' own bytes and their padding, which PDF readers do not check.
+  // A changed byte must be detected anywhere, even in the signatures and their padding, which PDF readers do not check.
   const context = { trust: emptyTrust, pins: { list: () => [], add() {} } };
   const contentOf = async (pdf: Uint8Array): Promise<string | undefined> => {
     const { report } = await judgePdf({ digest: sha256(pdf) }, context, async (use) => use(pdf));

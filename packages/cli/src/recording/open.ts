@@ -5,7 +5,7 @@ import { basename, dirname, join } from "node:path";
 /** The note for a recording without a proof; undefined when no recorder has its folder open. */
 export function openRecordingNote(path: string): string | undefined {
   const file = basename(path);
-  // A recording's name begins with its recorder's. The folder is not listed: it may be large or unreadable.
+  // A recording's file name begins with its recorder's name. The folder is not listed: it may be large or unreadable.
   const names = [...file.matchAll(/-/g)].map(({ index }) => file.slice(0, index));
   // A spool's WAL file exists while a recorder runs, and after an interruption.
   if (!names.some((name) => name !== "" && existsSync(join(dirname(path), `.${name}.spool-wal`)))) return undefined;

@@ -4,7 +4,10 @@ import { type VaultClient, withinRate } from "@attestry/core/client";
 import type { RenewalHash } from "@attestry/core/renewal";
 import { rehash } from "./rehash.ts";
 
-/** For `RenewLogOptions.hashContent`. @throws as the client; FATAL_CORRUPT */
+/**
+ * Returns a function that reads a proof's file from the vault and hashes it, for `RenewLogOptions.hashContent`.
+ * @throws the vault client's errors; FATAL_CORRUPT
+ */
 export async function vaultHasher(
   vault: VaultClient,
   hash: RenewalHash,

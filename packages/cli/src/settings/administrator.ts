@@ -42,7 +42,7 @@ export function bearerToken({ tokenFile, data }: AdministratorOptions, what: str
 }
 
 function tokenIn(text: string, source: string, what: string): string {
-  // All that `token add` printed may have been saved: as JSON, or with the token indented on a line of its own.
+  // The file may hold the whole output of `token add`: JSON, or text with the token indented on a separate line.
   const printed = [...text.matchAll(/"token": ?"([^"]+)"|^ {2}(\S+)[ \r]*$/gm)].map(([, json, line]) => json ?? line);
   const token = (printed.length === 1 && printed[0]) || text.trim();
   if (/^[\x21-\x7e]+$/.test(token)) return token;

@@ -104,7 +104,8 @@ export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsRep
   const [named, more] = [gaps.slice(0, 3), gaps.length - 3];
   const silent = named.map(({ at, lasted, reason }) => {
     const where = spanText({ from: at, to: at }, unit);
-    // Content that was recorded but unsigned at the interruption comes after the gap.
+    // "Up to": content that was recorded but not yet signed at the interruption is placed after the gap, so the real
+    // gap may be shorter.
     const time = reason === "interrupted" ? `up to ${lasted}` : lasted;
     return `at ${where} for ${time} s (${gapReasons[reason] ?? reason})`;
   });
@@ -126,14 +127,14 @@ export function describeRedacted(
   ].join(" ");
 }
 
-/** 0:10 to 0:12.5, or bytes. */
+/** Formats a span as times ("0:10 to 0:12.5") or as byte offsets, depending on the unit. */
 export function spanText({ from, to, channel }: Span, unit: SegmentsReport["unit"]): string {
   const text = (value: number): string => (unit === "bytes" ? `byte ${value}` : timeText(value));
   const where = from === to ? text(from) : `${text(from)} to ${text(to)}`;
   return channel === undefined ? where : `channel ${channel} ${where}`;
 }
 
-/** 1:02:03.5 */
+/** Formats seconds as a time such as "1:02:03.5". */
 function timeText(seconds: number): string {
   const rest = Math.round((seconds % 60) * 1000) / 1000;
   const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];

@@ -26,7 +26,7 @@ const requestsAtOnce = 16;
 /** Seconds that a request waits in all for the rate limit. */
 const patience = 30;
 
-/** As `reachNotary`, for calls of `judge()` that run at the same time. */
+/** Connects to a notary like `reachNotary`, but queues and batches the requests of concurrent `judge()` calls. */
 export async function reachNotaryForMany(options: NotaryClientOptions): Promise<Reached> {
   const reached = await reachNotary(options);
   if ("error" in reached) return reached;

@@ -81,12 +81,12 @@ export interface NotaryClient {
   proofFile(index: number): Promise<Uint8Array>;
   /**
    * A status proof for `verify`: that nothing had superseded or revoked the entry at a stated time, or which entries
-   * had. The notary may register an entry for it.
+   * had. The notary may have to register the map's root to make this proof.
    * @param maxAge seconds; the default and minimum is 10
    * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND, also from an older version
    */
   statusProof(index: number, maxAge?: number): Promise<Uint8Array>;
-  /** The same for the steps of a record, of which there may be none; for `verifyRecordStatus`. */
+  /** A status proof for `verifyRecordStatus`: which steps a register's record had at a stated time, possibly none. */
   recordStatusProof(name: RecordName, maxAge?: number): Promise<Uint8Array>;
   /** Anchors and time stamps, the newest first. */
   anchors(limit?: number): Promise<readonly AnchorSummary[]>;
@@ -183,7 +183,7 @@ function isSecondAt(registration: Registration, { checkpoint }: ShownCheckpoint)
   return !("error" in registration) && registration.isNew && registration.index < checkpoint.size;
 }
 
-/** The server searches a thousand entries for each page. */
+/** The most empty pages that one search skips. The server scans a thousand entries for each page. */
 const maxEmptyPages = 1000;
 
 async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {

@@ -17,7 +17,10 @@ const maxDepth = 16;
  * has 90,000 items.
  */
 const maxItems = 131_072;
-/** Arrays up to this length are allocated at once: most are short, and a long length may be false. */
+/**
+ * Arrays up to this length are allocated at once: most are short, and a large declared length may be a lie that would
+ * waste memory.
+ */
 const plainLength = 16;
 
 export interface DecodeOptions {

@@ -15,7 +15,10 @@ const parameters = {
   EdDSA: { name: "Ed25519" },
 };
 
-/** Where implementations of Ed25519 differ: signatures over no data, by a key with a component of small order. */
+/**
+ * Test vectors that show whether the browser's Ed25519 agrees with `node:crypto` where implementations differ. They are
+ * signatures over empty data, by a key with a component of small order.
+ */
 const probe = {
   key: "cdbc161be64c4302f56443ff29ccf36a2075be1a1fa67ff126b56315f5681c38",
   valid:

@@ -10,7 +10,7 @@ import { isWhole, type Recording, segmentsOf, startOf } from "./recording.ts";
 /** Bytes that are read at once. */
 const block = 1024 * 1024;
 
-/** As `compareRecording`. */
+/** Reports which segments are missing, altered, moved, repeated or added. `compareRecording` loads it on demand. */
 export async function compareSegments(recording: Recording, content: Content | undefined): Promise<SegmentsReport> {
   const segments = segmentsOf(recording);
   const all = (): Found[] => segments.map(({ length }, segment) => ({ segment, length }));
@@ -117,7 +117,7 @@ async function findSegments(segments: readonly SegmentMark[], content: Content):
 }
 
 export interface WorkBudget {
-  /** Bytes. */
+  /** The remaining budget, in bytes. */
   left: number;
 }
 

@@ -58,7 +58,7 @@ export function findEarlier(signing: Signing, earlier: readonly Step[]): Step | 
       const { stops = [] } = rules.entries[kind] ?? {};
       return stops === "all" || stops.includes(name);
     });
-  // Nor may a court order wait for an application that the court itself has blocked.
+  // A step that a court has ordered does not wait for an application that the court itself has blocked.
   const isStopped = ({ name }: Step): boolean =>
     signing.isOrdered &&
     rules.steps[name]?.needs.flat().includes("order") !== true &&

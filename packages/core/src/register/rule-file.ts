@@ -143,7 +143,10 @@ export function appoint(
   return newVersion(text, parseRules(text).version + 1, officials, page, ledger);
 }
 
-/** As `appoint`, with the version's number; the approvals of the version before are left out. @throws MALFORMED_RULES */
+/**
+ * The rule file with the given version number and office holders, without the previous version's approvals.
+ * @throws MALFORMED_RULES
+ */
 export function newVersion(
   text: string,
   version: number,

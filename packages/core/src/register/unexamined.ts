@@ -7,7 +7,7 @@ import { checkInstrument, type Decision, findRule, orRefusal, type Question } fr
 import { listMissing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
 
-/** The answer is never "register". Never throws for an invalid application. */
+/** Decides to wait or to refuse, never to register. An invalid application gets a refusal, not an exception. */
 export function decideUnexamined({
   rules,
   step,

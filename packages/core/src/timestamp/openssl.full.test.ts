@@ -98,7 +98,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
 
     // Changes one bit of every byte, and tries every value for the bytes that name the signature algorithm, since valid
     // names differ by one digit.
-    test("no changed byte of its tokens is accepted, but for the version and the other name of RSA", {
+    test("a token with a changed byte is refused, except for its version and RSA's alternative identifier", {
       skip: kind === "P-384" && "RSA and P-256 show it",
     }, async () => {
       const { token } = parseTimeStampResponse(authority.reply(encodeTimeStampRequest({ imprint, nonce })));
@@ -121,7 +121,8 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
           if (holds) accepted.push(`${byte} to ${value}`);
         }
       }
-      // The version, which some authorities get wrong; rsaEncryption is arc 1, sha256WithRSAEncryption arc 11 (RFC 3370 §3.2).
+      // Two changes are accepted. "3 to 1" is the version, which some authorities get wrong. "1 to 11" turns the
+      // identifier rsaEncryption into sha256WithRSAEncryption, which is equally valid (RFC 3370 §3.2).
       assert.deepEqual(accepted, kind === "RSA" ? ["3 to 1", "1 to 11"] : ["3 to 1"]);
     });
   });

@@ -60,7 +60,7 @@ async function notarised(): Promise<Notarised> {
   };
 }
 
-/** The proof with that header beside its receipt. */
+/** The proof with that label and value added to its receipt's unprotected header. */
 function withBeside(proof: Uint8Array, label: string, value: CborValue): Uint8Array {
   const whole = parseSign1(proof);
   const receipt = parseSign1((whole.unprotected.get(394) as Uint8Array[])[0] as Uint8Array);

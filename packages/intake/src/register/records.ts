@@ -179,7 +179,10 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
   };
 }
 
-/** Our own tables have amounts in minor units; others have ordinary amounts. */
+/**
+ * Tables that Attestry wrote have amounts in minor units, such as cents; other tables have amounts as people write
+ * them.
+ */
 function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
   if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
     return { amount: Number(sum), ...(currency !== "" && { currency }) };

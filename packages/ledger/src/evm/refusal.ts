@@ -54,7 +54,7 @@ export function notInRole(role: Role, account: Address): AttestryError {
   return refuse(`not-a-${role}`, `${message}${role === "writer" ? "; its members must add it" : ""}.`);
 }
 
-/** The target can never be anchored. */
+/** The error for a checkpoint that can never be anchored. */
 export function conflict(reason: "superseded" | "other-root", message: string): AttestryError {
   return new AttestryError("CONFLICT_ANCHOR", message, { data: { reason } });
 }

@@ -4,7 +4,7 @@ import type { AnchorTarget } from "../ledger.ts";
 import type { Channel } from "./channel.ts";
 import { conflict } from "./refusal.ts";
 
-/** As `chaincode/anchors.ts` gives it. */
+/** A log's anchor, as the chaincode (`chaincode/anchors.ts`) returns it. */
 export interface StoredAnchor {
   readonly size: number;
   readonly root: string;

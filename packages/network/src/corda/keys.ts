@@ -25,7 +25,7 @@ export interface Secrets {
   readonly token: string;
 }
 
-/** As `NodeKeys.java` reads it. */
+/** A node's key file, in the form that `NodeKeys.java` reads. */
 type NodeKeys = Secrets & Readonly<Record<Use, Credential>> & { readonly authority: string };
 
 /**

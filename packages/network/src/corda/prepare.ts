@@ -43,7 +43,7 @@ export async function hasCurrentMap(network: NetworkFolder, node: LocalNode): Pr
   return String(await readOrEmpty(mapFile(node))) === formatNetworkMap(await readCards(network), "trial");
 }
 
-/** Whether it has the CorDapp and the version of Corda that are installed. */
+/** Whether the node has the currently installed CorDapp and version of Corda. */
 export async function hasCurrentPrograms(programs: Programs, node: LocalNode): Promise<boolean> {
   for (const jar of programs.cordapps) {
     if (!(await readFile(jar)).equals(await readOrEmpty(installed(node, jar)))) return false;

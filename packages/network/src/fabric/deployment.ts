@@ -1,6 +1,6 @@
 /**
- * Fabric on real machines, and what a member's staff need beside the nodes: the administrator's folder, the notary's
- * file.
+ * Deployment files for Fabric on real machines, and what a member's staff need besides the nodes: the administrator's
+ * folder, the notary's file.
  */
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Deployment, NotaryAccess, PlacedNode } from "../deploy/deployment.ts";
@@ -53,7 +53,10 @@ function extrasOf(network: FabricNetwork, target: Target, nodes: readonly Fabric
   return inFolder("", ...people, publicFiles({ "join.sh": joinScript(target, nodes) }));
 }
 
-/** @param port of the node's peer on its own machine */
+/**
+ * The folders `admin` and `notary` for the node's member.
+ * @param port of the node's peer on its own machine
+ */
 function peopleFiles(network: FabricNetwork, { name, member }: FabricNode, port: number): MadeFiles {
   const key = (what: string, path: string) => [{ node: name, from: keyPath(member.name, what), path }];
   return inFolder(

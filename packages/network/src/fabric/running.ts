@@ -98,7 +98,7 @@ export async function observe(folder: NetworkFolder, { name }: MemberNode): Prom
   }
 }
 
-/** `NetworkKind.findAnchoringProblem` */
+/** Why an anchor sent to this healthy node would not become final, with the fix; undefined if there is no problem. */
 export async function findAnchoringProblem(folder: NetworkFolder, { name }: MemberNode): Promise<string | undefined> {
   const client = (await findClients(await openFabric(folder))).find(({ node }) => node.name === name);
   if (client === undefined) return undefined;

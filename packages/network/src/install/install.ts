@@ -82,7 +82,7 @@ async function describeCordapp(): Promise<{ readonly name: string; readonly sour
   };
 }
 
-/** The same steps as `corda/run-corda.sh` takes on real machines. */
+/** Installs Corda with the same steps that `corda/run-corda.sh` takes on real machines. */
 async function installCorda(options: DownloadOptions): Promise<string> {
   const java = javaHome(await installRelease(java11(checkPlatform()), untar(1), options));
   const tool = (name: string): string => join(java, "bin", name);

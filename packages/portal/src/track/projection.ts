@@ -15,7 +15,7 @@ export interface Projection {
   readonly scale: number;
 }
 
-/** Metres: a device that stands still is not drawn as if it had moved. */
+/** The least extent of a drawing, in metres, so that a device that stands still does not appear to have moved. */
 const least = 50;
 
 /** @param positions at least one */

@@ -3,7 +3,7 @@ import { AttestryError, beginsLikePdf, maxSealedPdfLength } from "@attestry/core
 import type { ReadPdf } from "@attestry/core/client";
 import type { RemoteContent } from "./recording.ts";
 
-/** The reader throws USAGE_FILE when the file cannot be read any more. */
+/** The returned function throws USAGE_FILE when the file cannot be read any more. */
 export function pdfReader(content: Blob | RemoteContent | undefined): ReadPdf {
   return async (use) => {
     if (!(content instanceof Blob) || content.size > maxSealedPdfLength) return undefined;

@@ -58,7 +58,7 @@ export interface ServerOptions
   readonly noPassphrase?: boolean;
   /** The file of sign-ins and refusals; "-" is standard error. Default: `security.log` in the data folder. */
   readonly securityLog?: string | undefined;
-  /** Extracts and sealed certificates get a PAdES signature with it. */
+  /** The certificate with which extracts and sealed certificates get a PAdES signature. */
   readonly pdfCertificate?: PdfCertificate | undefined;
   /** Seconds between automatic audits; without it, audits run only on request. */
   readonly auditEvery?: number;

@@ -8,7 +8,7 @@ import { statSync } from "node:fs";
 import { appendFile, statfs, truncate } from "node:fs/promises";
 import { join } from "node:path";
 
-/** Each database needs 32 KiB. */
+/** The bytes freed at one start. Opening a database needs 32 KiB, and there are several. */
 const portion = 384 * 1024;
 const whole = 5 * portion;
 
@@ -19,7 +19,7 @@ export async function adjustReserve(folder: string): Promise<void> {
     const { bavail, bsize } = await statfs(folder);
     const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
     if (bavail * bsize < portion) return await truncate(path, Math.max(0, size - portion));
-    // Random, since a file system may compress.
+    // Random bytes, since a compressing file system would reserve no space for zeros.
     if (size < whole && bavail * bsize > 2 * whole) await appendFile(path, randomBytes(whole - size), { mode: 0o600 });
   } catch {
     // Opening the log reports a folder that cannot be used.

@@ -1,4 +1,4 @@
-/** Renews all proofs of a log, beside the running notary. What was collected is kept, so an interrupted run continues. */
+/** Renews all proofs of a log, beside the running notary. Progress is saved, so an interrupted run can be resumed. */
 
 import { closeSync, linkSync, openSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -69,7 +69,7 @@ async function checkFolder({ data, status }: RenewLogOptions): Promise<void> {
 async function fill(draft: string, options: RenewLogOptions): Promise<void> {
   const { sealer, status, onProgress } = options;
   using database = new DatabaseSync(draft);
-  // The last block of an earlier run may not be full.
+  // The last block of an interrupted run may be incomplete, so it is deleted and collected again.
   database.exec(
     `${schema} DELETE FROM paths; DELETE FROM renewal; DELETE FROM blocks WHERE number = (SELECT max(number) FROM blocks);`,
   );

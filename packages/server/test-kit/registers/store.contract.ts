@@ -115,7 +115,7 @@ const orderBody = encodeOrder({
   lifts: [],
 });
 
-/** The step of an application, which is then registered. */
+/** A pending step that also changes its application's state to `registered`. */
 function registering(application: Application, ...after: RecordState[]): NewPending {
   const value = { ...application, state: "registered" } as const;
   return {

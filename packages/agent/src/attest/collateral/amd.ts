@@ -7,7 +7,7 @@ import { type AttestContext, type Parts, unavailable } from "../reading.ts";
 const products = ["Milan", "Genoa", "Turin"] as const;
 type Product = (typeof products)[number];
 
-/** GUIDs of the certificate table (GHCB specification, 4.1.8.1), in the order of their digits. */
+/** GUIDs of the certificate table (GHCB specification, 4.1.8.1), as hexadecimal of their bytes in the table. */
 const guids = {
   VCEK: "63da758de6644564adc5f4b93be8accd",
   VLEK: "a8074bc2a25a483eaae639c045a0b8a1",

@@ -19,7 +19,7 @@ import { compareWithSigned } from "./versions.ts";
 
 /** Milliseconds without a write until a file counts as finished. */
 const quiet = 5000;
-/** The same for a file that is shorter than its container declares. */
+/** Milliseconds without a write until a file counts as finished although it is shorter than its container declares. */
 const stalled = 120_000;
 /** Milliseconds. */
 const betweenScans = 500;
@@ -37,7 +37,10 @@ interface Seen {
   alarm?: string | undefined;
 }
 
-/** Runs until it is stopped. @throws USAGE_FILE when the folder cannot be listed; what stops the device */
+/**
+ * Runs until it is stopped.
+ * @throws USAGE_FILE when the folder cannot be listed, and any error that stops the recording device
+ */
 export async function recordFolder(folder: string, recording: Recording): Promise<void> {
   const { stop, note } = recording;
   note(`Recording new files in ${plain(folder)}. Ctrl-C stops.`);
@@ -61,7 +64,7 @@ export async function recordFolder(folder: string, recording: Recording): Promis
     seen = new Map(scan.files.map((file) => [file.name, seenAgain(file, seen.get(file.name))]));
     const interval = Math.max(betweenScans, 20 * (performance.now() - began)); // a full card takes long to scan
     report();
-    // After a start every signed file is hashed again. New ones must not wait for that.
+    // After a restart, every file that is already signed is hashed again. New files must not wait for that.
     const open = [...seen.values()].filter(({ isDone }) => !isDone).map((one) => ({ one, order: hasProof(one) }));
     for (const { one } of open.sort((a, b) => a.order - b.order)) {
       const hasWorked = await take(one, recording).catch((error: unknown) => skipUnreadable(one, error, recording));

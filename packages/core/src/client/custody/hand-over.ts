@@ -48,7 +48,7 @@ export async function isOwnSigner(
 
 function isOwn(name: string, at: number, present: string, handOvers: readonly HandOver[]): boolean {
   if (name === present) return true;
-  // Each recursive call has a larger index, so the recursion ends.
+  // The recursion ends, because each recursive call has a larger entry index.
   return handOvers.some(
     ({ issuer, until, by }) => issuer === name && at < until && isOwn(by, until, present, handOvers),
   );

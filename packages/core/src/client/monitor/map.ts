@@ -29,7 +29,7 @@ export function createMonitorMap(): MonitorMap {
   return monitored;
 }
 
-/** Adds the entries up to the end of the next bundle. */
+/** Adds the log's next entries to the map, up to the end of their entry bundle. */
 export async function extendMap({ tree, status }: ServedLog, monitored: MonitorMap, observed: Observed): Promise<void> {
   const from = monitored.covered.size;
   const entries = await tree.entriesFrom(from);

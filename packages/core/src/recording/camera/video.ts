@@ -23,7 +23,7 @@ interface Track {
   readonly defaultSize: number;
 }
 
-/** No camera writes larger tables. */
+/** The size limit of a sample table in bytes. No camera writes a larger one. */
 const mostTable = 64 * 1024 * 1024;
 
 /** Undefined when there is no such video. */

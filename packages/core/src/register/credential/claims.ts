@@ -44,7 +44,7 @@ export function claimsOf(record: NamedRecord, days: readonly string[] = []): Cre
   ]);
 }
 
-/** Two holders may have one name. */
+/** Appends a number to each repeated claim name, since two holders may have the same name. */
 function unique(claims: readonly CredentialClaim[]): CredentialClaim[] {
   const times = new Map<string, number>();
   return claims.map((claim) => {

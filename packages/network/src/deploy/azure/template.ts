@@ -150,7 +150,10 @@ export function makeTemplate(member: MemberOnAzure): object {
   };
 }
 
-/** Other members' addresses are not known before they deploy, so the rules name no sources: the programs admit their peers. */
+/**
+ * Other members' addresses are not known before they deploy, so the firewall rules allow any source address. The node
+ * programs themselves decide which peers to accept.
+ */
 function networkIn(region: string, at: number, { number, nodes, notary }: MemberOnAzure): object[] {
   const name = `ledger-${region}`;
   const open = new Set(nodes.flatMap(({ programs }) => programs.flatMap(openPorts)).map((one) => one.number));

@@ -13,7 +13,10 @@ export interface Judged {
   readonly problems: readonly DeviceProblem[];
 }
 
-/** Seconds. A recorder reports every minute; a bus may be in a garage without a connection for some hours. */
+/**
+ * Time limits in seconds. A recorder reports every minute; a bus may be in a garage without a connection for some
+ * hours.
+ */
 const fresh = 300;
 const longWait = 24 * 3600;
 const clockTolerance = 60;

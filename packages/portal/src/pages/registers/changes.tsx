@@ -9,7 +9,7 @@ import { Who } from "./who.tsx";
 
 export interface ChangesProps extends DisplayContext {
   readonly changes: readonly Change[];
-  /** As it is before; undefined when the step opens it. */
+  /** The record before the step; undefined when the step opens the record. */
   readonly before: RecordState | undefined;
 }
 

@@ -18,7 +18,7 @@ type ActName = "hold" | "release" | "reclassify" | "erase";
 export interface ActsProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  /** The object after the action. */
+  /** Called with the updated object once the action is done. */
   onDone(object: VaultObject): void;
 }
 

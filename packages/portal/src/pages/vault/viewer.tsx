@@ -74,7 +74,7 @@ export function Viewer({ context, object, purpose, onUsed }: ViewerProps): VNode
   );
 }
 
-/** A player reports only that it failed: the notary may have the reason. */
+/** Asks the notary why playback failed, since the browser's player reports only that it did. */
 async function reasonOf({ vault }: VaultContext, id: string): Promise<AttestryError | "unplayable"> {
   try {
     const { state } = await vault.object(id);

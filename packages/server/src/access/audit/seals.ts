@@ -14,7 +14,7 @@ export interface SealAuditParts {
   readonly access: Pick<AccessStore, "listSessions" | "listInvitations"> | undefined;
   readonly issuers: readonly Issuer[];
   readonly isSealed: IsSealed;
-  /** As `Acts.stated`. */
+  /** The names of the facts that any administrative action states, in hexadecimal. */
   readonly stated: ReadonlySet<string>;
   /** The name of the issuers' store in messages. */
   readonly location: string;

@@ -6,7 +6,10 @@ import { type RecordedAction, startName } from "../action-event.ts";
 type Entry = number | undefined;
 
 export interface ExpectedIssuer {
-  /** As `Issuer.issuer`; also undefined when nothing records the enrollment. */
+  /**
+   * The `iss` of its statements. Undefined for a root whose certificates may use any of their own names, and when
+   * nothing records the enrollment.
+   */
   readonly issuer: string | undefined;
   readonly addedBy: Entry;
   readonly kind?: "key" | "root";
@@ -29,11 +32,13 @@ export interface ExpectedToken {
   readonly name: string;
   readonly roles: readonly string[];
   readonly expiresAt: number | undefined;
-  /** As `Credential.key`; undefined when an earlier version recorded the action. */
+  /** The lookup key (a token's hash or a certificate's name); undefined when an earlier version recorded the action. */
   readonly key: string | undefined;
   /** Whether `key` was taken from the row at an upgrade. */
   readonly isAdopted?: boolean;
-  /** Whether a start revoked it because a crash had kept its row from being written. */
+  /**
+   * Whether the notary revoked the credential at start-up, because a crash had prevented its row from being written.
+   */
   readonly hasNoRow?: boolean;
   readonly addedBy: number;
   readonly revokedBy: number | undefined;

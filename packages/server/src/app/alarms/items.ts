@@ -30,7 +30,7 @@ const elsewhere: Patterns = [
   ["other", /^/],
 ];
 
-/** @param what as `Mismatch.what` */
+/** @param what a mismatch's description, such as `record 4711 of the register "land"` */
 export function itemOf(what: string): Item {
   const [, part = what, register] = /^(.*) of the register "(.*)"$/.exec(what) ?? [];
   const patterns = register === undefined ? elsewhere : inRegister;

@@ -42,7 +42,7 @@ export interface SettingsAudit {
   readonly findings: readonly Finding[];
   /** Stored data that nothing can be checked against, as sentences. */
   readonly unknown: readonly string[];
-  /** The valid ones, oldest first. */
+  /** The valid administrative actions, oldest first. */
   readonly acts: readonly RecordedAction[];
 }
 

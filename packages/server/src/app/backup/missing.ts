@@ -16,7 +16,7 @@ import type { Seen, StoredLog } from "./stored-log.ts";
 export interface Sources {
   /** The witnesses' addresses. Their keys are not needed, since their checkpoints carry the log's own signature. */
   readonly witnesses?: readonly string[] | undefined;
-  /** Called once the data folder has its files. */
+  /** Returns the ledgers to ask. It is called only after the data folder's files have been restored. */
   readonly ledgers?: (() => Promise<readonly LedgerConfig[]>) | undefined;
   readonly proofs?: HeldProofs | undefined;
 }

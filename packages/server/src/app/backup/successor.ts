@@ -31,7 +31,7 @@ import { hasOwnEntries, openStoredLog, type Seen, type StoredLog } from "./store
 
 export interface Successor {
   readonly origin: string;
-  /** For witnesses and trust files. */
+  /** The successor's verifier keys, to be given to witnesses and put into trust files. */
   readonly verifierKeys: readonly string[];
   /** The entry that names the predecessor. */
   readonly index: number;
@@ -98,7 +98,10 @@ function createArchive(data: string, predecessor: string, origin: string): strin
   return archive;
 }
 
-/** Signs each head under the new origin, after checking its old signatures. Those go to the archive, with the witnesses'. */
+/**
+ * Signs each head under the new origin, after checking its old signatures. The old signatures and the witnesses'
+ * cosignatures are saved in the archive.
+ */
 async function signAgain(data: string, archive: string, old: StoredLog, origin: string, keys: LogKeys): Promise<void> {
   const signer = createHeadSigner(origin, keys);
   using db = new DatabaseSync(databasePath(data));

@@ -32,7 +32,7 @@ export function parseTokenAddress(uri: string): TokenAddress {
   return { library: library.toString(), token: token.toString(), label: label?.toString(), id };
 }
 
-/** An id is any bytes, so this is not `decodeURIComponent`. */
+/** Percent-decodes to bytes. `decodeURIComponent` cannot be used, because a key's id need not be valid UTF-8. */
 function decode(value: string): Buffer {
   const pieces = value.split(/%([0-9a-f]{2})/i);
   return Buffer.concat(pieces.map((piece, at) => Buffer.from(piece, at % 2 === 1 ? "hex" : "utf8")));

@@ -5,7 +5,7 @@
 import type { Database, Querier } from "./database.ts";
 
 export interface SessionLock {
-  /** Waits some seconds. Returns whether the session has the lock. */
+  /** Waits up to a few seconds for the lock. Returns whether the session got it. */
   take(session: Querier): Promise<boolean>;
   release(session: Querier): Promise<unknown>;
 }

@@ -38,7 +38,7 @@ export function folderInUse(folder: string, cause: unknown): AttestryError {
 }
 
 /**
- * @param folder named in errors of its storage: only at the start, when the operator alone sees them
+ * @param folder named in storage errors; pass it only at start-up, when nobody but the operator sees those errors
  * @throws what `use` throws, SQLite's errors as UNAVAILABLE_STORAGE, FATAL_CORRUPT or FATAL_INTERNAL
  */
 export function translate<T>(use: () => T, folder?: string): T {
@@ -71,7 +71,7 @@ export function toStorageError(cause: unknown, folder?: string): unknown {
   return new AttestryError(code, message, { cause, data: { sqlite: result } });
 }
 
-/** An error of a folder or file at the start. */
+/** The error message for a folder or file that cannot be used at start-up. */
 export function cannotBeUsed(what: string): string {
   return `${what} cannot be used (no permission, or the disk is full or read-only). Correct that, or name another folder: --data DIR.`;
 }

@@ -36,8 +36,8 @@ export interface IssuerGuard {
 
 export interface Issuers {
   /**
-   * From then on only the issuers that the guard proves are known; none, if it rejects. Without a guard, rows are
-   * trusted.
+   * Installs the guard. From then on only the issuers that it proves are known, and none if it rejects. Without a
+   * guard, rows are trusted.
    */
   guardWith(guard: IssuerGuard): Promise<void>;
   /** Reads and proves the rows again. */

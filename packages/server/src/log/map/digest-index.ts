@@ -16,7 +16,7 @@ import { isPrefix, type ProvedSource, readProvedRuns } from "./proved-entries.ts
 
 export interface DigestIndex {
   /**
-   * As `LogStore.lookUp`, newest first. It may return entries of other files, but leaves none out.
+   * The indexes of the entries under a key, newest first. It may return entries of other files, but leaves none out.
    * @param key from `indexKey`
    * @throws UNAVAILABLE_STORAGE while the index is being built; FATAL_CORRUPT when an entry that it needs is damaged
    */

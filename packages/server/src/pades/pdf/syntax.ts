@@ -21,7 +21,7 @@ export interface Cursor {
 const spaces = new Set(Buffer.from("\0\t\n\f\r ")); // §7.2.2
 const delimiters = new Set(Buffer.from("()<>[]{}/%"));
 const deepest = 64;
-/** No dictionary that is read here comes near this; it keeps a crafted one from filling the memory. */
+/** The size limit of an object, so that a crafted one cannot fill the memory. Real ones are far smaller. */
 const longestObject = 16 * 1024 * 1024;
 
 export function isReference(value: Value | undefined): value is Reference {
@@ -49,7 +49,7 @@ function parseFrom(token: string, cursor: Cursor, depth: number): Value {
   throw damaged("an object cannot be read");
 }
 
-/** A reference is known only at its `R`, when its two numbers have been read as items. */
+/** Turns the last two items into a reference. A reference ("12 0 R") is recognized only at its final `R`. */
 function takeReference(items: Value[]): Reference {
   const [number, generation] = items.splice(-2);
   return { number: wholeNumber(number), generation: wholeNumber(generation) };
@@ -98,7 +98,7 @@ export function skipSpace(cursor: Cursor): void {
   }
 }
 
-/** At most `from` when no whole token begins there. */
+/** The offset at which the token ends; no greater than `from` when no whole token begins there. */
 function endOfToken(bytes: Buffer, from: number, first: string): number {
   if (first === "") return from;
   if (first === "(") return endOfString(bytes, from);

@@ -155,7 +155,7 @@ async function adoptRecords(
   await logWriter.write(entries);
 }
 
-/** A subject has up to 2 kB, and an entry up to 64 kB. */
+/** How many records one entry names: a subject has up to 2 kB, and an entry up to 64 kB. */
 const namedAtOnce = 25;
 
 function firstOf(change: ItemChange): First {

@@ -39,8 +39,8 @@ export async function startRegisters(
 }
 
 /**
- * An older copy of the database lacks each register's newest application. Reading that application raises the alarm
- * before any request is refused.
+ * Detects a database that was replaced by an older copy, which lacks a register's newest application. Reading that
+ * application at start-up raises the alarm before any request is refused.
  */
 export async function checkNewest({ reader, rules }: RegisterState): Promise<void> {
   for (const register of rules.registers) {

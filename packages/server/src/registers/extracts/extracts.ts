@@ -133,7 +133,7 @@ async function print(
 ): Promise<Printed> {
   const current = rules.current(record.register).rules;
   const { title } = current;
-  // An extract is shown to others, who may not know what is applied for in a register that is not public.
+  // Extracts are passed on to third parties, so they list pending applications only if the register is public.
   const waiting = isPublicRegister(current) ? await reader.listWaiting(record.register, [record.number]) : undefined;
   const pending = waiting?.map(({ number, step, time }) => ({
     application: number,

@@ -17,7 +17,7 @@ const statusWords: Readonly<Record<RecordOnLedger["state"], string>> = {
   unreachable: ", which cannot be reached now: this version may be out of date",
 };
 
-/** As `decidedByOf`, plus whether the ledger's copy of the record is current. */
+/** Says who decides the register's steps, and whether the ledger's copy of the record is current. */
 export async function describeLedgerStatus(
   context: ReadContext,
   rules: Rules,

@@ -38,7 +38,10 @@ export interface RepairRegistersParts {
 export interface RegistersRepair {
   readonly mended: string[];
   readonly needsBackup: string[];
-  /** As `WriteOff.names`: what was written off, and what else could be. */
+  /**
+   * The lost items that were written off, and (`canWriteOff`) those that could be. They are named like `land/48` for an
+   * application, and `land/proposals` for proposed rules.
+   */
   readonly writtenOff: string[];
   readonly canWriteOff: string[];
 }

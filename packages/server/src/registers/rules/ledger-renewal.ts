@@ -16,7 +16,10 @@ import type { Proposal } from "../store.ts";
 import { enforce, findAgreed, proposeRenewal } from "./proposals.ts";
 
 export interface RuleRenewals {
-  /** As `RegisterContext.renewRules`. */
+  /**
+   * Puts fully approved rules in force on the ledger, and then in the register. Resolves when that is done, or after a
+   * few seconds while it continues in the background.
+   */
   renew(register: string): Promise<void>;
   close(): Promise<void>;
 }

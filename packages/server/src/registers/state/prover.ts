@@ -28,7 +28,10 @@ export interface Prover {
     register: string,
     ids: readonly string[],
   ): Promise<(ProvedItem<K> | AttestryError)[]>;
-  /** As `check`. @throws UNAVAILABLE_MISMATCH */
+  /**
+   * Returns the items in the order of the ids.
+   * @throws UNAVAILABLE_MISMATCH if one of them does not match the log
+   */
   items<K extends ItemKind>(kind: K, register: string, ids: readonly string[]): Promise<ProvedItem<K>[]>;
   /**
    * The values of those that exist and match the log, for searches and lists. The others are reported, and left out.
@@ -43,7 +46,7 @@ export interface Prover {
   confirm<T>(what: string, check: () => Promise<T | undefined>): Promise<T>;
   /** Resolves when everything that is in the log by now has its rows. */
   settled(): Promise<void>;
-  /** Reports a mismatch, and returns the error to refuse with. */
+  /** Reports a mismatch, and returns the error with which the request is refused. */
   refusal(what: string): AttestryError;
 }
 

@@ -30,7 +30,7 @@ export async function readSubscription(
   { keys }: OwnState,
   id: string,
 ): Promise<Subscription | undefined> {
-  // Read in this order, a subscription that ends meanwhile does not look damaged.
+  // The rows are read before the subscription, so that one that ends between the two reads does not look damaged.
   const rows = await store.rows.find("followed", { follow: id });
   const follow = await store.readFollow(id);
   if (follow === undefined) return undefined;
@@ -53,7 +53,7 @@ async function sealed({ issuer }: Sealing, follow: Follow, { register, record }:
   return { register, record, follow: follow.id, seal };
 }
 
-/** Subscribes the followers of titles to their successors. */
+/** Subscribes everybody who follows one of the records `from` to their successor records `to`. */
 export async function passOnFollows(
   parts: Sealing,
   register: string,

@@ -185,7 +185,10 @@ async function makeAlike({ db, dialect, createIndex, run }: Migrator): Promise<v
   await createIndex("deliveries", ["follow", "id"]);
 }
 
-/** An application on its way to a ledger was `waiting`, with a certain sentence as its reason. */
+/**
+ * Adds reason codes. Earlier versions stored an application that was sent to a ledger as `waiting`, with a fixed
+ * sentence as its reason; such applications become `submitted`.
+ */
 async function addReasonCodes({ db, addColumn }: Migrator): Promise<void> {
   await addColumn("applications", "reason_code", "name", "UNKNOWN");
   const update = db.updateTable("applications").set({ state: "submitted", reason_code: "ALLOWED" });

@@ -10,7 +10,7 @@ export function toSecretRow({ dialect }: RegisterSql, { digest, sealed, lookUp }
   return { digest, sealed, look_up: lookUp ?? dialect.noBytes };
 }
 
-/** Inserts or replaces them: the name of a party with a key is stored once. */
+/** Inserts the rows, replacing any with the same digest, so the name of a party with a key is stored only once. */
 export function putSecrets(on: RegisterSql, rows: readonly SecretRow[]): Promise<void> {
   return putRows(on, "secrets", ["digest"], rows);
 }

@@ -20,9 +20,9 @@ export interface WriteLock {
 }
 
 interface Lease {
-  /** Resolves when it has begun. */
+  /** Resolves when the lease has begun. */
   readonly begun: Promise<void>;
-  /** Resolves when it is over. */
+  /** Resolves when the lease is over. */
   readonly over: Promise<void>;
   readonly end: () => void;
   changes: number;

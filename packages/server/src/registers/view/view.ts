@@ -53,9 +53,12 @@ export interface View {
    * Reads a record to pass to the methods below. A damaged one is an error only for those who may know of every record.
    */
   readRecord(number: string): Promise<RecordState | undefined>;
-  /** As `readRecord`. */
+  /** Reads an application to pass to the methods below. Damage is hidden from the viewer as in `readRecord`. */
   readApplication(number: number): Promise<Application | undefined>;
-  /** As `readRecord`. @throws NOT_FOUND */
+  /**
+   * Reads a court order to pass to `order`.
+   * @throws NOT_FOUND, also for a damaged order that the viewer may not know of
+   */
   readOrder(number: string): Promise<CourtOrder>;
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
@@ -66,9 +69,9 @@ export interface View {
    * hidden record.
    */
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
-  /** As the rules evaluate it now, with the values behind its hashes. */
+  /** The application as the rules evaluate it now, with the values behind its hashes. */
   application(application: Application): Promise<Shown<ApplicationState> | undefined>;
-  /** As `application`, for lists. */
+  /** A summary of the application, for lists. */
   applicationSummary(application: Application): Promise<Shown<ApplicationSummary> | undefined>;
   /** The answer to a request of the viewer's that was accepted. */
   outcome(outcome: Outcome, sent: Sent): Promise<Shown<ApplicationState>>;
@@ -126,7 +129,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     return isGranted(grants, "orders") && !(await isConfidentialOrder(context, number).catch(skipMismatch(true)));
   }
 
-  /** Those who keep the register see all of its links. */
+  /** Removes links to records that the viewer may not know of. A viewer who may see every record gets all links. */
   async function showLinks(links: readonly RecordLink[]): Promise<readonly RecordLink[]> {
     if (isGranted(own, "record")) return links;
     const mayKnow = await Promise.all(links.map(({ record }) => mayKnowLinked(context, viewer, register, record)));

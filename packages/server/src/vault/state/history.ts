@@ -73,7 +73,8 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
 
   async function findEvent(index: number, digest: Uint8Array): Promise<Uint8Array | undefined> {
     const settled = () => catalogue.scanEvents(index - 1, 1);
-    // Settled events are queried twice, since an event may stop being pending between the two queries.
+    // Settled events are queried before and after the pending ones, since an event may stop being pending between the
+    // two queries.
     for (const list of [settled, () => catalogue.listPending(maxPending), settled]) {
       const row = (await list().catch(unlessDamaged))?.find(({ event }) => equalBytes(sha256(event), digest));
       if (row !== undefined) return row.event;
@@ -99,7 +100,7 @@ export function createHistories({ catalogue, issuer }: HistoryParts): Histories 
     }
   }
 
-  /** A result with lost events is not cached, since they may come back. */
+  /** A result with lost events is not cached, since those events may be restored. */
   async function fold(subject: string, known?: Uint8Array) {
     const { mismatches, entry } = issuer.state.log;
     const what = `the custody events of ${JSON.stringify(subject)}`;

@@ -12,7 +12,7 @@ import { digestNames, type Manifest, readCbor, textOf } from "./manifest.ts";
 import { isOwnBox, type Store } from "./store.ts";
 
 export interface Binding {
-  /** Undefined when it cannot be computed here. */
+  /** Whether the content has the manifest's hash; undefined when that hash cannot be computed here. */
   readonly isSame: boolean | undefined;
   /** Parts of the content that the hash does not cover. */
   readonly leftOut: readonly string[];

@@ -56,7 +56,10 @@ async function loadFacts(
   return askPaper(question).catch((): PaperAnswer => ({ outcome: "unknown" }));
 }
 
-/** What follows the "#". The link that skips the header replaces it, which must not remove the facts. */
+/**
+ * The address's fragment, which holds the extract's facts. It is remembered, because the link that skips the page's
+ * header replaces it with "#main".
+ */
 function useFragment(): string {
   const fragment = useRef("");
   if (location.hash !== "#main") fragment.current = location.hash.slice(1);

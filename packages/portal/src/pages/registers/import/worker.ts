@@ -38,7 +38,7 @@ export interface Report extends Outcome {
 }
 
 export type ImportMessage =
-  /** The mapping is in the form of its file. */
+  /** The files were read. `mapping` is the column mapping as JSON, in the format of a mapping file. */
   | {
       readonly type: "read";
       readonly columns: readonly string[];

@@ -27,7 +27,7 @@ export async function prepareDatabase(folder: string, url: string): Promise<void
 }
 
 /**
- * Writes what the session reads into new embedded files, each of the version that the database has.
+ * Copies the shared database's tables into new embedded files, each with the schema version that the database has.
  * @throws FATAL_VERSION when a table would be left out
  */
 export async function exportTables(session: Session, folder: string): Promise<void> {
@@ -50,8 +50,8 @@ export async function exportTables(session: Session, folder: string): Promise<vo
 }
 
 /**
- * Undefined if the database lacks the schema.
- * @param tables those of the database
+ * The schema's version in the database; undefined if the database lacks the schema.
+ * @param tables the names of the database's tables
  * @throws FATAL_VERSION
  */
 async function versionIn(session: Session, schema: Schema, tables: readonly string[]): Promise<number | undefined> {

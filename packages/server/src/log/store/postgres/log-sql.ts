@@ -58,7 +58,7 @@ const probe = (direction: "" | "DESC"): string => `
   ) AS found ORDER BY idx ${direction} LIMIT $6`;
 
 const head = `SELECT ${headColumns} FROM head`;
-/** Both tables have a column `size`. */
+/** The head's columns qualified with their table, because both tables of the query have a column `size`. */
 const headOfTable = headColumns.replaceAll(/\w+/g, "head.$&");
 const readHead = `SELECT ${headOfTable}, note, log.size FROM head, log ORDER BY head.size DESC LIMIT 1`;
 
@@ -77,7 +77,8 @@ export const logSql: LogSql = {
   reportLoss: "UPDATE log SET size = $1 WHERE size IS NULL OR size > $1",
 
   readHead,
-  // Without a synchronous standby, visible data is durable, and no write is needed.
+  // The dummy update makes the read wait until the synchronous standby has the head. Without such a standby, visible
+  // data is durable, so the update is skipped.
   readProvenHead: `WITH proof AS (UPDATE log SET fence = fence WHERE current_setting('synchronous_standby_names') <> '')
     ${readHead}`,
   findSeen: (statements) => ({

@@ -12,7 +12,7 @@ import type { LogSql } from "./log-sql.ts";
 
 /**
  * The write lock is a session lock: granted in the order of requests, and released when the process ends. Without it
- * the process that has just written would usually be first again.
+ * the process that has just written would usually win the next write too.
  */
 export function createLogLock(database: Database, sql: LogSql): SharedLog["withWriteLock"] {
   return (write) =>
@@ -27,7 +27,10 @@ export function createLogLock(database: Database, sql: LogSql): SharedLog["withW
     });
 }
 
-/** A write under the lock, as for a batch, that does not wait for hanging processes. */
+/**
+ * Tests whether a batch could be written now, with a dummy update under the write lock. Throws if a hanging process
+ * holds the lock.
+ */
 export async function tryWrite(database: Database, sql: LogSql): Promise<void> {
   await database.session(async (session) => {
     if (!(await sql.lock.take(session))) {
