@@ -22,7 +22,7 @@ for (const part of parts) {
   const runs = { other: [] as Figure[][], this: [] as Figure[][] };
   for (let pair = 0; pair < pairs; pair++) {
     console.error(`bench: ${part}, pair ${pair + 1} of ${pairs} …`);
-    // The order alternates, since a run leaves caches and unwritten blocks to the next.
+    // The order alternates, since each run leaves warm caches and unflushed disk writes that affect the next run.
     for (const side of pair % 2 === 0 ? (["other", "this"] as const) : (["this", "other"] as const))
       runs[side].push(measure(clones[side], part));
   }
@@ -50,7 +50,7 @@ function row(figure: Figure, others: readonly Figure[][], these: readonly Figure
   };
 }
 
-/** A latency is named after the rate at which it was measured, which differs from run to run. */
+/** The name by which figures are compared. A latency's full name has the measured rate, which differs between runs. */
 function nameOf({ name }: Figure): string {
   return name.replace(/^receipt latency at \d+\/s/, "receipt latency at half load");
 }

@@ -48,7 +48,7 @@ async function measure(
   await registerBatches(sqlite, await makeStatements(embedded, 512 * 4));
   const rates = { sqlite: [] as number[], one: [] as number[], both: [] as number[] };
   for (let round = 0; round < (quick ? 2 : 5); round++) {
-    // Alternately, so that the machine's own drift affects all.
+    // The setups are measured in turn, so that changes in the machine's speed affect all of them alike.
     rates.sqlite.push(await registerBatches(sqlite, await makeStatements(embedded, count)));
     rates.one.push(await registerBatches(one, await makeStatements(shared, count)));
     const halves = [await makeStatements(shared, count / 2), await makeStatements(shared, count / 2)] as const;

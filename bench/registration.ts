@@ -83,7 +83,7 @@ function registerSingles(
 
 /**
  * Open loop: requests are sent on schedule whether or not answers have arrived, so that stalls are visible.
- * Milliseconds each.
+ * @returns the latency of each request, in milliseconds
  */
 async function latencyAt(notary: RunningNotary, statements: readonly Uint8Array[], rate: number): Promise<number[]> {
   const agent = new Agent({ keepAlive: true, maxSockets: 512 });

@@ -67,7 +67,7 @@ async function build(stamp: string): Promise<void> {
   }
 }
 
-/** Two builds may end at once: either result is correct, and the first one's may already be in use. */
+/** Replaces `dist/`, unless a concurrent build has just done so: its result is as good, and may already be in use. */
 function replaceDist(folder: string, stamp: string): void {
   if (isCurrent(stamp)) return;
   // The old folder is moved away first: deleting it in place is slow, and could delete files of another build's new

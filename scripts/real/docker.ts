@@ -18,7 +18,7 @@ export async function docker(args: readonly string[], { env, signal }: DockerOpt
   return `${stdout}${stderr}`.trim();
 }
 
-/** Returns the versions, for the report. @throws with the cure */
+/** Returns the versions, for the report. @throws with what to do about the problem */
 export async function checkDocker(): Promise<string[]> {
   const engine = await docker(["version", "--format", "{{.Server.Version}}"]).catch((cause) => {
     const message =

@@ -15,7 +15,7 @@ export interface DatabaseServer {
   readonly url: string;
   /** Ends the server as a power cut would. */
   kill(): Promise<void>;
-  /** It may not answer yet. */
+  /** Starts the server, which may not accept connections yet when this resolves. */
   start(): Promise<void>;
 }
 
@@ -39,7 +39,7 @@ export const sqlServerStory: Play = async (story) => {
   });
 };
 
-/** It also has a second database, whose name is that of the first with "test" added. */
+/** Starts SQL Server in a container. The test files get a second database, named like the first plus "test". */
 export async function startSqlServer(story: Story): Promise<DatabaseServer> {
   const name = `attestry-real-${randomBytes(4).toString("hex")}`;
   const password = `Pw-1${randomBytes(12).toString("hex")}`;

@@ -17,7 +17,7 @@ export interface Identity {
   readonly signer: Signer;
   /** CWT `iss` of the statements. */
   readonly issuer: string;
-  /** DER, its own certificate first. */
+  /** The signer's certificate chain in DER, starting with the signer's certificate. */
   readonly chain?: readonly Uint8Array[] | undefined;
 }
 
@@ -26,7 +26,7 @@ export interface Head extends Spooled {
   readonly statement: Uint8Array;
   /** Number of marks that it signs. */
   readonly size: number;
-  /** When the first segment that is new in this state ended, by the monotonic clock. */
+  /** The end time, by the monotonic clock, of the first segment that the previous signed state did not have. */
   readonly since: number;
 }
 

@@ -18,8 +18,9 @@ const curves = new Map([
 ] as const);
 
 /**
- * Without a version in the address, it keeps the one that is the newest now, since a certificate fits only one.
- * @throws USAGE, MALFORMED_KEY, UNAVAILABLE_KEYS; `sign` throws the last
+ * Without a version in the address, the signer keeps using the key version that is the newest now, since a certificate
+ * matches only one version.
+ * @throws USAGE, MALFORMED_KEY, UNAVAILABLE_KEYS; the signer's `sign` throws UNAVAILABLE_KEYS
  */
 export async function openKeyVaultSigner(options: KeyVaultSignerOptions): Promise<Signer> {
   const { origin, pathname } = checkAddress(options.address);
@@ -31,7 +32,7 @@ export async function openKeyVaultSigner(options: KeyVaultSignerOptions): Promis
   const found = await asked(() => new KeyClient(origin, credential, client).getKey(name, version ? { version } : {}));
   const key = publicKeyOf(found.key ?? {});
   const { properties } = found;
-  // Without the key's numbers, the library cannot try to sign locally.
+  // The key material is left out (`key: {}`), so that the library cannot try to sign locally.
   const remote = { id: `${origin}/keys/${name}/${properties.version}`, name, key: {}, properties };
   const signing = new CryptographyClient(remote, credential, client);
   return {

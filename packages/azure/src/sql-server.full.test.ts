@@ -293,7 +293,7 @@ test("a server that the client is redirected to is verified under its own name",
   await assert.rejects(redirectedTo(first), { code: "USAGE", message: /certificate/ });
 });
 
-test("of two errors for one statement, the first keeps its number", skip, async (t) => {
+test("if a statement causes two errors, the number of the first is reported", skip, async (t) => {
   const database = await open(t, await start(t, { answer: () => ({ error: { number: 262 }, followedBy: 2759 }) }));
   const error = await database.query("CREATE SCHEMA attestry").catch((failure) => failure);
   assert.equal(error.data.sqlError, 262);

@@ -260,7 +260,7 @@ test("audit says what it did not cover, in text and JSON", async (t) => {
 
 const released = join(import.meta.dirname, "../../../../shared/released/dc46c5d/notary.tar.gz");
 
-test("data of an earlier version passes the audit, which says what its events lack", async (t) => {
+test("data of an earlier version passes the audit, which lists the tokens that it cannot fully check", async (t) => {
   if (!existsSync(released)) return t.skip("the data that released versions stored is not here");
   const home = temporaryHome(t);
   execFileSync("tar", ["xzf", released, "-C", home]);

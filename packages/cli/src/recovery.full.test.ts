@@ -86,7 +86,7 @@ describe("a log restored from an older copy", () => {
     assert.equal(values[0].index, 2, JSON.stringify(values));
   });
 
-  test("registers nothing once somebody verifies a proof of what it lacks", async (t) => {
+  test("registers nothing once somebody verifies a proof of an entry that the copy lacks", async (t) => {
     const home = temporaryHome(t);
     const first = await startNotary(t, home, ["--no-ledger"]);
     assert.equal((await notarize(home, first, "a.txt")).code, 0);

@@ -10,7 +10,7 @@ export interface TestDemo {
   readonly data: string;
   /** Resolves with the exit code. */
   end(signal: NodeJS.Signals): Promise<number | null>;
-  /** Asserts that the server accepts it. */
+  /** Sends a request to the demo's server, and asserts that it succeeds. */
   ask(path: string, method?: "GET" | "POST"): Promise<Json>;
 }
 

@@ -16,7 +16,7 @@ export interface CredentialParts {
   readonly blocks?: "each" | "top";
   /** Changes the assertions after their hashes were put in the claim. */
   readonly spoil?: (assertions: Buffer[]) => Buffer[];
-  /** The unprotected header, from the protected one and the signature. */
+  /** Builds the unprotected COSE header from the protected header and the signature. */
   readonly unprotected?: (protectedBytes: Uint8Array, signature: Uint8Array) => Promise<CborMap>;
 }
 

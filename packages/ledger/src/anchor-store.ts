@@ -20,7 +20,7 @@ export interface AnchorRecord extends AnchorTarget {
   readonly state: AnchorState;
   /** When it was first sent to the ledger; milliseconds of Unix time. */
   readonly submittedAt: number;
-  /** Data of the driver. */
+  /** The state that the ledger's driver saves between its calls for this anchor. */
   readonly journal?: string;
   /** Set from `included` on. */
   readonly place?: BlockPosition;

@@ -33,7 +33,7 @@ export interface UploadTarget {
 export interface Uploads {
   /** Continues with the uploads that are ready. */
   wake(): void;
-  /** Removes the oldest recording that is in the vault; false when there is none. Its proof stays. */
+  /** Deletes the local file of the oldest uploaded recording, but not its proof. False if there is none. */
   drop(): boolean;
   /** Pending uploads. */
   waiting(): { readonly recordings: number; readonly bytes: number };

@@ -29,7 +29,7 @@ test("a repair rebuilds what it can, restores the rest from a backup, and keeps 
   const alone = await run(["repair", "--data", data], { home });
   assert.equal(alone.code, 1, alone.stderr);
   assert.match(alone.stdout, /rows of the log's search index.*Only a backup can bring back entry 1 of the log\./s);
-  // The scheduled backup runs before the operator's repair.
+  // A scheduled backup copies the damaged data before the operator repairs it. The repair must skip that snapshot.
   await run(["backup", "--data", data, "--to", "backup"], { home });
   const { code, values } = await runJson(["repair", "--data", data, "--from", "backup"], { home });
   assert.deepEqual([values[0].snapshot, values[0].passedOver], [1, [2]]);

@@ -1,4 +1,6 @@
-/** `attestry proof`: adds to proof files what is new, and exports and checks proofs in the format of other logs. */
+/**
+ * `attestry proof`: updates proof files with newer evidence, and exports and checks proofs in the format of other logs.
+ */
 
 import { statSync } from "node:fs";
 import {
@@ -177,7 +179,7 @@ interface Refreshed extends Omit<WithStatus, "proof"> {
   readonly ended: "revoked" | "superseded" | undefined;
 }
 
-/** @param maxAge of the status proof; undefined for none */
+/** @param maxAge the maximum age of the status proof to add; undefined to add no status proof */
 async function refreshOne(
   path: string,
   notary: NotaryClient,

@@ -189,7 +189,8 @@ function auditSchedule(hours: string): Pick<ServerOptions, "auditEvery"> {
 /** `vkey=url`; several keys of one witness share its URL. @throws USAGE */
 export function witnessOptions(texts: readonly string[]): WitnessOption[] {
   const pairs = texts.map((text) => {
-    const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? []; // base64 itself ends in equals signs
+    // The key's base64 may end in "=", so split at the "=" before the URL.
+    const [, vkey = "", url = ""] = /^(.+)=(https?:\/\/.+)$/.exec(text) ?? [];
     if (url === "") throw new AttestryError("USAGE", `--witness takes VKEY=URL, not "${text}".`);
     return { vkey: optionValue("--witness", () => parseVerifierKey(vkey)).text, url: serverUrl(url) };
   });
@@ -231,7 +232,7 @@ function welcome(
     verifierKeys: notary.verifierKeys,
     anchoring,
   });
-  // started by `npm run up`, the command is found through npx
+  // a user who started this with `npm run up` needs npx to run further commands
   const attestry = process.env["npm_lifecycle_event"] === "up" ? "npx attestry" : "attestry";
   const reached = publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, "//localhost"); // 0.0.0.0 cannot be opened: use a loopback address
   const server = reached === serverUrl(undefined) ? "" : ` --server ${reached}`;

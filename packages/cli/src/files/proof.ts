@@ -65,7 +65,7 @@ export function parseProofAt(path: string, bytes: Uint8Array): ProofFile {
   }
 }
 
-/** @param reason technical, for programs */
+/** @param reason the technical cause, which goes into the error's `data` and not into its message */
 function noProofFile(path: string, code: ErrorCode, reason: string, cause?: unknown): AttestryError {
   return new AttestryError(code, `${path} is not a proof file${remedy(path)}`, { data: { path, reason }, cause });
 }
@@ -84,7 +84,7 @@ function remedy(path: string): string {
 /**
  * The command that writes a proof file again.
  * @param path ends in `.proof`
- * @param given its file, if that is known
+ * @param given the file that the proof is about, if that is known
  */
 export function commandToRestore(path: string, given?: string): string {
   const beside = outOfBagProofs(path.slice(0, -".proof".length));

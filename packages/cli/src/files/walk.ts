@@ -21,7 +21,7 @@ export interface FoundFile {
   readonly relative: string;
   /** Path of its proof; default: FILE.proof. */
   readonly proof?: string;
-  /** Its own record number, from a list. */
+  /** The record number that a list of files gives for this file. */
   readonly subject?: string;
 }
 
@@ -118,7 +118,7 @@ async function* walkArgument(path: string, events: Search): AsyncGenerator<Found
     else events.onProblem(path, fileError(found, path, "read"));
   } else if (found.isDirectory()) {
     yield* walkFolder(path, "", events);
-    // The proofs of a bag's payload lie outside it, and are reported to the events too.
+    // The proofs of a BagIt bag's payload are in a separate folder. Walk that too, so that `events` gets them.
     for (const proofs of inBagProofs(path).filter(existsSync)) await Array.fromAsync(walkFolder(proofs, "", events));
   } else yield* oneFile(path, found, events);
 }

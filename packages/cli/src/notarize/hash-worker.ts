@@ -25,7 +25,7 @@ export interface GroupResult {
   readonly digests: Uint8Array;
   readonly sizes: Float64Array;
   readonly failures: readonly { readonly slot: number; readonly code: string; readonly message: string }[];
-  /** Concatenated, if there was signing. */
+  /** The signed statements, concatenated; absent if the thread did not sign. */
   readonly statements?: Uint8Array;
   /** Length of each file's statement; 0 if it needs none, or could not be hashed. */
   readonly statementLengths?: Uint32Array;
@@ -40,7 +40,7 @@ export interface WorkerData {
   readonly states: boolean;
 }
 
-/** `undefined` as signing: no statements after all. */
+/** A message to the thread. `signing: undefined` tells it to sign no statements after all. */
 export type WorkerMessage =
   | { readonly files: readonly FoundFile[] }
   | { readonly signing: SigningContext | undefined }

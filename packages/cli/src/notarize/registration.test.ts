@@ -48,7 +48,7 @@ test("only deferred statements are sent again, and the order is kept", async () 
   assert.deepEqual(results, [entered(0), entered(1), refused("POLICY_CLAIMS"), entered(3)]);
 });
 
-test("after the last retry the last error is thrown, and deferred statements have theirs", async () => {
+test("when retries run out, a failed request throws, and a deferred statement returns its error", async () => {
   const gone = scripted(...Array.from({ length: 9 }, () => new AttestryError("UNAVAILABLE_SERVER")));
   await assert.rejects(registerPatiently(gone, [statement("a")], soon), { code: "UNAVAILABLE_SERVER" });
   assert.equal(gone.sent.length, soon.length + 1);

@@ -34,7 +34,7 @@ const record: RegisterRecord = {
   decidedBy: "the rules engine",
 };
 
-test("a record is shown with what it freezes, its predecessors, its amounts, and what is pending", () => {
+test("a record is shown with the titles that it freezes, its predecessors, amounts and pending changes", () => {
   const lines: string[] = [];
   const output: Output = {
     json: false,

@@ -5,7 +5,7 @@ import { encodeBase64Url } from "@attestry/core";
 import { type Change, hashOfValue, nameFieldOf } from "@attestry/core/register";
 import { wordsFor } from "./words.ts";
 
-test("people are called by their names, and a name that does not fit its hash is not shown", () => {
+test("people are called by their names, and a name that does not match its hash is not shown", () => {
   const [owner, buyer] = ["a".repeat(64), "b".repeat(64)];
   const field = nameFieldOf(buyer);
   const salt = new Uint8Array(16);

@@ -21,7 +21,7 @@ async function hangUp(child: ChildProcess): Promise<string> {
   assert.fail("SIGHUP ended it");
 }
 
-/** Over a new connection that accepts only this certificate. */
+/** Fetches the URL over a new connection that trusts only the certificate `ca`. */
 async function read(url: string, ca: string): Promise<string> {
   const [response] = await once(get(url, { ca, agent: false }), "response");
   return text(response);
@@ -58,7 +58,7 @@ test("SIGHUP replaces the TLS certificate of a running server", async (t) => {
     }
   });
 
-  await t.test("new connections get it at every address, and open ones continue", async () => {
+  await t.test("new connections get the new certificate at every address, and open ones continue", async () => {
     const ca = renew("90");
     const open = connect({ host: "localhost", port, ca: first });
     await once(open, "secureConnect");
@@ -67,7 +67,8 @@ test("SIGHUP replaces the TLS certificate of a running server", async (t) => {
     assert.match(await text(open), /200 OK/);
     for (const { address: host } of await lookup("localhost", { all: true })) {
       const socket = connect({ host, port, ca, servername: "localhost" });
-      await once(socket, "secureConnect").catch((error) => assert.equal(error.syscall, "connect")); // without IPv6
+      // Tolerates a machine without IPv6.
+      await once(socket, "secureConnect").catch((error) => assert.equal(error.syscall, "connect"));
       socket.destroy();
     }
     const expiry = new X509Certificate(ca).validToDate.getTime() / 1000;
@@ -77,7 +78,7 @@ test("SIGHUP replaces the TLS certificate of a running server", async (t) => {
     assert.match(readFileSync(join(home, "security"), "utf8"), /"tls-replaced"/);
   });
 
-  await t.test("a witness does the same", async (t) => {
+  await t.test("a witness also reloads its certificate", async (t) => {
     const witness = start(
       ["witness", "--data", "w", "--port", "0", "--json", ...tls, "--log", ...notary.verifierKeys],
       { home },

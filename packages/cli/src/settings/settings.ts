@@ -96,7 +96,7 @@ export function optionValue<T>(option: string, read: () => T): T {
   }
 }
 
-/** Handles errors in an option's value, as `optionValue` does. */
+/** Returns a `catch` handler that reports an unparsable option value as a USAGE error, as `optionValue` does. */
 export function wrongValue(option: string): (cause: unknown) => never {
   return (cause) => {
     if (!isAttestryError(cause) || !cause.code.startsWith("MALFORMED_")) throw cause;
@@ -135,7 +135,10 @@ function given(text: string): string {
   return text.length > 80 ? `${text.length} characters` : `"${text}"`;
 }
 
-/** A small text file that the user named, without what editors add. @throws USAGE_FILE */
+/**
+ * Reads a small text file that the user named, without what editors add, such as a byte order mark.
+ * @throws USAGE_FILE
+ */
 export function readText(path: string, decode: (bytes: Uint8Array) => string = decodeSavedText): string {
   try {
     return decode(readBytes(path));

@@ -139,7 +139,7 @@ function isUnanswered({ contact }: Answer, { checks }: Report): boolean {
   return contact !== "not_asked" && checks.some(({ name, status }) => name === "later" && status === "unknown");
 }
 
-/** The sentence about a recording, with the positions concerned. */
+/** Adds to the summary which parts of a recording the file holds, or which parts differ. */
 function withSegments(
   summary: string,
   verdict: FileVerdict,

@@ -19,7 +19,10 @@ export interface PdfAnswer extends Answer {
   readonly revisionLength?: number | undefined;
 }
 
-/** Judges content by its hash alone. @param rehash replaces the context's */
+/**
+ * Judges content by its hash alone.
+ * @param rehash is used instead of the context's `rehash`
+ */
 type JudgeContent = (question: Question, rehash?: VerifyOptions["rehash"]) => Promise<Answer>;
 
 interface Beginning {

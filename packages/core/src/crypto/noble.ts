@@ -1,4 +1,7 @@
-/** noble behind the crypto port, for Deno and for browsers without Web Crypto: audited, no WebAssembly, the same answers as `node:crypto`. */
+/**
+ * The crypto provider built on the noble libraries, for Deno and for browsers without Web Crypto. They are audited,
+ * need no WebAssembly, and give the same answers as `node:crypto`.
+ */
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { p256, p384 } from "@noble/curves/nist.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";

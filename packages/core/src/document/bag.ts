@@ -10,7 +10,7 @@ type IsThere = (path: string) => boolean;
 
 /**
  * For each bag that has the path in its payload or at its top, the same path below that bag's folder of proofs. The
- * outermost bag comes first: only its folder is in no payload.
+ * outermost bag comes first: only its folder of proofs is outside every bag's payload.
  */
 export function placesInBags(path: string, isThere: IsThere): string[] {
   const parts = path.split("/");

@@ -63,7 +63,7 @@ export interface ManifestQuestion {
   readonly files: Iterable<PresentFile>;
 }
 
-/** Undefined if the statement does not register these bytes as a manifest, or they are none that this version reads. */
+/** Undefined if the statement does not register these bytes as a manifest, or this version cannot parse them as one. */
 export function compareManifest({ path, bytes, statement, files }: ManifestQuestion): ManifestReport | undefined {
   const isStated = statement?.contentType === manifestContentType && equalBytes(statement.digest, sha256(bytes));
   const left = isStated ? parseManifest(bytes) : undefined;

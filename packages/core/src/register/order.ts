@@ -20,7 +20,7 @@ export interface Order {
   readonly changes: readonly Hash[];
   /** Entries whose restriction it lifts, by their ids. */
   readonly lifts: readonly string[];
-  /** Seconds of Unix time; left out, it does not expire. */
+  /** When the order expires, in seconds of Unix time; omitted if it never does. */
   readonly until?: number | undefined;
 }
 

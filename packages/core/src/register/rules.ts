@@ -13,9 +13,9 @@ export interface Rules {
   readonly draft: Hash;
   /** A hash of everything except who is in office, so that applications survive a change of staff. */
   readonly terms: Hash;
-  /** As `terms`, without the notary's own settings, `page` and `ledger`. */
+  /** A hash like `terms` that also leaves out `page` and `ledger`, which the notary sets. */
   readonly ownRules: Hash;
-  /** "land" */
+  /** The register's name, such as "land". */
   readonly register: string;
   readonly version: number;
   readonly title: string;
@@ -79,9 +79,9 @@ export type CheckName = (typeof checkNames)[number];
 export type Need = readonly string[];
 
 export interface StepRule {
-  /** "none" for a record that does not exist yet. */
+  /** The states in which the step is allowed; "none" for a record that does not exist yet. */
   readonly from: readonly string[];
-  /** Undefined: the state does not change. */
+  /** The record's state after the step; undefined if it does not change. */
   readonly to: string | undefined;
   /** The state of records that the step opens beside its own. */
   readonly opens: string | undefined;

@@ -2,7 +2,7 @@
  * COSE Receipts (RFC 9942) over an RFC 9162 SHA-256 tree. The log signs the root once for all entries of a checkpoint,
  * so the signed header names the log and the time but no entry; the inclusion proof is in the unprotected header.
  *
- * The signature covers the root and not the tree size, so a receipt of ours travels with the checkpoint of the same
+ * The signature covers the root and not the tree size, so our receipts include the checkpoint of the same
  * tree, whose signature covers both. `verify()` asks for both.
  */
 import {
@@ -36,7 +36,10 @@ const code = "MALFORMED_RECEIPT";
 const rfc9162Sha256 = 1;
 const inclusionLabel = -1;
 const maxPathLength = 64;
-/** The most anchors, and time stamps: each needs signature checks, and the file may be hostile. */
+/**
+ * The maximum number of anchors, and of time stamps, in a receipt: each needs signature checks, and the file may be
+ * hostile.
+ */
 const maxProofsOfTime = 16;
 
 /** What the log signs beside the root. */

@@ -9,7 +9,7 @@ import { deedText } from "./deeds.ts";
 import { cast, castMember, nameOf, type Person, resident } from "./people.ts";
 import { chance, onEarth, type Parcel, parcelAt, parcels } from "./survey.ts";
 
-/** Maria Alvarez bought it by `files/deed.txt`. */
+/** The parcel that Maria Alvarez bought; its deed is `files/deed.txt`. */
 export const mariasHouse: Parcel = parcelAt("303 River Street");
 export const eleanorsHouse: Parcel = parcelAt("204 Mill Lane");
 export const frozenParcels: readonly Parcel[] = [parcelAt("502 Orchard Street"), parcelAt("104 Maple Street")];
@@ -62,7 +62,7 @@ export async function fillLand(stage: Stage): Promise<void> {
   writeFileSync(stage.path("deeds.csv"), ["file,record", ...office.deeds, ""].join("\n"));
 }
 
-/** @param lender has a mortgage from before the import */
+/** @param lender the holder of a mortgage from before the import, if there is one */
 function oldRecord({ parcel, owner }: Title, lender: Person | undefined): OldRecord {
   const { number, address, area, corners } = parcel;
   const ring = [...corners, ...corners.slice(0, 1)].map(onEarth);

@@ -55,8 +55,9 @@ export async function openNotary({ folder, publicUrl, portal }: NotarySettings):
       agency: { name: "Larkspur County" },
       witnesses: [{ url, verifierKeys: witness.verifierKeys.map(({ text }) => text) }],
       anchoring: [ledger],
-      endPendingApplications: true, // allows a restart on another port
-      signatureThreads: 0, // each would take 30 MB, to save milliseconds
+      // Allows a restart on another port, although a new address ends pending applications.
+      endPendingApplications: true,
+      signatureThreads: 0, // each thread would take 30 MB, and save only milliseconds
       stopTimeout: 1000,
     });
     starting.defer(server.close);

@@ -30,13 +30,16 @@ export async function isAnchored(connection: Connection, target: AnchorTarget, b
 
 export type NewestAnchor = Pick<AnchorTarget, "size" | "rootHash">;
 
-/** `Ledger.readNewest`. */
+/** Implements `Ledger.readNewest`: the log's largest checkpoint in the contract; undefined if there is none. */
 export async function readNewest(connection: Connection, origin: string): Promise<NewestAnchor | undefined> {
   const [size, root] = await readContract(connection, "latest", [originHash(origin)]);
   return size === 0n ? undefined : { size: Number(size), rootHash: Buffer.from(root.slice(2), "hex") };
 }
 
-/** `Ledger.readAnchor`. @param fromBlock the earliest block that may contain the anchor */
+/**
+ * Implements `Ledger.readAnchor`: reads whether the anchor is on the chain, and whether it is final.
+ * @param fromBlock the earliest block that may contain the anchor
+ */
 export async function readPosition(
   connection: Connection,
   target: AnchorTarget,

@@ -45,7 +45,7 @@ test("after fifty changes of a channel that one member founded, a proof has two 
   assert.deepEqual(await prove("BFT", growing), [[0, 50], "sealed"]);
 });
 
-test("replaced keys add configurations, until proofs begin at a later one", async () => {
+test("replacing members' keys adds configurations to a proof, unless it starts at a later trusted one", async () => {
   const others = await Promise.all(["County", "Court", "Clerk", "Recorder"].map(createTestMember));
   const replacing = (members: readonly TestMember[]) =>
     [0, 1, 2, 3, 4].map((count) => [...others.slice(0, count), ...members.slice(count)]);

@@ -31,7 +31,7 @@ async function filesFor(target: Target, given: Plan = planned, folder = path): P
 const read = async (target: Target, name: string): Promise<string> => String((await filesFor(target)).files[name]);
 const project = "county/county-1.example.gov/compose.yaml";
 
-test("the files are the same each time and hold no secret; a key goes to its own member alone", async () => {
+test("the files are the same each time and hold no secret; a key goes only to the member that owns it", async () => {
   const { password, token, identity } = JSON.parse(readFileSync(keyFile(path, "county", "county-1"), "utf8"));
   for (const target of targetNames) {
     const made = await filesFor(target);

@@ -21,7 +21,8 @@ export async function createMemberKeys(folder: string, { name, nodes }: Member):
 }
 
 /**
- * The old key stays beside the new one, and the old validator stays in the card, until it is voted out.
+ * Gives a node a new key. The old key file is kept beside the new one, and the member's card lists the old validator
+ * until it is voted out.
  * @throws NOT_FOUND if the member's keys are not in this folder
  */
 export async function replaceNodeKey(folder: string, member: string, name: string): Promise<MemberCard> {

@@ -25,7 +25,7 @@ export interface RemoteContent {
 }
 
 export interface RecordingFound extends SegmentsReport {
-  /** As its device signed it. */
+  /** The recording's name, as its device signed it. */
   readonly name: string;
   /** When the device began to sign it, by its own clock: milliseconds of Unix time. */
   readonly began: number;
@@ -89,7 +89,7 @@ async function describeRedacted(
   };
 }
 
-/** @param content undefined when all of it is known to be the recording's, by its hash */
+/** @param content the file; undefined when its hash has already shown that it is the whole signed recording */
 async function describeRecording(
   { statement }: ProofFile,
   recording: Recording,

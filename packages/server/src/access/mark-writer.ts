@@ -12,7 +12,7 @@ import type { NotaryIssuer } from "./notary-issuer.ts";
 import { encodeMark, encodeMarkFile, markContentType, type NotaryMark, readNotaryMark } from "./notary-mark.ts";
 
 export interface MarkWriter {
-  /** As last written, but with the heads signed since. */
+  /** The mark as it was last written, plus the heads that the notary has signed since. */
   readonly mark: NotaryMark;
   /** Records when these issuers were enrolled. Their rows must be proved. */
   noteEnrollments(issuers: readonly Issuer[]): Promise<void>;
@@ -51,7 +51,8 @@ export async function startMarkWriter({ path, issuer, keys, notary, logger }: Ma
     logger.error({ err, path }, "notary.mark was not written by this notary and is replaced: run attestry audit");
   }
   const lock = createLock();
-  // Heads are written only on closing, or each registration would rewrite the file. Every action records them too.
+  // Heads are written only on closing, or each registration would rewrite the file. Each administrative action records
+  // the heads too.
   const { heads: earlierHeads } = mark;
   const withHeads = (): NotaryMark => ({ ...mark, heads: joinRuns(earlierHeads, notary.signedHeads) });
 

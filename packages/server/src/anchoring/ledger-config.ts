@@ -25,7 +25,7 @@ export interface AnchoredLog {
 export type LedgerDetails = Readonly<Record<string, string | number>>;
 
 export interface LedgerConfig extends Schedule {
-  /** Its name until it is open. */
+  /** The name to use until the ledger is open; `Ledger.name` applies from then on. */
   readonly name: string;
   readonly kind: LedgerKind;
   /** Its node, whose clock the notary's can be compared with. */

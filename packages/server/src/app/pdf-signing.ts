@@ -13,7 +13,7 @@ export interface PdfSigning {
   readonly warnings: readonly string[];
 }
 
-/** @throws USAGE when key and certificates do not fit */
+/** @throws USAGE when key and certificates do not match */
 export async function openPdfSigning(
   certificate: PdfCertificate,
   { authority, now, logger }: { readonly authority: OpenedAuthority; now(): number; readonly logger: Logger },

@@ -207,7 +207,7 @@ test("anchors on Fabric and Corda are listed with who signed them", { skip: noPo
   ]);
 });
 
-test("a revocation or a replacement comes first", { skip: noPoppler }, async () => {
+test("a certificate shows a revocation or a replacement first", { skip: noPoppler }, async () => {
   const log = testLog("log.example.gov/1", time);
   const index = await registered(log);
   const target = leafHash(parseProofFile(await log.proof(index)).statement.entry);

@@ -145,6 +145,6 @@ function writeStart(path: string, boot: string, started: number): void {
   try {
     writeFileSync(path, `${JSON.stringify({ boot, started })}\n`, { mode: 0o600 });
   } catch {
-    // Optional: without it, the next start has less to compare with.
+    // The file is optional: without it, the next start can compare its clock only with other servers' clocks.
   }
 }

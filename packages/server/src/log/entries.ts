@@ -22,8 +22,8 @@ export interface Entries {
   /** The entries that supersede or revoke the one with that leaf hash, by one issuer or by any; newest first. */
   about(target: Uint8Array, issuer?: string): Promise<number[]>;
   /**
-   * As `about`, for a statement and its twin (the same statement with the other valid form of its ECDSA signature).
-   * Those of its own issuer come first: others must not displace them.
+   * The entries that supersede or revoke a statement or its twin (the same statement with the other valid form of its
+   * ECDSA signature). Entries by the statement's issuer come first, so that other issuers cannot displace them.
    */
   later(statement: Statement): Promise<number[]>;
 }

@@ -40,7 +40,8 @@ export interface OpenedLog {
 /** @throws as `createNotary` */
 export async function openLog(folder: DataFolder, options: OpenLogOptions): Promise<OpenedLog> {
   await using opening = new AsyncDisposableStack();
-  // Also with a database, since the folder's marks and anchors must have only one writer.
+  // The folder is locked even if the log is in a database, since the folder's marks and anchors must have only one
+  // writer.
   opening.defer(lockFolder(folder.folder));
   const storage = opening.adopt(await openStorage(folder, options.database), (one) => one.close());
   if (options.mustExist === true && !(await hasLog(storage))) throw noLog(folder);
@@ -63,7 +64,7 @@ async function openStore(
       await openLogStore(storage, { origin: name, readOnly: serveOnly, isOwn: isSignedBy(folder) }),
       (one) => one.close(),
     );
-  // Without a given origin the keys come first: the default is derived from one.
+  // A new log without a given origin is opened only after its keys, since the default origin is derived from a key.
   const there = origin !== undefined || serveOnly || (await hasLog(storage)) ? await open(origin) : undefined;
   const head = await there?.readHead();
   if (there !== undefined) await finishKeyChange(folder.keys, there);
@@ -88,7 +89,7 @@ function isSignedBy({ keys }: DataFolder): (origin: string, head: SignedHead) =>
       await createHeadVerifier(origin, await readLogPublicKeys(keys)).check(head);
       return true;
     } catch {
-      return false; // also when there are no keys
+      return false; // the signature is wrong, or the folder has no keys
     }
   };
 }

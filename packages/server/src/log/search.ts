@@ -50,7 +50,7 @@ export interface ProvedSearch {
 }
 
 /**
- * @param proved with it, a search never shows a false entry, and one by `digest` or `relatesTo` misses none; without
+ * @param proved if given, no forged entry is returned, and a search by `digest` or `relatesTo` misses no entry; without
  * it, the stored rows are trusted
  */
 export async function findEntries(

@@ -25,7 +25,7 @@ export interface RegistrationParts {
   readonly metrics: Metrics;
   readonly logger: Logger;
   readonly witnesses: WitnessClient | undefined;
-  /** Milliseconds. */
+  /** The most milliseconds that an answer waits for cosignatures. */
   readonly witnessWait: number;
 }
 

@@ -48,7 +48,7 @@ function identify(certificate: Certificate, issuer: Certificate): Uint8Array[] {
 }
 
 /**
- * §3.2 and §4.2.1
+ * Parses and checks an OCSP response about the certificate (§3.2 and §4.2.1).
  * @param at seconds since the epoch
  * @throws MALFORMED_CERTIFICATE, VERIFY_CERTIFICATE
  */
@@ -84,7 +84,10 @@ export async function checkStatusResponse(
   throw unusable("is about another certificate");
 }
 
-/** §4.2.2.2: the issuer signs, or a responder that it has certified for this. @param rest after the signed part */
+/**
+ * §4.2.2.2: the issuer signs, or a responder that it has certified for this.
+ * @param rest a reader positioned after the signed part
+ */
 async function checkResponder(signed: Uint8Array, rest: DerReader, issuer: Certificate, at: number): Promise<void> {
   const scheme = parseSignatureScheme(rest.element(tag.sequence).whole);
   if (typeof scheme === "string") throw unusable("has a weak or unknown signature algorithm");

@@ -24,7 +24,7 @@ export interface PdfCertificate {
 }
 
 export interface PdfSigner {
-  /** The key's own. */
+  /** The certificate of the signing key. */
   readonly certificate: Certificate;
   /** @throws VERIFY_CERTIFICATE when the certificate is not valid now; UNAVAILABLE_SERVER when that is unknown */
   check(): Promise<void>;
@@ -40,7 +40,7 @@ const signerRoom = 2048;
 /**
  * @param notary the notary's time stamp authority
  * @param now seconds since the epoch
- * @throws USAGE when key and certificates do not fit; MALFORMED_CERTIFICATE
+ * @throws USAGE when key and certificates do not match; MALFORMED_CERTIFICATE
  */
 export function createPdfSigner(
   { key, certificates, lists = [], authority }: PdfCertificate,
@@ -53,7 +53,7 @@ export function createPdfSigner(
   const stamper = authority === undefined ? notary : stamperAt(authority);
   const findRevocationData = createRevocationCache(now);
 
-  /** For each certificate of a chain but its root. */
+  /** Gets the revocation data for each certificate of a chain except its root. */
   function revocationDataOf(path: readonly Certificate[], sources: readonly ListSource[]): Promise<RevocationData[]> {
     return Promise.all(path.slice(1).map((issuer, at) => findRevocationData(path[at] ?? issuer, issuer, sources)));
   }
@@ -110,7 +110,10 @@ function wholeChain(key: Signer, certificates: readonly Uint8Array[]): [Certific
   );
 }
 
-/** From the authority's certificate to a trusted one. The token has been checked, so names are enough. */
+/**
+ * The chain from the time stamp authority's certificate to a trusted one. The token has already been verified, so
+ * issuers are matched by name alone.
+ */
 function chainOfStamp(token: Uint8Array, roots: readonly Uint8Array[]): Certificate[] {
   const { certificates, signer } = parseTimeStampToken(token);
   const all = [...roots, ...certificates].map(parseCertificate);
@@ -127,7 +130,10 @@ function chainOfStamp(token: Uint8Array, roots: readonly Uint8Array[]): Certific
   return chain;
 }
 
-/** A faulty card or service must not produce a document that looks signed. */
+/**
+ * Verifies each signature of the key, so that a faulty card or service cannot produce a document that only looks
+ * signed.
+ */
 function checked(key: Signer): Signer {
   return {
     publicKey: key.publicKey,

@@ -90,7 +90,7 @@ export interface Registers {
   title(register: string): string;
   /** False also for an unknown register, and one whose rules are damaged. */
   isPublic(register: string): boolean;
-  /** Why its ledger may have steps that its lists lack. Never throws. */
+  /** The reason, if any, why the register's ledger may have steps that its lists and searches lack. Never throws. */
   ledgerDoubt(register: string): string | undefined;
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   /** The records around this one, nearest first. */
@@ -117,7 +117,7 @@ export interface Registers {
   approve(register: string, number: number, approval: WrittenApproval, viewer?: Viewer): Answered;
   /** @throws as `approve`; POLICY_FORBIDDEN when the signer may not object */
   object: Answer;
-  /** Signed by a required approver. @throws as `object` */
+  /** Refuses an application; the refusal is signed by a required approver. @throws as `object` */
   refuseAsParty: Answer;
   /** Withdraws an application, or an objection. @throws as `object` */
   withdraw: Answer;

@@ -33,7 +33,7 @@ export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, 
 export interface RunningWitness {
   readonly url: string;
   readonly witness: Witness;
-  /** As `RunningServer.replaceTls`. */
+  /** Uses another TLS certificate for new connections. @throws as `RunningServer.replaceTls` */
   replaceTls(tls: Tls): void;
   close(): Promise<void>;
 }

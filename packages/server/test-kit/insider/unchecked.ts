@@ -1,7 +1,10 @@
 import { type Edit, labelOf } from "./edits.ts";
 import type { Scene } from "./scene.ts";
 
-/** Edits that nothing can be checked against, by their labels. They still must change no answer and allow no act. */
+/**
+ * The labels of edits that the audit cannot detect, because it has nothing to compare the rows with. Such edits still
+ * must not change any answer or permit any action.
+ */
 const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   [/ (turn|log\.fence)\b/, "a lock, which each writer takes anew"],
   [/ (part|vault_schema)\b/, "the version of the tables: a program that does not know it refuses to start"],

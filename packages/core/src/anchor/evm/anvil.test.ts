@@ -94,9 +94,9 @@ function encodeHeader(block: Json): Uint8Array {
 const storeCode = "6020356000355500";
 const createCode = `0x67${storeCode}60005260086018f3`;
 
-// For earlier forks anvil gives blob fields that their headers do not have.
+// Earlier forks are not tested: for them anvil reports blob fields that their headers do not have.
 for (const [hardfork, fields] of Object.entries({ cancun: 20, prague: 21, osaka: 21 })) {
-  test(`a node's headers since ${hardfork} have the hashes that it gives`, async (t) => {
+  test(`under ${hardfork}, computed header hashes equal those that the node reports`, async (t) => {
     const rpc = await startNode(t, hardfork);
     const [from] = (await rpc("eth_accounts")) as unknown as string[];
     await mine(rpc, { from, data: createCode });

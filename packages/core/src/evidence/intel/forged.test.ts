@@ -1,4 +1,4 @@
-/** Each check of a DCAP quote and its collateral, on machines in software. */
+/** Each check of a DCAP quote and its collateral, on simulated machines. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CollateralOptions, testPlatform } from "../../../test-kit/intel-platform.ts";

@@ -39,7 +39,7 @@ async function attestationKey(key: TpmEvidence["key"], options: AppraiseOptions)
   throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The trust file does not name the TPM's attestation key.");
 }
 
-/** @throws VERIFY_EVIDENCE_SIGNATURE, VERIFY_CERTIFICATE when this runtime cannot check it */
+/** @throws VERIFY_EVIDENCE_SIGNATURE; VERIFY_CERTIFICATE when this runtime cannot check the signature */
 export async function checkQuoteSignature(key: SubjectKey, signed: Uint8Array, signature: Uint8Array): Promise<void> {
   const name = key.kind === "RSA" ? "RSASSA-PKCS1-v1_5" : "ECDSA";
   const isSigned = await isSignedWith(key, { signed, signature }, { name, hash: "SHA-256" });

@@ -14,8 +14,8 @@ export const longestWait: number = 365 * 86_400;
 type Version = Pick<LedgerRecordState, "version" | "made" | "steps">;
 
 /**
- * @param old undefined: the step opens the record
- * @param keepsApprovals as `LedgerChange.keeps`
+ * @param old the record's version before the step; undefined if the step opens the record
+ * @param keepsApprovals whether the step only adds or ends blocking entries, so that earlier approvals stay valid
  */
 export function nextVersion(old: Version | undefined, step: Hash, keepsApprovals: boolean): Version {
   const { version, made, steps } = old ?? { version: 0, made: nobody, steps: nobody };

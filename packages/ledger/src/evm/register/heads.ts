@@ -13,7 +13,7 @@ export interface Version {
 }
 
 export interface HeadReader {
-  /** As `RegisterLedger.read`. */
+  /** Reads one version of a record from the contract. Implements `RegisterLedger.read`. */
   read(record: Hash, version: number): Promise<LedgerVersion | undefined>;
   /** The heads of these versions as of the newest block, whether or not that block is final. */
   newest(versions: readonly Version[]): Promise<(Hash | undefined)[]>;

@@ -260,7 +260,7 @@ test("fifty scans with a reload half way: the page names the missing files, and 
   assert.match(statement.subject, /^scan \d+$/, "the record number that was chosen at first");
 });
 
-test("a listed file gets no second entry; a removed one is no longer asked for", async (t) => {
+test("a file already in the list gets no second entry; a discarded file stays gone after a reload", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t);
   await enrol(page);

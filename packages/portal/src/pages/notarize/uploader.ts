@@ -41,11 +41,11 @@ export interface Uploader {
   alsoStore(earlier: Entered, wish: StoreRequest, file: File): boolean;
   /** Resumes uploads that were paused because the session had ended. */
   resume(): void;
-  /** Stops storing these. */
+  /** Cancels the uploads of the entries with these ids. */
   abandon(ids: readonly number[]): void;
   /** Whether files wait for the user to sign in. */
   readonly isSignedOut: boolean;
-  /** Whether uploads are running: their files would have to be dropped again. */
+  /** Whether uploads are running. If the page were closed now, the user would have to drop their files again. */
   readonly isBusy: boolean;
   close(): void;
 }

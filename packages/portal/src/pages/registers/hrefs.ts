@@ -24,7 +24,7 @@ export function recordHref(register: string, number: string): string {
   return at(register, `records/${encodeURIComponent(number)}`);
 }
 
-/** @param number undefined: for a record that does not exist yet */
+/** @param number the record's number; undefined for a record that does not exist yet */
 export function applyHref(
   register: string,
   number: string | undefined,
@@ -58,7 +58,7 @@ export function importHref(register: string): string {
 
 export const passkeyHref = "/registers/passkey";
 
-/** As short as can be, since it goes into QR codes. */
+/** Encodes the values as compactly as possible, since the link goes into QR codes. */
 function encodeValues(values: readonly RegisterValue[]): string {
   return new URLSearchParams(values.map(({ salt, field, value }) => [`${salt}.${field}`, value])).toString();
 }

@@ -1,4 +1,4 @@
-/** The page's trust, and how the user changes it: pinned keys, or a trust file. */
+/** Shows what the verify page trusts (pinned keys or a trust file), and lets the user change that. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FileDrop } from "../../parts/file-drop.tsx";

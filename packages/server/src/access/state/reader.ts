@@ -72,7 +72,8 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
       if (token.revokedBy !== undefined && (await lacksRevocation(row))) report(what);
       if (proved.revokedAt !== undefined) return proved;
       if (token.addedBy < unknownAt || !isSameCredential(row, proved)) throw report(what);
-      // The action that adopted the token may be lost, but not its fact.
+      // The action that adopted the token (logged the hash of its secret) may be lost. Its fact in the log cannot be,
+      // so the row is compared with that fact.
       const adopted = token.key === undefined ? await readEnding(issuer.state, `unrecorded ${row.id}`) : undefined;
       if (adopted?.hasReason(row.key) === false) throw report(what);
       issuer.state.log.mismatches.clear("access", what);
@@ -100,8 +101,8 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
 }
 
 /**
- * The row that the actions imply. The first release logged no hash of a token's secret: until such a token is adopted,
- * the hash in the row is used.
+ * The credential as the logged administrative actions describe it. The first release logged no hash of a token's
+ * secret: until such a token is adopted, the hash in the row is used.
  */
 export function credentialOf(id: string, token: ExpectedToken, row: Credential | undefined): Credential {
   const { kind, name, addedAt, expiresAt, revokedAt } = token;

@@ -16,7 +16,7 @@ export interface EvmLedgerSettings extends Partial<Schedule> {
   /** The chain that the node must be on. Default: the one that it reports at first contact. */
   readonly chainId?: number;
   readonly contract: string;
-  /** The account, a writer of the contract. */
+  /** The account that sends the anchors. The contract must allow it to write. */
   readonly account: EvmAccount;
   readonly finality?: "finalized" | number;
 }

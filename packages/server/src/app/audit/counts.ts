@@ -33,7 +33,7 @@ export async function readMark(
 export interface CountsAuditOptions {
   readonly folder: DataFolder;
   readonly log: LogStore;
-  /** Whether the log's own audit passed. Otherwise it has named the heads that are plainly missing. */
+  /** Whether the log's own audit passed. If it failed, it has already reported the heads that are obviously missing. */
   readonly isLogWhole: boolean;
   /** Whether the log is in the data folder. */
   readonly isEmbedded: boolean;

@@ -9,7 +9,7 @@ import type { CurrentHead, LogStore } from "../../log/store/log-store.ts";
 import { hasLog, openLogStore } from "../../log/store/open.ts";
 
 export interface Seen extends SeenHead {
-  /** The checkpoint signed by the log; ledgers and marks store none. */
+  /** The checkpoint signed by the log; absent if the head comes from a ledger or a mark file, which store none. */
   readonly note?: Uint8Array;
 }
 

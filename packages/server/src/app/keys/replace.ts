@@ -1,4 +1,6 @@
-/** Replaces those keys of a stopped notary that the notary generates itself when their files are missing. */
+/**
+ * Replaces a stopped notary's keys of the kinds that it generates itself at the next start if their files are missing.
+ */
 
 import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";

@@ -6,7 +6,10 @@ import type { AnyTables, Sql } from "./schema.ts";
 type Row = Record<string, unknown>;
 type Key<Of> = readonly (keyof Of & string)[];
 
-/** T-SQL's limit for VALUES. SQLite keeps short statements prepared, and long ones are no faster there. */
+/**
+ * The most rows in one statement. 1,000 is T-SQL's limit for VALUES. SQLite gets fewer, because it keeps short
+ * statements prepared, and long ones are no faster there.
+ */
 const mostRows = { sqlite: 64, postgres: 1000, sqlserver: 1000 };
 
 /** Splits items into lists that fit one statement. @param each parameters per item */

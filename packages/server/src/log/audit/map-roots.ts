@@ -9,7 +9,7 @@ import type { Finding } from "./finding.ts";
 
 const entriesAtOnce = 2048;
 
-/** Entries and look-up rows must have passed their own audit up to that head. */
+/** Call it only after the entries and look-up rows up to `head` have passed their audit. */
 export async function* auditMapRoots(
   store: Pick<LogStore, "lookUp" | "readEntries">,
   { receiptKeyThumbprint, keyChanges }: Pick<HeadVerifier, "receiptKeyThumbprint" | "keyChanges">,

@@ -8,7 +8,7 @@ import { createLogReader } from "../reader.ts";
 import type { LogStore } from "../store/log-store.ts";
 
 /**
- * @param keys the notary's own
+ * @param keys the notary's own public keys
  * @throws VERIFY_SIGNATURE for a head that the log's keys did not sign
  */
 export async function openAuditedState(

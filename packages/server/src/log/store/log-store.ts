@@ -70,8 +70,8 @@ export interface LookUpRange {
 }
 
 /**
- * The rows of each table as `scan` returns them. Keys: index; level, index; issuedAt, leafHash; run, key, index; size;
- * size.
+ * The rows of each table as `scan` returns them. The primary keys are: `entries` (index), `tiles` (level, index),
+ * `seen` (issuedAt, leafHash), `lookUps` (run, key, index), and for `heads` and `cosigned` the size.
  */
 export interface LogRows {
   entries: { readonly index: number; readonly entry: Uint8Array };

@@ -63,7 +63,10 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
 
   const mismatch = (): AttestryError => issuer.state.log.mismatches.report("registers", "a subscription to alerts");
 
-  /** A forged row must not make somebody believe that their address is subscribed already. */
+  /**
+   * Checks the limits on subscriptions. Rows with the same address are verified first, so that a forged row cannot make
+   * somebody believe that their address is subscribed already.
+   */
   async function checkRoomFor(wanted: Subscription): Promise<void> {
     const { register, record = "", url } = wanted;
     const followers = await store.listFollowers(register, record);

@@ -152,7 +152,7 @@ export async function deriveRegisters({ state, rules, stores, onStep, onProgress
 
 class Unfounded extends Error {}
 
-/** The inverse of `recordSubject`. */
+/** Parses a subject `register:NAME/RECORD`, as `recordSubject` writes it. */
 function parseSubject(subject: string): { readonly register: string; readonly record: string } | undefined {
   const [, register, record] = /^register:([^/]+)\/(.+)$/s.exec(subject) ?? [];
   return register === undefined || record === undefined ? undefined : { register, record };

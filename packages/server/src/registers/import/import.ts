@@ -59,7 +59,7 @@ export interface RefusedRecord {
 /** The step that opens an imported record. */
 const takeOver = "take-over";
 
-/** Records decided without yielding: about twenty milliseconds. */
+/** How many records are decided before yielding to the event loop: about twenty milliseconds of work. */
 const atOnce = 100;
 /** Records that go into the log together. */
 const pieceLength = 700;

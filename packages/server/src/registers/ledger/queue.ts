@@ -43,7 +43,7 @@ export interface LedgerQueueParts {
   readonly logger: Logger;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
-  /** Called when the ledger has newer rules than the register; as `RegisterContext.renewRules`. */
+  /** Called when the ledger has newer rules than the register. Puts the approved rules in force in the register too. */
   renewRules(register: string): Promise<void>;
   /** Re-evaluates an application once its earlier writes are durable. */
   onTaken(register: string, application: number): Promise<void>;

@@ -83,7 +83,10 @@ export async function checkCurrentOnLedger(context: ReadContext, record: RecordS
   throw new AttestryError("UNAVAILABLE_LEDGER", `${why} Try again in a moment.`);
 }
 
-/** Nobody should sign for a version that the ledger will refuse. @throws UNAVAILABLE_MISMATCH */
+/**
+ * Checks that the step's records match their ledger, so that nobody signs a step that the ledger will refuse.
+ * @throws UNAVAILABLE_MISMATCH
+ */
 export async function checkNoLedgerMismatch(context: ReadContext, step: Step): Promise<void> {
   if (context.rules.current(step.register).rules.ledger === undefined) return;
   for (const record of await context.reader.readRecords(step.register, recordsOf(step)))

@@ -41,7 +41,10 @@ function replaceErrors(app: FastifyInstance, behind: BehindParts): void {
   });
 }
 
-/** @param reason why there are none */
+/**
+ * Answers NOT_FOUND on all register routes, for a notary without registers.
+ * @param reason why it has none
+ */
 function addRefusal(app: FastifyInstance, reason = ""): void {
   const refuse = async (): Promise<never> => {
     const message = `This notary keeps no registers. ${reason}`;

@@ -53,8 +53,8 @@ async function connectWithRetries(
       if (entry === undefined || !isSameAddress(known, ledger.address))
         await moveToContract(context, register, ledger.address);
       context.ledgers.use(register, ledger);
-      // A node may have dropped old transactions. That is safe, since each record is also compared with the ledger when
-      // it is used.
+      // Catching up can fail, because a node may have dropped old transactions. It is safe to continue, since each
+      // record is also compared with the ledger when it is used.
       await catchUpWithLedger(context, register, ledger, logger).catch((error: unknown) => {
         logger.error({ err: error, register }, "the newest steps on the register's ledger cannot be read");
       });

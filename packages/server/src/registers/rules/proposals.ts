@@ -187,7 +187,8 @@ async function agree(tx: Transaction, proposal: Proposal): Promise<RulesChange> 
 }
 
 /**
- * Stores the notary's own change to the rules of a register on a ledger, so that it is the same after a crash.
+ * For a register on a ledger, stores the notary's own rule change as a proposal, so that the same text is used after a
+ * crash.
  */
 export async function proposeRenewal(
   tx: Transaction,

@@ -11,10 +11,10 @@ import type { ItemKind, ItemValues } from "../store.ts";
 export const stateContentType = "application/vnd.attestry.register-state";
 export const stateSubject = "register:*";
 
-/** The further subject of every rule file's entry, which makes the list of registers provable. */
+/** An additional subject that every rule file's entry has, so that looking it up proves which registers exist. */
 export const registersSubject = "register names";
 
-/** The further subject of an entry after which every subscription to alerts has a seal. */
+/** An additional subject that marks the log entry from which on every subscription to alerts has a seal. */
 export const sealedSubscriptionsSubject = "subscriptions sealed";
 
 export interface ItemId<K extends ItemKind = ItemKind> {

@@ -15,7 +15,7 @@ export function sealApplication(application: Application, signer: Signer): Promi
 
 /**
  * @param seal in base64
- * @param keys the notary's own
+ * @param keys the notary's own public keys
  */
 export async function isSealed(application: Application, seal: string, keys: readonly PublicKey[]): Promise<boolean> {
   const signed = toBeSigned(application);

@@ -84,7 +84,7 @@ export interface Application {
   readonly reasonCode: string;
   /** The hashes in its step whose values came with it. */
   readonly supplied: readonly Hash[];
-  /** When it first had priority, and when it was decided: seconds of Unix time. */
+  /** When the application first had priority (`signedAt`) and was decided (`decidedAt`), in seconds of Unix time. */
   readonly signedAt?: number | undefined;
   readonly decidedAt?: number | undefined;
 }

@@ -59,7 +59,7 @@ export interface CatalogueTables {
   vault_object: ObjectTable;
   vault_custody: CustodyTable;
   vault_upload: UploadTable;
-  /** May be missing: see `sql-labels.ts`. */
+  /** A catalogue may lack this table, since it is not part of the schema's version (see `sql-labels.ts`). */
   vault_label: { object_id: string; part: string; sealed: Uint8Array };
 }
 
@@ -126,7 +126,7 @@ export const labelTable: TableShape = {
   key: ["object_id", "part"],
 };
 
-/** May be missing: see `listing-indexes.ts`. */
+/** A catalogue may lack these indexes, since they are not part of the schema's version (see `listing-indexes.ts`). */
 export const listingIndexes: readonly { readonly name: string; readonly columns: string[] }[] = [
   ["record_class"],
   ["state"],

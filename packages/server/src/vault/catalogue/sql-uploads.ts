@@ -77,7 +77,8 @@ export function sqlUploads({ db, dialect }: CatalogueDatabase): UploadMethods {
     },
 
     async usesStorageId(storageId: string): Promise<boolean> {
-      // In this order: an upload becomes an object, never the other way round.
+      // Uploads are queried before objects, so that an upload that becomes an object between the queries is still
+      // found.
       const uploads = db.selectFrom("vault_upload").select("id").where(isAt(storageId, "lock_holder"));
       if ((await uploads.executeTakeFirst()) !== undefined) return true;
       const objects = db.selectFrom("vault_object").select("id").where("state", "=", "whole").where(isAt(storageId));

@@ -24,7 +24,7 @@ test("filesystem: segments are the same with and without the system's cache", as
   const handle = await open(join(folder, "tap"), "w");
   const tapped: { write: unknown; writev: unknown } = Object.getPrototypeOf(handle);
   const { write, writev } = handle;
-  const fulls: boolean[] = []; // of each full segment, whether it goes past the cache
+  const fulls: boolean[] = []; // for each full segment: whether its write bypassed the cache
   tapped.write = function (this: typeof handle, ...args: [Uint8Array, number, number, number]) {
     if (args[2] === segmentLength) fulls.push(false);
     return write.apply(this, args as never);

@@ -16,7 +16,10 @@ const factsOf = (own: OwnState) => own.facts(new Uint8Array());
 const objectName = (id: string): string => `vault object ${id}`;
 const storageName = (storageId: string): string => `vault storage ${storageId}`;
 
-/** @param ciphertext for the first event */
+/**
+ * The facts that a custody event states.
+ * @param ciphertext given only for an object's first event
+ */
 export function stateEvent(own: OwnState, id: string, sequence: number, ciphertext?: Ciphertext): StatedFact[] {
   const { next } = factsOf(own);
   const position = next({ name: objectName(id), version: sequence }, new Uint8Array(32));

@@ -11,7 +11,10 @@ export function createHasher(name: DigestName): Hasher {
   return name === "SHA-256" ? createSha256() : (name === "SHA-384" ? sha384 : sha512).create();
 }
 
-/** @param gaps in order; what they cover is left out */
+/**
+ * Feeds a range of the content to the hasher.
+ * @param gaps the byte ranges to skip, in ascending order
+ */
 export async function hashStretch(
   hasher: Hasher,
   content: Content,

@@ -13,7 +13,7 @@ export interface Feature {
   readonly isWhole?: boolean;
 }
 
-/** Land that passes on undivided keeps its outline. */
+/** The record's current outline as a feature, so that land that passes on undivided keeps its outline. */
 export function featuresOf({ outline, parcels }: RegisterRecord): Feature[] {
   const [feature] = readFeatures(JSON.stringify({ geometry: outline })) ?? [];
   if (feature === undefined || parcels.length === 0) return [];

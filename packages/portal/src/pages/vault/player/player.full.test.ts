@@ -35,7 +35,7 @@ interface Stored {
   readonly content?: Uint8Array;
 }
 
-/** As `attestry record --store` does it. */
+/** Registers a recording, and stores it and its proof in the vault, as `attestry record --store` does. */
 async function keep(
   server: VaultServer,
   taken: readonly Taken[],

@@ -46,7 +46,8 @@ export function createAppender(database: Database, sql: LogSql): Appender {
     async append(batch: Batch): Promise<void> {
       await settle();
       if (fence !== undefined && (await put(batch, fence))) return;
-      // Nothing was written: the log has grown, or another process incremented the fence, which is no reason to refuse.
+      // Nothing was written, because the log has grown or another process incremented the fence. In the second case the
+      // batch is still valid, and is tried again with the new fence.
       const state = await readState(database, sql);
       fence = state.fence;
       const isStale = state.size !== batch.expectedSize || (state.hasHead && state.size === batch.head.size);

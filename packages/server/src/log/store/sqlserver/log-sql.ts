@@ -59,7 +59,7 @@ const findSeen = `
   SELECT given.a, seen.idx FROM @1 AS given
     INNER JOIN attestry.seen AS seen ON seen.issued_at = given.b AND seen.leaf_hash = CAST(given.bytes AS varbinary(32))`;
 
-/** A fixed width, so that the server sees one statement for all. */
+/** The offsets of the runs to probe. Their number is fixed, so that all look-ups have the same statement text. */
 const steps = Array.from({ length: maxProbed }, (_, step) => `(${step})`).join(", ");
 
 /** Queries the look-up rows run by run, in order, and stops once it has enough rows. */
