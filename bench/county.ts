@@ -1,4 +1,7 @@
-/** A county's parcels with outlines in feet, imported from one file by the command; then the index map among them. */
+/**
+ * Times the command-line import of a county's parcels (one file, with outlines in feet), and then requests for the
+ * index map around those parcels.
+ */
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -123,8 +123,8 @@ async function prove({ story, ledger }: Scene, running?: Office): Promise<void> 
 }
 
 /**
- * Restarts all nodes with a block period that Besu offers for tests; the period is no part of the first block's hash.
- * So the earlier steps ran with the settings of a real network.
+ * Lengthens the chain quickly, by restarting all nodes with a very short block period that Besu offers for tests.
+ * The period is not in the first block's hash, so it can change now, and earlier steps could use real settings.
  */
 async function lengthenChain({ story, machines }: Scene): Promise<void> {
   for (const folder of ["founders", "newcomer"]) {

@@ -34,7 +34,7 @@ export interface DeviceOptions {
   readonly attester: Attester;
   readonly connection: NotaryConnection;
   readonly clock: Clock;
-  /** A checkpoint for the start to quote; undefined when offline. */
+  /** The checkpoint that a new recording quotes in its start mark; undefined when offline. */
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /** Writes a proof file durably, replacing an earlier one. */
   writeProof(path: string, proof: Uint8Array): void;
@@ -159,7 +159,8 @@ export function openDevice(options: DeviceOptions): Device {
     latest = { subject, before };
     const described = { path: content, subject, contentType };
     const recording = { ...described, id: spool.begin(described) };
-    if (ownPath !== undefined) await (await open(ownPath, "wx")).close(); // after the spool entry, or a power cut would orphan it
+    // The file is created after its spool entry, so that a power cut cannot leave a file that the spool does not list.
+    if (ownPath !== undefined) await (await open(ownPath, "wx")).close();
     const { makeRoom } = options;
     const settings: RecorderOptions = {
       ...{ spool, recording, segment, identity, after, clock, makeRoom, onHead, onMark },

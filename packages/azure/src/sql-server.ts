@@ -59,7 +59,7 @@ function configure(options: ConnectOptions): Tedious.ConnectionConfiguration {
 
 let credential: ReturnType<typeof entraCredential> | undefined;
 
-/** One for all connections, since it caches its tokens. */
+/** All connections share one credential, since it caches its tokens. */
 function ownCredential(): ReturnType<typeof entraCredential> {
   credential ??= entraCredential();
   return credential;

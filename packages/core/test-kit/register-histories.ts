@@ -20,7 +20,7 @@ export interface HistoryStep {
   readonly step: string;
   readonly by: string;
   readonly change: readonly string[];
-  /** A court has ordered this very change: what has become of its order. */
+  /** Set if a court has ordered exactly this change: the current state of that order. */
   readonly order?: "in force" | "stayed" | "ended";
   /** An entry that the order lifts: "restriction W". */
   readonly lifts?: string;

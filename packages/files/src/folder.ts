@@ -29,7 +29,7 @@ export async function syncFolder(path: string): Promise<void> {
   await folder.sync();
 }
 
-/** As `syncFolder`. */
+/** The synchronous form of `syncFolder`. */
 export function syncFolderSync(path: string): void {
   if (!canSyncFolders) return;
   const descriptor = openSync(path, "r");

@@ -144,7 +144,7 @@ export async function acceptMember(path: string, file: string, fingerprint?: str
   const plan = checkPlan(planWith(network.plan, member, isSigned));
   const isMember = plan.members.length === network.plan.members.length;
   const note = () => noteLatest(path, isSigned ? { [member.name]: request.made } : {});
-  if (isMember) await note(); // its earlier requests are void, even if the vote fails now
+  if (isMember) await note(); // voids the member's earlier requests, even if this vote fails
   const ballot = await naming(file, "a request to join", () => kindFor(plan).accept(network, member, fields, carried));
   if (!isMember) await note();
   await writePlan(network, plan);

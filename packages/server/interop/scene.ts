@@ -1,16 +1,16 @@
-/** The data of the checks. */
+/** The notary, issuers and files that the interoperability checks work on. */
 import type { Issuer, Notary } from "./notary.ts";
 import type { TheirWitness } from "./their-witness.ts";
 
 export interface Scene {
   readonly notary: Notary;
   readonly size: number;
-  /** The size before there was a witness. */
+  /** The log's size before there was a witness. */
   readonly firstSize: number;
   readonly issuers: Readonly<Record<"ES256" | "ES384" | "EdDSA", Issuer>>;
   /** Files with checkpoints of smaller trees. */
   readonly older: readonly string[];
   readonly witness: TheirWitness | undefined;
-  /** For the checks' own files. */
+  /** A folder for the files that the checks write. */
   readonly work: string;
 }

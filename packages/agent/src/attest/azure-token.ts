@@ -7,7 +7,7 @@ const version = "2022-08-01";
 /** Milliseconds. */
 const timeout = 15_000;
 
-/** @param hardware reads the evidence for the service to check, over 64 bytes of data */
+/** @param hardware reads this machine's hardware evidence over 64 bytes of data; the service checks that evidence */
 export function readToken(service: string, hardware: Read): Read {
   const base = service.replace(/\/$/, "");
   return async (data) => {

@@ -91,7 +91,10 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
   return 0;
 }
 
-/** @throws USAGE when the content is also registered as another record, since only one of them may be wrong */
+/**
+ * @throws USAGE when the content is also registered as another record, since the user may mean to revoke only one of
+ * the records
+ */
 function checkOneRecord({ subject }: Statement, others: readonly OtherEntry[]): void {
   const strange = others.filter((other) => other.statement.subject !== subject);
   if (strange.length === 0) return;

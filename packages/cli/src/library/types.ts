@@ -91,7 +91,7 @@ export interface Sealed {
   readonly hash: string;
   /** Its entry in the log. */
   readonly index?: number;
-  /** With `printAddress`: false if an earlier signature forbade it. */
+  /** With `printAddress`: false if the address was not printed, because the PDF was already signed. */
   readonly hasAddress?: boolean;
 }
 

@@ -9,7 +9,7 @@ import { enrolmentHint, type Identity } from "../settings/identity.ts";
 const patience = [0.25, 0.75, 2, 4] as const;
 const longestWait = 15;
 
-/** As `registerPatiently`; if the key is not enrolled, the error says how to enroll it. */
+/** Registers statements with retries. If the key is not enrolled, the error says how to enroll it. */
 export async function registerAs(
   identity: Identity,
   notary: Pick<NotaryClient, "register">,
@@ -19,7 +19,7 @@ export async function registerAs(
   return results.map((result) => ("error" in result ? { error: explainRefusal(identity, result.error) } : result));
 }
 
-/** The error; if the key is not enrolled, with the command to enroll it. */
+/** If the error means that the key is not enrolled, adds how to enroll it. Other errors are returned unchanged. */
 export function explainRefusal(identity: Identity, error: AttestryError): AttestryError {
   if (!isNotEnrolled(error)) return error;
   const { code, message } = error;
@@ -31,7 +31,7 @@ function isNotEnrolled({ code }: AttestryError): boolean {
   return code === "POLICY_ISSUER_UNKNOWN" || code === "VERIFY_CERTIFICATE";
 }
 
-/** As `registerAs`, for one statement. @throws the refusal */
+/** Registers one statement through `registerAs`. @throws the notary's error if it refuses the statement */
 export async function registerOne(
   identity: Identity,
   notary: Pick<NotaryClient, "register">,

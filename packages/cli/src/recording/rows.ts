@@ -76,6 +76,6 @@ function tryParse(proof: Uint8Array): ReturnType<typeof parseProofFile> | undefi
   try {
     return parseProofFile(proof);
   } catch {
-    return undefined; // the verdict says what is wrong with it
+    return undefined; // a damaged proof is reported by the file's verdict
   }
 }

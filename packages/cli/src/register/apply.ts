@@ -110,7 +110,7 @@ function barredOffices({ apart, officials }: Rules, { applicant }: Step): string
   return apart.filter((office) => officials[office]?.includes(applicant));
 }
 
-/** The record, or one that the step will open. */
+/** Fetches the record. If it does not exist yet, returns an empty one with version 0 for the step to open. */
 async function findRecord(
   client: RegisterClient,
   register: string,

@@ -65,7 +65,10 @@ export async function openIdentity(
   return identityOf(signer, options, target.notary);
 }
 
-/** The passphrase is the PIN. Only one form of it is tried, since a card locks itself after a few wrong ones. */
+/**
+ * Opens a key on a hardware token, with the passphrase as its PIN. Only one form of the PIN is tried, since a card
+ * locks itself after a few wrong ones.
+ */
 async function openTokenKey(uri: string, pinFile: string | undefined): Promise<Signer> {
   const { openTokenSigner } = await loadKeys();
   return openTokenSigner(uri, async () => newPassphraseFrom(pinFile) ?? askPassphrase("PIN of the token: "));

@@ -18,7 +18,7 @@ import { writeFileWhole } from "../files/write-file.ts";
 import { readText } from "./settings.ts";
 
 export interface NotedLogs extends Pins {
-  /** Folder of the file. */
+  /** The path of `known-logs.json`. */
   readonly path: string;
   find(origin: string): Pin | undefined;
   /** Whether these are the keys pinned for their origin; undefined when there are none. */

@@ -11,7 +11,10 @@ export function proofOfVersion(first: string, digest: Uint8Array): string {
   return laterVersions(first).find(({ statement }) => equalBytes(statement.digest, digest))?.path ?? first;
 }
 
-/** @param first the path of the proof that is named after the file */
+/**
+ * Adds to a recording's report that its device signed other recordings under the same file name, if it did.
+ * @param first the path of the proof that is named after the file
+ */
 export async function withSameName(
   report: FileReport,
   first: string | undefined,

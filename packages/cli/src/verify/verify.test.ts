@@ -24,7 +24,7 @@ async function notarized(name: string): Promise<{ home: string; file: string; pr
 }
 
 describe("verify", { concurrency: 2 }, () => {
-  test("a file verifies by its proof alone, and the verdict names first contact as its basis", async () => {
+  test("a file verifies by its proof alone, and the verdict says the keys were pinned at first contact", async () => {
     const { home, file, proof } = await notarized("alone");
     const { code, values } = await runJson(["verify", file, "--offline"], { home });
     assert.equal(code, 0);

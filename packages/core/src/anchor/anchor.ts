@@ -69,7 +69,7 @@ export function positionFacts(finding: AnchorFinding): Readonly<Record<string, s
   return kinds[finding.ledger.kind].positionFacts(finding);
 }
 
-/** The same for people: "block 12". */
+/** An anchor's position on its ledger, for people: "block 12". */
 export function describePosition(finding: AnchorFinding): string {
   return kinds[finding.ledger.kind].describePosition(finding);
 }

@@ -46,9 +46,9 @@ export interface JudgeContext {
   readonly pins: Pins;
   /** Omit it to ask no notary. */
   readonly reach?: (() => Promise<Reached>) | undefined;
-  /** As for `verify`. */
+  /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
   readonly rehash?: VerifyOptions["rehash"];
-  /** Asked about the blocks of anchors. */
+  /** Ledger nodes to ask about the blocks that the proof's anchors name. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /**
    * Whether to use the keys inside a proof for an otherwise unknown log. The verdict then says that nobody vouches for
@@ -179,7 +179,8 @@ async function judgeProof(
       ? withNothingLater(alone, about.askedForLater)
       : await verify({ proof: bytes, ...about });
   let best = bytes;
-  // Only for whole files: the notary has the statement, but cannot say which parts of a file belong to a recording.
+  // The notary's proof can replace the given one only for a whole file: the notary has the statement, but cannot say
+  // which parts of a file belong to a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
     // A verifier that trusts only the successor log gets the same verdict as if the file had come without a proof.
@@ -201,7 +202,10 @@ async function judgeProof(
   return { ...nothingBeside, outcome, contact, why, report, reason, proofFrom, proof: best, ownEntry, ended, warnings };
 }
 
-/** False for a proof that carries later statements, since the notary may lack those. */
+/**
+ * Whether the proof is untrusted and none of its logs is in the trust, so that the notary's proof may replace it. False
+ * for a proof that carries later statements, since the notary may lack those.
+ */
 function isOfUnknownLog(proof: ProofFile | undefined, { verdict }: Report, { logs }: Trust): boolean {
   if (verdict !== "untrusted" || proof?.later.length !== 0) return false;
   return !proof.receipts.some(({ claims }) => logs.some(({ origin }) => origin === claims.iss));

@@ -39,7 +39,7 @@ export function encodeUpdate(length: number, trailer: Trailer, proof: Uint8Array
 
 /** What a seal declares, not verified yet. */
 export interface ParsedUpdate {
-  /** Of the original. */
+  /** The length of the original PDF, in bytes. */
   readonly length: number;
   /** Empty when its lines are damaged. */
   readonly proof: Uint8Array;

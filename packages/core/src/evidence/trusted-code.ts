@@ -12,7 +12,7 @@ export interface TrustedCode {
   /** Accepted measurements, hexadecimal. Empty: any code that one of `signers` signed. */
   readonly code: readonly string[];
   readonly signers: readonly string[];
-  /** What else must have been measured, by name; hexadecimal. */
+  /** The required values of other measurement registers, by register name; hexadecimal. */
   readonly registers: Readonly<Record<string, string>>;
   /** Levels that are accepted besides `UpToDate`. */
   readonly levels: readonly Level[];

@@ -35,7 +35,7 @@ export function rootFromInclusion(proof: InclusionProof): Uint8Array {
   return root;
 }
 
-/** @throws VERIFY_INCLUSION when the index or the hashes cannot be any proof's */
+/** @throws VERIFY_INCLUSION when the index is outside the tree, or a hash does not have 32 bytes */
 function startWalk(proof: InclusionProof): Walk {
   const { index, size, leafHash, path } = proof;
   if (!isSize(index) || !isSize(size) || index >= size)

@@ -16,7 +16,7 @@ import { isAt, joinSpans, type WorkBudget } from "./segments.ts";
 /** A limit far above real headers of a file or fragment, which have a few kilobytes. */
 const mostHeader = 1024 * 1024;
 
-/** As `compareRedacted`. */
+/** Implements `compareRedacted`: finds which tracks and seconds of a redacted file come from the recording. */
 export async function compareTracks(recording: Recording, content: Content): Promise<SegmentsReport> {
   const [header, ...segments] = segmentsOf(recording);
   const isTimed = startOf(recording).unit === "seconds";

@@ -82,8 +82,8 @@ export function withApprovals(text: string, approvals: readonly WrittenApproval[
 }
 
 /**
- * The rules that decide a step which names `named`: those in force, if only the officials have changed since. Undefined
- * if the step must be made again.
+ * Chooses the rules for a step that was made under the version `named`. The rules in force apply if at most the
+ * officials have changed since. Returns undefined if anything else has changed: the step must then be made again.
  */
 export function rulesFor(named: Rules, inForce: Rules): Rules | undefined {
   if (named.hash === inForce.hash) return inForce;

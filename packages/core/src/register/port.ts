@@ -8,7 +8,7 @@ import { orderHash, type SealedOrder } from "./order.ts";
 import type { RegisteredOrder } from "./registered.ts";
 import { stepHash } from "./step.ts";
 
-/** As `Question`, with the approvals as their parties made them. */
+/** A step to decide: a `Question` whose approvals still have their parties' signatures, for the engine to check. */
 export interface Application extends Omit<Question, "approvals" | "lifts" | "orders"> {
   readonly approvals: readonly Approval[];
   readonly orders?: readonly (RegisteredOrder & Pick<SealedOrder, "state">)[] | undefined;

@@ -42,7 +42,10 @@ export function parseTimeStampInfo(der: Uint8Array): TimeStampInfo {
   return { policy, imprint, serial, time, accuracy, nonce, authority };
 }
 
-/** The requester chooses the digest, so an unknown one means that the token is not ours, or was changed. */
+/**
+ * Parses the token's imprint. The requester chooses the hash algorithm, so an unknown algorithm means that the token
+ * does not answer our request, or was changed.
+ */
 function ownImprint(reader: DerReader): Imprint {
   try {
     return parseImprint(reader);

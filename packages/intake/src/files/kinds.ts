@@ -59,7 +59,7 @@ export function unreadKind(what: string, cure: string = saveMap): AttestryError 
   return new AttestryError("USAGE_FILE", `This is ${what}. ${cure}`);
 }
 
-/** @param what "workbook" */
+/** The error for a truncated or damaged file. @param what the kind of file, such as "workbook" */
 export function damaged(what: string, cause?: unknown): AttestryError {
   return new AttestryError("USAGE_FILE", `The ${what} is truncated or damaged. Copy or save it again.`, { cause });
 }

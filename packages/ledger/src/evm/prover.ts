@@ -16,7 +16,7 @@ export interface Prover {
    * here; `collect` deals with it.
    */
   prepare(connection: Connection, target: AnchorTarget): Promise<void>;
-  /** `Ledger.collectProof`. */
+  /** Implements `Ledger.collectProof`: the anchor's proof in the block at `position`, or in a newer final block. */
   collect(connection: Connection, target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor>;
 }
 

@@ -88,7 +88,7 @@ test("a plan without hosts is a trial in one cluster, which opens nothing to the
   assert.doesNotMatch(read("cluster/court/ledger.yaml"), /LoadBalancer|county-1/);
 });
 
-test("a member's own registry replaces Docker Hub in its files alone, and is not passed on", async () => {
+test("a member's image registry replaces Docker Hub only in its files, and is not shared with others", async () => {
   const plan = makePlan({ kind: "fabric", members: ["county", "court"], regions: ["usgovtexas"] });
   const members = plan.members.map((one) => (one.name === "court" ? { ...one, registry: "hub.court.gov/copy" } : one));
   await createNetwork(join(home, "mirrored"), { ...plan, members });

@@ -20,7 +20,10 @@ const run = promisify(execFile);
 /** Where scripts/get-geth.sh puts it, in a clone. */
 const built = join(import.meta.dirname, "../../../../.nodes/geth");
 
-/** $ATTESTRY_GETH, or the one of this clone, of the cache, or on the path. @throws UNAVAILABLE_LEDGER with how to get one */
+/**
+ * Finds geth: $ATTESTRY_GETH if it is set; otherwise in this clone, in the user's cache or on the PATH, in that order.
+ * @throws UNAVAILABLE_LEDGER saying how to install geth
+ */
 export async function findGeth(): Promise<string> {
   const named = process.env["ATTESTRY_GETH"];
   const onPath = (process.env["PATH"] ?? "").split(delimiter).map((folder) => join(folder, "geth"));

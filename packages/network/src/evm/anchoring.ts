@@ -9,7 +9,7 @@ import { waitFor } from "../wait.ts";
 import { evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
 
 /**
- * `NetworkKind.findAnchoringProblem`
+ * Says why this member's anchors would not get into a block, and how to fix that; undefined if they would.
  * @param pause Seconds for which the chain may wait for a proposer that is down.
  */
 export async function findAnchoringProblem(

@@ -7,7 +7,7 @@ import { useShell } from "../shell.ts";
 export function SignIn({ text, session }: { readonly text: string; readonly session: Session }): VNode {
   const { words } = useShell();
   const to = encodeURIComponent(location.pathname + location.search);
-  // Sign-in links of a local notary lead to "localhost", and the browser keeps the two hosts' sessions apart.
+  // A local notary's sign-in links point to "localhost". The browser does not share that session with 127.0.0.1.
   const { protocol, hostname, port, pathname, search } = location;
   const named = protocol === "http:" && hostname === "127.0.0.1" ? `http://localhost:${port || 80}` : undefined;
   return (

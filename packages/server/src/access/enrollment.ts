@@ -32,7 +32,7 @@ export interface GuardParts extends Omit<IssuerProofParts, "issuer" | "history" 
   readonly history: () => Promise<History>;
   readonly readOwnIds: () => Promise<ReadonlySet<string>>;
   readonly mark: () => IssuerProofParts["mark"];
-  /** As `MarkWriter.noteEnrollments`. */
+  /** Records in `notary.mark` when these issuers were enrolled. Their rows must be proved. */
   readonly noteEnrollments: (issuers: readonly Issuer[]) => Promise<void>;
   /** Whole seconds of Unix time. */
   readonly now: () => number;

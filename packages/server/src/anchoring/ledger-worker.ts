@@ -30,7 +30,8 @@ export interface LedgerWorkerOptions {
   /** The log's ES256 key. */
   readonly signer: Signer;
   /**
-   * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
+   * Checks that the log still contains a head (`Continuity.check`). Called with the log's newest head on the ledger, or
+   * with a head that was sent to the ledger.
    */
   check(seen: SeenHead, who: string): Promise<unknown>;
   /** Whether another worker has opened a ledger of that name. */

@@ -40,12 +40,12 @@ export interface Continuity {
 export interface ContinuityOptions {
   readonly store: Pick<LogStore, "readHead" | "readTile" | "readEntries" | "shared">;
   readonly signer: Pick<HeadVerifier, "readOwnCheckpoint" | "keyChanges">;
-  /** File of the checkpoint that the log lacks. */
+  /** The file in which a checkpoint is saved if the log lacks it. */
   readonly path: string;
   readonly logger: Pick<Logger, "error">;
 }
 
-/** Checks at once whether the log still lacks that checkpoint. */
+/** If an earlier run saved a checkpoint at `path`, checks at once whether the log still lacks it. */
 export async function createContinuity({ store, signer, path, logger }: ContinuityOptions): Promise<Continuity> {
   const reader = createLogReader(store);
   let refusal: AttestryError | undefined;

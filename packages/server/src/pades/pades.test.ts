@@ -164,7 +164,7 @@ test("a key that does not fit, an incomplete chain and a faulty card are named",
   await assert.rejects(addToPdf(testPdf("x"), { signer: await signerOf(agency, { key }) }), /not valid/);
 });
 
-test("the address gets a strip of its own, unless the PDF is signed", async () => {
+test("the address is printed on a strip added below the page, unless the PDF is signed", async () => {
   const signer = await signerOf(await ca.certify("Deeds"));
   const original = testPdf("Deed");
   const printed = await addToPdf(original, { address });
@@ -230,7 +230,7 @@ test("each of PNG's five predictors is undone, and decompression has a limit", (
   assert.throws(() => decode(14), /too large/);
 });
 
-test("a root of version 0.1.0 is reissued so that it may sign lists, and stamps lead to both", async (t) => {
+test("a 0.1.0 root is reissued to sign revocation lists, and time stamps verify under both roots", async (t) => {
   const keys = temporaryFolder(t);
   const [leaf = new Uint8Array(), made = leaf] = parsePemCertificates(await openAuthority(keys).certificates());
   const { commonName: CN, subjectKey, notBefore, notAfter } = parseCertificate(made);

@@ -34,7 +34,7 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly publicUrl?: string | undefined;
   /** Registers that `connectLedger` will be asked to put on a ledger. */
   readonly ledgerRegisters?: readonly string[] | undefined;
-  /** Whether another address or a first ledger may end pending applications. */
+  /** Whether to start even if a changed public address, or a register's first ledger, ends pending applications. */
   readonly endPendingApplications?: boolean | undefined;
   /** Private networks that webhooks may be sent to, besides the internet. */
   readonly alertNetworks?: readonly string[] | undefined;
@@ -167,7 +167,7 @@ export async function openRegisters({
       await context.transact(renew).catch((error: unknown) => {
         logger.error({ err: error }, "the register rules still name the notary's previous address");
       });
-      return store.isShared ? [] : warnings; // shared registers keep their first passkey origin anyway
+      return store.isShared ? [] : warnings; // no warnings: shared registers never change their passkey origin
     },
     close: () => opened.disposeAsync(),
   };

@@ -61,7 +61,7 @@ export async function repairVault(parts: VaultRepairParts): Promise<Repaired> {
 
 interface Derived {
   readonly objects: Map<string, ObjectHistory>;
-  /** By their entries. */
+  /** Custody events, by the indexes of their log entries. */
   readonly events: Map<number, Uint8Array>;
   /** Record numbers with a lost event; their rows stay unchanged. */
   readonly unknown: Set<string>;

@@ -51,7 +51,7 @@ export function createSegmentMemory(
 export interface Window {
   /**
    * Starts a write once there is memory for it, without waiting for its end.
-   * @throws the write's error before it starts; an earlier write's error
+   * @throws the error of an earlier write that failed, or what `write` throws synchronously
    */
   begin(write: (memory: Uint8Array) => Promise<void>): Promise<void>;
   /** Waits for all of them. @throws the error of the first that failed */

@@ -21,7 +21,7 @@ import type { AddCheckpointAnswer, Witness } from "./witness.ts";
 
 export interface WitnessAppOptions extends HttpOptions {
   readonly witness: Witness;
-  /** Requests of each client. With it, their bytes are limited too. */
+  /** The limit on each client's requests. If it is set, the bytes that a client sends are limited too. */
   readonly rateLimit?: RateLimit;
 }
 

@@ -124,7 +124,8 @@ export async function bodiesFor(
   const { properties = {} } = schema;
   const plain = sample(schema) as object;
   const bodies: object[] = [{ junk: 1 }, plain];
-  if ("holders" in properties) bodies[1] = { ...plain, holders: ["Nobody"] }; // without it, an erasure would succeed
+  // Names an unknown holder, since the plain body would be a successful erasure.
+  if ("holders" in properties) bodies[1] = { ...plain, holders: ["Nobody"] };
   if ("step" in properties) bodies.push(...drafts.map((draft) => ({ step: encodeBase64Url(draft) })));
   if ("signature" in properties) {
     const kind = path.endsWith("objections") ? "objection" : path.endsWith("refusal") ? "refusal" : "withdrawal";

@@ -103,7 +103,10 @@ export function compareHeads(head: SignedHead, other: SignedHead, whose: string)
   if (other.size === head.size && !equalBytes(other.rootHash, head.rootHash)) throw fork(head, other, whose);
 }
 
-/** As `compareHeads`, with the tree. @throws Alarm when the log does not extend the other checkpoint */
+/**
+ * Runs `compareHeads`, then checks that the log's tree begins with the other checkpoint's tree.
+ * @throws Alarm when the log does not extend the other checkpoint
+ */
 export async function checkExtends({ head, tree }: ServedLog, other: SignedHead, whose: string): Promise<void> {
   compareHeads(head, other, whose);
   if (!(await tree.startsWith(other))) throw fork(head, other, whose);

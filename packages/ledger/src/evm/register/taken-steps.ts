@@ -30,7 +30,7 @@ interface TakenEvent {
 /** Blocks in the first request for events; each further one covers twice as many. */
 const firstRange = 64;
 
-/** As `RegisterLedger.readBack`. */
+/** Yields the steps that the contract accepted, block by block from the newest; within a block, in their order. */
 export async function* readBack(rpc: Rpc, address: LedgerAddress, rules: Rules): AsyncGenerator<TakenStep[]> {
   const filter = { address: `0x${address.contract}`, topics: encodeEventTopics({ abi, eventName: "Taken" }) };
   for await (const page of readEventPages(rpc, filter, firstRange)) {
@@ -69,7 +69,7 @@ function takesIn(data: Hex): Take[] {
     if (call.functionName === "takeAll") return call.args[0].flatMap(takesIn);
     return call.functionName === "take" ? [call.args] : [];
   } catch {
-    return []; // sent through another contract
+    return []; // the transaction called another contract, so its input cannot be decoded here
   }
 }
 

@@ -8,7 +8,7 @@ import { checkAccessibility, checkNoSideways, openBrowser, openPage, screenshot,
 const node = { member: "county", region: "east", height: 4711, peers: 3, healthy: true, problem: null };
 const stopped = { ...node, height: null, peers: null, healthy: false, problem: "It does not run. Start it." };
 
-test("the form says what a plan survives, and gives the files", async (t) => {
+test("the form says which failures a planned network survives, and offers its files", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const status = async () => [{ ...node, name: "county-1" }, { ...stopped, name: "court-1" }]; // biome-ignore format: one line
   const server = await startPortal(t, { networks: { ...planNetworks(undefined), status } });

@@ -20,7 +20,7 @@ export interface NotarizerParts extends OutboxParts {
   readonly issuer: string;
   readonly notary: OutboxParts["notary"] & Pick<NotaryClient, "newestCheckpoint">;
   hash(file: File, onShare: (share: number) => void): Promise<string>;
-  /** The item with that content and record number; undefined for any number. */
+  /** Finds the item with that content and record number. If `subject` is undefined, any record number matches. */
   find(digest: Uint8Array, subject: string | undefined): Entered | undefined;
   readonly uploader: Pick<Uploader, "offer" | "withdraw" | "claim" | "store" | "alsoStore">;
   /** Called when an item is removed, such as when its file turns out to belong to another item. */
@@ -37,9 +37,9 @@ export interface Notarizer {
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
   /** Sends signed, unanswered statements, including those of earlier visits, and resumes uploads. */
   resume(entries: readonly JournalEntry[]): void;
-  /** Resumes statements that were held back. */
+  /** Saves the user's decision on statements that were held back, and passes them to the outbox again. */
   decide(held: readonly Signed[], decision: Decision): void;
-  /** Stops asking for these files. */
+  /** Stops waiting for the user to drop the files of these unfinished items again. */
   abandon(ids: readonly number[]): void;
   /** Whether a file is not signed yet: it would have to be dropped again. */
   readonly isReading: boolean;
@@ -180,7 +180,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
   };
 }
 
-/** A file that could not be read when it was dropped has no sample. */
+/** Compares name, size and sample. The sample is ignored if the earlier file could not be read, and so has none. */
 function isSameFile(earlier: Dropped, { name, size, sample }: Dropped): boolean {
   return earlier.name === name && earlier.size === size && (earlier.sample === "" || earlier.sample === sample);
 }

@@ -6,7 +6,7 @@ import { type Work, type WorkContext, workFor } from "./work.ts";
 export interface WorkView extends ListState, Pick<Work, "vault" | "add" | "decide" | "clear" | "abandon"> {}
 
 export function useWork(context: WorkContext): WorkView {
-  const work = workFor(context); // synchronous: a file that is dropped on the displayed list must find it
+  const work = workFor(context); // obtained while rendering, so that it exists as soon as a file can be dropped
   const [state, setState] = useState<ListState>({ items: [], listed: [] });
   useLayoutEffect(() => work.watch(setState), [work]);
   return { ...state, vault: work.vault, add: work.add, decide: work.decide, clear: work.clear, abandon: work.abandon };

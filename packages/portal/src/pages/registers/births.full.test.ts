@@ -42,7 +42,7 @@ test("births are declared, annotated, certified and closed after an adoption, an
   await desk.getByRole("button", { name: "Use an existing passkey" }).click();
   await desk.locator(".own-passkey__code").waitFor();
 
-  /** Applies for a step, having filled in its form, and approves it; others follow. */
+  /** Fills in a step's form, applies and approves in the browser. Then `others` approve through the API. */
   const apply = async (
     [register, record, step]: readonly [register: string, record: string | undefined, step: string],
     fill: Readonly<Record<string, string>>,

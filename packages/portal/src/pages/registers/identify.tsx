@@ -15,7 +15,7 @@ export interface IdentifyProps {
   readonly register: string;
   /** Shows this section even in a public register, where a pass adds only free text and unlisted applications. */
   readonly always?: boolean;
-  /** The page has a section for signing, which says where passkeys work. */
+  /** Set if the page's section for signing already says where passkeys work, so that this one need not. */
   readonly besideSigning?: boolean;
 }
 

@@ -21,7 +21,7 @@ export interface OwnPasskey {
 
 const storageKey = "attestry.passkeys";
 
-/** Those that were made or used in this browser, the latest first. */
+/** The passkeys that were made or used in this browser, the latest first. */
 export function ownPasskeys(): OwnPasskey[] {
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(storageKey) ?? "[]");

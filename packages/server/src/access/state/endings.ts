@@ -9,7 +9,8 @@ import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 
 /**
  * What can end. Tokens, certificates and issuers are identified by their ids; sessions and enrollment codes by their
- * keys. `unrecorded` is the time in which the log lacked a token's hash; the reason of its end is that hash.
+ * keys. `unrecorded ID` is for a token whose hash was not in the log at first. This state ends when the notary records
+ * the hash (`adoptTokens`), and the hash is stored as the ending's reason.
  */
 export type Ended = `${"token" | "issuer" | "session" | "code" | "unrecorded"} ${string}`;
 

@@ -45,7 +45,7 @@ export interface AuditingParts {
 
 /** The principal of scheduled audits. No token can have this name. */
 const schedule: Principal = { name: "notary (schedule)", kind: "local", roles: new Set(["auditor"]) };
-/** Delay in seconds after the notary's start, or after an audit that could not start. */
+/** Seconds that a scheduled audit waits after the notary has started, or after a failed attempt to start an audit. */
 const patience = 600;
 /**
  * The longest single wait, in milliseconds. Waits are split because a timer cannot exceed 24 days, and the clock may be

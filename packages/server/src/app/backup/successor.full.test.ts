@@ -28,7 +28,10 @@ test("a log whose keys were replaced has a successor, and no other notary can po
   await restore({ ...options, successor: "log.example/2" });
   assert.deepEqual(await findingsOf(options), []);
 
-  /** The check for revocations of the old proof, at a notary that claims the old log's receipt key. */
+  /**
+   * Verifies the old proof with the help of a notary that claims the old log's receipt key. Returns the status of the
+   * check for later statements.
+   */
   async function laterAt({ url, notary: { origin, verifierKeys } }: RunningServer): Promise<string | undefined> {
     const notary = createNotaryClient({ url });
     const { receiptKeyUri } = old;
@@ -75,7 +78,7 @@ test("proofs signed by keys that are newer than the snapshot show which entries 
   );
 });
 
-test("an old proof at a successor that the verifier cannot link to its log", async (t) => {
+test("a revocation in a successor log is not missed, even if the verifier cannot link the two logs", async (t) => {
   const { data, issuer, notary: old, close } = await startTestServer(t);
   const digest = randomDigest();
   const statements = [

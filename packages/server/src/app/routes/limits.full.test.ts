@@ -183,7 +183,7 @@ test("a token bucket refills up to its burst", () => {
   assert.equal(taken(50), true);
 });
 
-test("a /64 counts as one client, and memory for clients is limited", () => {
+test("an IPv6 /64 network counts as one client, and memory for clients is limited", () => {
   let time = 0;
   const limiter = createRateLimiter({ perSecond: 1, burst: 1 }, () => time);
   limiter.take("2001:db8:0:1::1", 1);

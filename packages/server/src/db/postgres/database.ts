@@ -1,6 +1,6 @@
 /**
  * A connection pool for one PostgreSQL database (`pg` 8, loaded on demand), shared by all stores of a process.
- * Everything is in the schema `attestry`. Rows are arrays; numbers are numbers, bytes are bytes.
+ * Everything is in the schema `attestry`. Rows are arrays, with numbers and bytes already parsed from text.
  */
 import { AttestryError } from "@attestry/core";
 import type { ClientBase, Pool, PoolConfig, QueryArrayConfig } from "pg";

@@ -4,7 +4,7 @@ import { brokenSignatures } from "../cosigned.ts";
 import type { HeadVerifier } from "../heads.ts";
 
 export interface NoteChecker {
-  /** As `HeadVerifier.checkNote`, including cosignatures by known keys. */
+  /** Parses a checkpoint, and checks the log's signatures and the cosignatures by known keys. */
   check(note: Uint8Array): Promise<Checkpoint>;
   /** The witnesses whose cosignatures could not be checked, as sentences. */
   limits(): string[];

@@ -154,7 +154,7 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
   };
 }
 
-/** As `Facts.next`, without a map. */
+/** Computes the fact's next version, with its one-time name and masked value. Unlike `Facts`, it needs no map. */
 export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact {
   const { oneTimeName, mask } = nextVersions.get(fact) ?? blind(secret, fact.name, fact.version + 1);
   return { name: oneTimeName, value: masked(value, mask) };

@@ -30,7 +30,10 @@ export async function openLogStore({ folder: { folder }, database }: Storage, op
   return openSqliteStore({ folder, origin: options.origin, readOnly: options.readOnly, isLocked: true });
 }
 
-/** As `openLogStore`, on a handle of its own. Without a folder it keeps no `log.mark`. */
+/**
+ * Opens or creates the log in a shared database, on a separate handle of that database. If the options name no folder,
+ * no `log.mark` is written.
+ */
 export function openLogIn(shared: Database, options: Parameters<typeof openSharedLog>[2]): Promise<LogStore> {
   return onOwnHandle(shared, async (database) => {
     await prepareTables(database, logSchema, options);

@@ -197,7 +197,8 @@ async function carryNames(context: ReadContext, rules: Rules, step: Step): Promi
   if (rules.steps[name]?.replaces !== true) return [];
   const secrets = await context.secrets();
   const moves = change.filter((one) => one.verb === "move");
-  // With the records, a deleted name is refused. Otherwise the step would hide its loss.
+  // Given the records, `secrets.open` throws if a name was deleted from storage. Otherwise the step would be registered
+  // without the name, and the loss would go unnoticed.
   const records = await context.reader.readRecords(register, recordsOf(step));
   const opened = await secrets.open(
     moves.map(({ from }) => from.party),

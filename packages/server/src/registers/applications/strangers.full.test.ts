@@ -84,7 +84,7 @@ test("a holder with a key can object, however many strangers have objected", asy
   assert.ok(objections?.some(({ party }) => party === owner.party));
 });
 
-test("each network can object once more, up to a total beyond which a registrar still can", async (t) => {
+test("past the objection limit each IP network gets one more, up to a total that registrars may exceed", async (t) => {
   const limits = { ...strangerLimits, objections: 2, objectionsInAll: 6 };
   const stage = await startRegister(t, { strangerLimits: limits, trustProxy: ["127.0.0.1"] });
   const thief = person();

@@ -17,7 +17,7 @@ export interface DerivedRecord {
 export interface Scratch extends Disposable {
   readRecord(register: string, number: string): DerivedRecord | undefined;
   putRecord(register: string, record: DerivedRecord): void;
-  /** By number, some at a time. */
+  /** The register's records in batches, ordered by number. */
   listRecords(register: string): Iterable<DerivedRecord[]>;
   /** The records that have had the parcel. */
   listTitles(register: string, parcel: string): string[];

@@ -12,7 +12,10 @@ const unreachable = "The register's ledger cannot be asked, and may have later s
 const isOnLedger = ({ rules }: ReadContext, register: string): boolean =>
   rules.registers.includes(register) && rules.current(register).rules.ledger !== undefined;
 
-/** The doubt about one record, which need not exist here. Asks the ledger. */
+/**
+ * Asks the ledger about a record, which need not exist in this notary's store. Returns a reason for doubt if the ledger
+ * differs or cannot be reached; otherwise undefined.
+ */
 export async function doubtOfRecord(context: ReadContext, name: RecordName): Promise<string | undefined> {
   const { register, record: number } = name;
   if (!isOnLedger(context, register)) return undefined;
@@ -28,7 +31,7 @@ export async function doubtOfRecord(context: ReadContext, name: RecordName): Pro
   }
 }
 
-/** The doubt about the record of an extract or credential of this notary. */
+/** If the statement is an extract or credential of this notary, returns `doubtOfRecord` for its record. */
 export async function doubtOfEntry(context: ReadContext, statement: Statement): Promise<string | undefined> {
   const name = statement.extract ?? recordOfCredential(statement);
   return name && context.issuer.state.isOwnKey(statement.key.thumbprint) ? doubtOfRecord(context, name) : undefined;
@@ -41,7 +44,10 @@ function recordOfCredential({ contentType, subject }: Statement): RecordName | u
   return register === undefined || record === undefined ? undefined : { register, record };
 }
 
-/** The doubt about a register's searches and lists, from the mismatches found at start-up or by later requests. */
+/**
+ * A reason to doubt a register's searches and lists, if a mismatch with its ledger was found at start-up or by a later
+ * request.
+ */
 export function doubtOfRegister(context: ReadContext, register: string): string | undefined {
   return hasLedgerMismatch(context, register) ? differs : undefined;
 }

@@ -16,7 +16,7 @@ export interface RegistersLocation {
 }
 
 export interface SecretsKey {
-  /** Opens it when it is first needed, or creates it. @throws USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_KEYS */
+  /** Opens the key on first use, or creates it. @throws USAGE_FILE, USAGE_PASSPHRASE, UNAVAILABLE_KEYS */
   secrets(): Promise<Secrets>;
   /**
    * Data encrypted with a key that was replaced meanwhile could never be read again.

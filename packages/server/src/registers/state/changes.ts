@@ -28,7 +28,7 @@ export interface NewStep {
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly after: readonly RecordState[];
-  /** With its last approvals; undefined for an imported record, which has none. */
+  /** The step's application, with its latest approvals; undefined for an imported record, which has none. */
   readonly application?: Application | undefined;
 }
 

@@ -20,7 +20,7 @@ export interface RegisterStateParts {
   readonly store: RegisterStore;
   readonly issuer: NotaryIssuer;
   readonly key: SecretsKey;
-  /** The file of `Blinding`'s second copy. */
+  /** The file with the second copy of the secret that hides the registers' facts (see `blinding.ts`). */
   readonly blindingPath: string;
   /** The notary as a party, and the origin of the page where passkeys approve. */
   readonly keeper: string;
@@ -37,7 +37,7 @@ export interface RegisterState extends Reads {
   readonly ruleFiles: RuleFiles;
   readonly blinding: Blinding;
   readonly logWriter: RegisterLogWriter;
-  /** As `RegisterContext.transact`. */
+  /** Runs `change` after earlier changes that touch the same records. See `RegisterContext.transact`. */
   transact<T>(
     change: (handle: Reads & RegisterWriter & Pick<Transaction, "locksAll">) => Promise<T>,
     about?: Step,

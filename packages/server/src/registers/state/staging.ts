@@ -17,7 +17,10 @@ export interface Staged {
 }
 
 export interface Staging {
-  /** Calls resolve in their order. The rows are durable when the store's `durably` resolves. */
+  /**
+   * Signs the entries and stores them as pending. Calls resolve in the order in which they were made. The rows are
+   * durable when the store's `durably` resolves.
+   */
   stage(entries: readonly NewEntry[], secrets: readonly Secret[]): Promise<readonly Staged[]>;
   /** Call it when a staged entry may never reach the log: the next tallies are then read from the log again. */
   forgetTallies(): void;
@@ -35,7 +38,7 @@ interface Write {
   readonly done: PromiseWithResolvers<readonly Staged[]>;
 }
 
-/** By register. */
+/** By register: the fact with its tally, which is its number of records and its highest application number. */
 type Tallies = Map<string, Fact>;
 
 export function createStaging({ store, issuer, blinding }: StagingParts): Staging {

@@ -32,7 +32,7 @@ export interface RegisterTables {
     reason: string;
     reason_code: string;
     supplied: string;
-    /** 0 for never. */
+    /** When the application first had priority, in seconds of Unix time; 0 if it never had. */
     signed_at: number;
     decided_at: number;
     /** Empty once the application is in the log. */

@@ -84,7 +84,7 @@ test("after an adoption officials see the step, the birth mother sees no link, a
   );
 });
 
-test("a court makes an order confidential, or its existence, and can lift that", async (t) => {
+test("a court can hide an order's content, or even its existence, and can make it public again", async (t) => {
   const { admin, anybody, apply, as } = await start(t);
   const change: Change[] = [opening, { verb: "add", kind: "party", party: mother.party }];
   const levels = { A: "no", B: "content", C: "existence", D: "yes please" };
@@ -165,7 +165,7 @@ test("a rule file decides what is shown, and what it does not list is hidden", a
     await assert.rejects(create("planes", { public: wrong }), { code: "MALFORMED_RULES" }, wrong.join());
 });
 
-test("the rules of land are logged without the usual visibility, which earlier verifiers would refuse", async (t) => {
+test("logged land rules omit `visibility` if it is the default, since earlier verifiers refuse it", async (t) => {
   const { admin } = countyAt(await startTestServer(t));
   const logged = async (): Promise<boolean> => "visibility" in JSON.parse((await admin.rules("land")).text);
   assert.equal(await logged(), false);

@@ -50,7 +50,7 @@ export async function* auditVaultData({
   });
 }
 
-/** When the catalogue is missing, the log may show that there was one. */
+/** Audits a vault without a catalogue. If the log has custody events, the missing catalogue is a finding. */
 async function* auditWithout(
   log: AuditedLog,
   issuers: readonly string[],

@@ -70,7 +70,7 @@ export interface UploadRow extends WrappedKey {
   readonly recordClass: string;
   readonly contentType: string | undefined;
   readonly declaredSize: number | undefined;
-  /** Data that is returned to the caller. */
+  /** The client's Upload-Metadata header (tus), stored only to be sent back to it. */
   readonly metadata: string;
   /** Who started it. */
   readonly who: string;

@@ -32,7 +32,8 @@ export function readDraft(draft: Draft, given: Form): Asked {
   }
   if (form.ranks && draft.ranks.length > 0) change.push({ verb: "set", ranks: draft.ranks });
   readLinks(sheet);
-  // Registering a birth or sealing an order needs no new values.
+  // A step that can only set fields or add links may have an empty change, as when registering a birth or sealing an
+  // order.
   const mustChange = form.rule.change.some((allowed) => !/^(set(?! ranks)|link)/.test(allowed));
   if (change.length === 0 && wrong.size === 0 && mustChange && !form.closes) wrong.add("nothing");
   if (form.succession !== undefined) readSuccession(sheet);

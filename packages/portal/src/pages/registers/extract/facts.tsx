@@ -19,7 +19,7 @@ export function Facts({ words, facts }: { readonly words: Words; readonly facts:
   const isShortened = [holders, entries, parcels, fields].some(({ rows }) =>
     rows.flat().some((text) => text.endsWith("…")),
   );
-  // A title says that it has no charges: one could have been added to the paper.
+  // For a title, the page says explicitly when there are no charges, since somebody could have added one to the paper.
   const isTitle = holders.count > 0;
   const particulars = (
     <Section

@@ -15,7 +15,7 @@ export interface ImportState {
   readonly error?: AttestryError;
 }
 
-/** Another request ends the one under way. */
+/** A new `request` cancels the one that is running. */
 export function useImport(request: ImportRequest | undefined): ImportState {
   const [state, setState] = useState<ImportState & { readonly of?: ImportRequest }>({});
   const isAlike = state.of?.table === request?.table && state.of?.parcels === request?.parcels;
