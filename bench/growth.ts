@@ -39,7 +39,7 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
       await registerBatches(notary, await makeStatements(signer, count)); // warm-up
     }
     for (let round = 0; round < rounds; round++) {
-      // Alternately, so that the machine's own drift affects both.
+      // The two notaries are measured alternately, so that changes in the machine's speed affect both alike.
       const before = await registerBatches(notaries[0], await makeStatements(signerSmall, count));
       const after = await registerBatches(notaries[1], await makeStatements(signerLarge, count));
       ratios.push(after / before);

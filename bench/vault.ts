@@ -172,7 +172,7 @@ function cipherRate(mebibytes: number): number {
   return rateOf(mebibytes, (block) => cipher.update(block));
 }
 
-/** A new file, written from first to last and synced once. */
+/** The disk's rate for a new file that is written sequentially and synced once. */
 function diskRate(path: string, mebibytes: number): number {
   const file = openSync(path, "w");
   const rate = rateOf(
@@ -185,7 +185,7 @@ function diskRate(path: string, mebibytes: number): number {
   return rate;
 }
 
-/** The same with direct I/O, four writes at a time: 0 where that is not supported. */
+/** The disk's rate with direct I/O and four writes at a time; 0 if direct I/O is not supported. */
 async function directRate(path: string, mebibytes: number): Promise<number> {
   const { O_WRONLY, O_CREAT, O_DIRECT } = constants as { O_WRONLY: number; O_CREAT: number; O_DIRECT?: number };
   if (O_DIRECT === undefined) return 0;

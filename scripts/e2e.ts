@@ -36,7 +36,10 @@ function say(line: string): void {
   console.log(`e2e: ${line}`);
 }
 
-/** As hard links where the file system allows it. The links to the workspaces are relative, so they lead into the clone. */
+/**
+ * Copies this repository's dependencies, as hard links where the file system allows it. The links to the workspaces are
+ * relative, so they lead into the clone.
+ */
 function copyDependencies(): void {
   const [from, to] = [join(root, "node_modules"), join(clone, "node_modules")];
   const names = readdirSync(from).filter((name) => name !== ".cache");
@@ -53,7 +56,7 @@ async function freePort(): Promise<number> {
   return typeof address === "object" && address !== null ? address.port : 0;
 }
 
-/** As `attestry`, for commands that must succeed. */
+/** Runs the installed command, which must succeed. */
 function mustDo(...args: string[]): void {
   const { code, out } = attestry(...args);
   assert.equal(code, 0, `attestry ${args.join(" ")}: ${out}`);

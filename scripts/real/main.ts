@@ -14,7 +14,7 @@ const root = join(import.meta.dirname, "../..");
 
 interface Subject {
   readonly play: Play;
-  /** Returns facts for the report. @throws with the cure, if the story cannot begin */
+  /** Returns facts for the report. @throws an error that says what to do, if the story cannot begin */
   prepare(): Promise<string[]>;
 }
 
@@ -38,7 +38,8 @@ const subjects: Readonly<Record<string, Subject>> = {
   geth: {
     play: gethStory,
     async prepare() {
-      process.env["ATTESTRY_GETH"] = await findGeth(); // the story's commands have another home, and so another cache
+      // The story's commands have another home folder, and so another cache.
+      process.env["ATTESTRY_GETH"] = await findGeth();
       return [];
     },
   },

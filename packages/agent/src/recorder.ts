@@ -67,7 +67,7 @@ export interface ResumeState {
   readonly running: Hash;
 }
 
-/** Milliseconds without any content that are signed as a gap. */
+/** If no content arrives for this many milliseconds, the pause is signed as a gap. */
 const silence = 3000;
 /** A recording is full when fewer marks than this are left: enough for one more piece, gaps, and the end mark. */
 const fullAt = 32;

@@ -6,7 +6,7 @@ import { createOutput, type Output } from "./terminal/output.ts";
 /** What a command receives beside its own arguments. */
 export interface Context {
   readonly output: Output;
-  /** Set if it runs inside another command, whose terminal it must not ask on. */
+  /** Set if the command runs inside another command. It must then not prompt on the terminal. */
   readonly isCaptured?: boolean;
   /** Resolves at the first Ctrl-C or SIGTERM, which then does not end the process; a second one does. */
   untilInterrupted(): Promise<void>;

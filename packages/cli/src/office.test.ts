@@ -1,4 +1,4 @@
-/** A clerk's day: folders and lists as offices have them, and output that goes into a case file. */
+/** Tests a clerk's daily tasks: input from typical office folders and lists, and output for a case file. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -19,7 +19,7 @@ import { parseTime } from "./settings/time.ts";
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const treeSize = async (): Promise<number> => (await createNotaryClient(notary).status()).treeSize;
 
-/** Each file holds its own path. */
+/** Creates a folder of files. The content of each file is its path. */
 function folder(name: string, files: readonly string[]): { home: string } {
   for (const path of files.map((file) => join(home, name, file))) {
     mkdirSync(dirname(path), { recursive: true });

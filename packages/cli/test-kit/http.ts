@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { Scope } from "./program.ts";
 
-/** Its address. It ends with the test. */
+/** Starts the server and returns its address. The server stops when the test ends. */
 export async function serve(
   t: Scope,
   answer: (path: string, body: string) => Response | Promise<Response>,

@@ -26,7 +26,7 @@ export interface TrustedLog {
   readonly receiptKeys: readonly Uint8Array[];
   /** What this trust rests on, as the end of a sentence: "the trust file". */
   readonly basis: string;
-  /** True when nobody but a proof from that log has named its keys: anyone can make both. */
+  /** True if the log's keys are known only from one of its proofs. Anyone can make keys and a proof to match. */
   readonly isNamedByProof?: boolean | undefined;
   /** For keys that were replaced: the size of the last tree that they may sign. */
   readonly lastSize?: number | undefined;

@@ -7,7 +7,10 @@ export type TestFiles = readonly (readonly [name: string, content: Uint8Array | 
 const shorts = (...values: number[]): Buffer => Buffer.from(Uint16Array.from(values).buffer);
 const longs = (...values: number[]): Buffer => Buffer.from(Uint32Array.from(values).buffer);
 
-/** Deflated. @param stated the unpacked length that the headers give, from the true one */
+/**
+ * A ZIP archive of deflated files.
+ * @param stated maps a file's true unpacked length to the length that the headers state
+ */
 export function testZip(files: TestFiles, stated = (length: number): number => length): Buffer {
   let [body, directory] = [Buffer.alloc(0), Buffer.alloc(0)];
   for (const [text, content] of files) {

@@ -198,7 +198,7 @@ function listed(item: Value, indent: string): string[] {
   );
 }
 
-/** ML-DSA keys would fill the screen. */
+/** Shortens a long text, since an ML-DSA key would fill the screen. */
 function abridged(text: string): string {
   return text.length <= 160 ? text : `${text.slice(0, 100)}… (${text.length} characters; --json shows them)`;
 }

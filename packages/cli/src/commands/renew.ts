@@ -99,7 +99,7 @@ async function openSealer({ key, tsa = [], passphraseFile, ...options }: Options
       return openRenewalKey(path, isAsked ? await askPassphrase(`Passphrase of ${path}: `) : given);
     });
   const keys = key === undefined ? [] : [await open(key)];
-  // Fail now rather than after hours of work.
+  // Try the time stamp authorities on a dummy hash, to fail now rather than after hours of work.
   await createSealer({ hash, keys: [], authorities }).seal(new Uint8Array(64));
   return createSealer({ hash, keys, authorities });
 }

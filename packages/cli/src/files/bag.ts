@@ -1,14 +1,20 @@
-/** Core's places of a BagIt bag's proofs, for paths on the disk. Results are relative if the given path is. */
+/**
+ * Maps between the paths of files in a BagIt bag and paths in the bag's folder of proofs, by core's rules. A result is
+ * a relative path if the given path is relative.
+ */
 import { existsSync } from "node:fs";
 import { isAbsolute, normalize, relative, resolve, sep } from "node:path";
 import { placeOfBagged, placesInBags } from "@attestry/core/signing";
 
-/** The same path in the folder of proofs of each bag that it is in, the outermost first; usually there is none. */
+/**
+ * For each bag that contains the file, outermost first, the corresponding path in that bag's folder of proofs. Empty in
+ * the usual case, a file that is in no bag.
+ */
 export function inBagProofs(path: string): string[] {
   return placesInBags(comparablePath(path), existsSync).map((place) => like(path, place));
 }
 
-/** What a path in a bag's folder of proofs stands for; any other path is returned as it is. */
+/** The reverse of `inBagProofs`: maps a path in a bag's folder of proofs into the bag. Other paths are unchanged. */
 export function outOfBagProofs(path: string): string {
   const place = placeOfBagged(comparablePath(path), existsSync);
   return place === undefined ? path : like(path, place);

@@ -54,7 +54,7 @@ export function createRunSummary(
       for (const message of atEnd) output.note(`${output.style("red", "✗")} ${plain(message)}`);
       if (stopped !== undefined) {
         exit = stopped.facts.exit;
-        // if a retry alone does not help, the message says what does
+        // Suggest a retry only for temporary errors. For other errors, the message itself says what to do.
         const again = stopped.facts.retry ? " Run the same command again for the remaining files." : "";
         output.note(`attestry: ${plain(stopped.message)}${again}`);
       }

@@ -1,4 +1,4 @@
-/** Which segments a part of a recording is made of, and their content. */
+/** Selects the segments for an excerpt of a recording, and copies their content. */
 import { rmSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { headerLength } from "@attestry/agent";

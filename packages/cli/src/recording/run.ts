@@ -50,7 +50,7 @@ interface Running extends SourceSettings {
 const patience = 10_000;
 /** Milliseconds until a source that failed is tried again. */
 const retryDelay = 10_000;
-/** Milliseconds without a full disk until it is reported again. */
+/** A full disk is reported again only after this many milliseconds in which it was not full. */
 const warningInterval = 60_000;
 /** Milliseconds between the starts of sources, so that their segments do not all end and wait for the disk at once. */
 const apart = 40;

@@ -215,7 +215,7 @@ function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {
   const { from, add, amount, until } = options;
   if (add === undefined) return [];
   const time = until === undefined ? undefined : endOfEntry(until);
-  // In a transfer of a share, --to and --name refer to its recipient.
+  // With --from, a share is transferred: --to and --name then mean the share's recipient, not the new entry's party.
   const [to, name] = from === undefined ? [options.to, options.name] : [];
   const [key, whose] = [options.for ?? to, options.forName ?? name];
   const party = key === undefined ? undefined : partyFrom(key, options.for === undefined ? "--to" : "--for");
@@ -239,7 +239,7 @@ function readAmount(text: string): Money {
   throw new AttestryError("USAGE", `--amount: "${text}" ${moneyProblems[money]}.`);
 }
 
-/** By name, by the party's id or by its key. */
+/** Finds a holder of the record by name, party id or key. */
 function findHolder({ number, holders }: RecordNow, who: string): { holding: Holding; share: Share } {
   const wanted = tidyText(who).toLowerCase();
   const named = holders.filter(({ name }) => name?.toLowerCase() === wanted);

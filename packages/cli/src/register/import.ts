@@ -146,7 +146,7 @@ function printWarnings(warnings: readonly ImportWarning[], output: Output): void
   }
 }
 
-/** Reasons that are shown to a person; `--json` has them all. */
+/** The most refused rows that the text output lists; `--json` lists them all. */
 const maxShown = 50;
 
 function print({ imported, unchanged, refused }: Outcome, isDry: boolean, output: Output): void {

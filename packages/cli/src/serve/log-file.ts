@@ -12,8 +12,8 @@ type Write = (bytes: Uint8Array) => number;
 const warn = 40;
 
 /**
- * Its `write` never throws. Lost lines are counted, and their number is logged before the next line that can be
- * written.
+ * Creates the log's destination, whose `write` never throws. Lost lines are counted, and their number is logged before
+ * the next line that can be written.
  */
 export function createLogFile(write: Write = (bytes) => writeSync(2, bytes)): DestinationStream {
   let lost = 0;

@@ -7,7 +7,10 @@ import { serverUrl } from "./settings.ts";
 const warned = new WeakSet<Output>();
 const warning = (reason: string): string => `This may be out of date. ${plain(reason)}`;
 
-/** For the client of a command that prints what the notary says. It warns once, on standard error, also beside JSON. */
+/**
+ * Client options for commands that print a notary's answers. If the notary is behind, the client warns once on standard
+ * error, even with `--json`.
+ */
 export function notaryAt(server: string | undefined): Pick<HttpOptions, "url" | "onBehind"> {
   function onBehind(reason: string): void {
     if (!warned.has(program.output)) process.stderr.write(`attestry: ${warning(reason)}\n`);
@@ -16,7 +19,10 @@ export function notaryAt(server: string | undefined): Pick<HttpOptions, "url" | 
   return { url: serverUrl(server), onBehind };
 }
 
-/** Puts the warning into the answer itself, which may be saved. A terminal gets it only once. */
+/**
+ * Also prints the warning in the command's output, which may be saved to a file. This is skipped if the output goes to
+ * a terminal and the warning was already shown on standard error.
+ */
 export function warnIfBehind({ behind }: { readonly behind?: string }, output: Output): void {
   if (behind !== undefined && !(warned.has(output) && process.stdout.isTTY))
     output.line(output.style("yellow", warning(behind)));

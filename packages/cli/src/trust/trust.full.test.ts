@@ -1,4 +1,4 @@
-/** From a notary to its trust file, and with the files of C2SP to witnesses and other tools. */
+/** Tests making a trust file from a notary, and exchanging files in C2SP formats with witnesses and other tools. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -49,7 +49,7 @@ test("a new trust file has what its options name, verifies the notary's proofs, 
   assert.equal(existsSync(join(home, "bad.json")), false);
 });
 
-test("--from keeps a predecessor, a theft, and what no option replaces; stolen keys are not exported", async () => {
+test("--from copies earlier logs, theft dates and settings not overridden; stolen keys are not exported", async () => {
   const { verifierKeys, receiptKey } = await readStatus(notary.url);
   const logs = [
     { origin: "predecessor", verifierKeys, receiptKeys: [receiptKey], stolenSince: "2020-01-01T00:00:00.000Z" },

@@ -3,7 +3,7 @@ import { equalBytes, isAttestryError, type ProofFile, type Trust, verify, withSt
 import { type NotaryClient, withinRate } from "@attestry/core/client";
 
 export interface WithStatus {
-  /** The given bytes themselves when nothing was added. */
+  /** The proof file with the status proof; the same array that was passed in if nothing was added. */
   readonly proof: Uint8Array;
   /** The time of the status proof in seconds since 1970. Undefined without one, or if the log's keys are not pinned. */
   readonly asOf?: number | undefined;

@@ -10,18 +10,20 @@ import { count } from "../terminal/progress.ts";
 import type { FileReport } from "./verification.ts";
 
 export interface Manifests {
-  /** A file on the disk, and its hash when it could be read. */
+  /** Records a file that was found on the disk, with its hash if it could be read. */
   addFile(path: string, digest: Uint8Array | undefined): void;
-  /** Keeps back the report on a manifest in one of the named folders; false for any other file. */
+  /** If the file is a manifest in a folder that the user named, saves its report for `finish` and returns true. */
   defer(path: string, report: FileReport): boolean;
-  /** A document that has its verdict. @param isInside it is in a mail or archive */
+  /** Records a document that was given a verdict. @param isInside whether it is in a mail or archive */
   addDocument(name: string, isInside: boolean): void;
-  /** The reports that were kept back; then, if manifests are required, one for documents that have none. */
+  /**
+   * Returns the deferred reports. If manifests are required, it adds a report for documents that no manifest covers.
+   */
   finish(): (readonly [path: string, report: FileReport | AttestryError])[];
 }
 
 export interface ManifestsOptions {
-  /** What the user named. */
+  /** The files and folders that the user named. */
   readonly paths: readonly string[];
   readonly isRequired: boolean;
 }

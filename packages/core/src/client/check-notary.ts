@@ -29,7 +29,10 @@ export interface ReachedNotary {
   readonly url: string;
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
-  /** Asked for once, however many files are verified. @throws as `NotaryClient.listIssuers` */
+  /**
+   * The enrolled issuers. They are fetched once, however many files are verified.
+   * @throws as `NotaryClient.listIssuers`
+   */
   issuers(): Promise<readonly EnrolledIssuer[]>;
   /** Whether the log has this entry and no later statement about it; false if unsure. See `reachNotaryForMany`. */
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;

@@ -11,9 +11,9 @@ export interface DeviceClient {
   invite(name: string): Promise<DeviceCode>;
   /** Enrolls this device's key. It takes no token. @throws POLICY_UNAUTHORISED when the code was used or has run out */
   enrol(code: string, key: PublicKey): Promise<EnrolledDevice>;
-  /** With the device's own token. */
+  /** Reports the device's health. It needs the device's own token. */
   report(report: DeviceReport): Promise<void>;
-  /** Roles administrator and auditor. */
+  /** Lists the devices (role administrator or auditor). */
   list(): Promise<readonly DeviceState[]>;
 }
 

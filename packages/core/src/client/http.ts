@@ -27,8 +27,8 @@ export interface Exchange {
 export type Send = (exchange: Exchange) => Promise<Uint8Array>;
 
 /**
- * As `Send`, for callers that need the answer's headers or stream its body; `timeout` applies until the headers have
- * arrived.
+ * Sends a request and returns the unread response, for callers that need its headers or stream its body; `timeout`
+ * applies until the headers have arrived.
  */
 export type Open = (exchange: Omit<Exchange, "limit">) => Promise<Response>;
 

@@ -25,7 +25,7 @@ export interface Keyring {
  */
 const pause = 60_000;
 
-/** Errors for signatures by keys that are not known, in whole or in part. */
+/** The errors that can mean that an answer was signed with keys of which some or all are unknown. */
 const byAnother: readonly ErrorCode[] = ["VERIFY_UNTRUSTED", "VERIFY_CHECKPOINT", "VERIFY_KEY_MISMATCH"];
 
 /** @param check throws if the keys must be refused */

@@ -24,8 +24,8 @@ const maxDepth = 3;
 
 /**
  * A mail or archive inside is opened too, unless it has a proof file or a manifest covers it: then it is a document
- * itself. A mail's text, the pictures in that text, and the files of systems are left out.
- * @param name says which kind it is
+ * itself. A mail's text, the pictures in that text, and operating systems' metadata files are left out.
+ * @param name the file's name, which shows whether it is a mail or an archive
  * @throws USAGE_FILE with a `ContainerRefusal`
  */
 export function listContents(name: string, bytes: Uint8Array): Promise<Contained[]> {

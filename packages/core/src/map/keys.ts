@@ -77,7 +77,7 @@ export function parseIssuerList(list: Uint8Array | undefined): Uint8Array[] {
 }
 
 export interface LoggedFact {
-  /** The entry that stated it. */
+  /** The index of the entry that stated the fact. */
   readonly index: number;
   /** 32 bytes. */
   readonly value: Uint8Array;

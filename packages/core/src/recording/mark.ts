@@ -14,7 +14,7 @@ export interface StartMark {
   readonly time: number;
   /** The unit in which positions are shown: the one by which the segments were cut. */
   readonly unit: "seconds" | "bytes";
-  /** What hardware vouches for the key that signs; `none` says that none does. */
+  /** Names the hardware evidence for the signing key; `none` if there is no evidence. */
   readonly evidence: string;
   /** Root hash of the device's recording before this one: 32 bytes. */
   readonly previous?: Uint8Array | undefined;

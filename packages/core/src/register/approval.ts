@@ -30,7 +30,7 @@ export function approvalText(hash: Hash): Uint8Array {
   return encodeUtf8(`attestry register approval\nsha-256 ${hash}\n`);
 }
 
-/** @param lifts as `KeyApproval.lifts` */
+/** @param lifts the ids of the blocking entries that a court lifts for the step */
 export async function signApproval(hash: Hash, signer: Signer, lifts?: readonly string[]): Promise<KeyApproval> {
   const signed = lifts === undefined ? hash : liftingHash(hash, lifts);
   return {
@@ -41,7 +41,7 @@ export async function signApproval(hash: Hash, signer: Signer, lifts?: readonly 
   };
 }
 
-/** The entries that each signer lifts for the step. Only a court's count. */
+/** The blocking entries that each signer lifts for the step. They take effect only if the signer is a court. */
 export function liftsOf(approvals: readonly Approval[]): Map<Party, readonly string[]> {
   return new Map(
     approvals.flatMap((one): [Party, readonly string[]][] =>
@@ -62,7 +62,7 @@ export function partyOf(key: PublicKey): Party {
 
 /**
  * Who has approved, in the order given and once each.
- * @param page where passkeys approve (`Rules.page`); without it none does
+ * @param page the web page on which passkeys sign (`Rules.page`); without it no passkey's approval is accepted
  * @throws VERIFY_SIGNATURE when an approval is not of this hash
  */
 export async function checkApprovals(

@@ -14,7 +14,7 @@ import { label } from "../statement/labels.ts";
 export type PaperRow = readonly string[];
 
 export interface PaperSection {
-  /** How many rows the paper has. It is more than `rows` has if the code had no room for all. */
+  /** The number of rows on the printed extract. It exceeds the length of `rows` if the QR code had no room for all. */
   readonly count: number;
   readonly rows: readonly PaperRow[];
 }
@@ -151,7 +151,7 @@ function sizeOf(rows: readonly PaperRow[]): number {
   return encodeUtf8(rows.flat().join()).length + rows.length;
 }
 
-/** Never parts a letter from its marks. @param limit bytes of UTF-8 */
+/** Shortens a text without separating a letter from its combining marks. @param limit bytes of UTF-8 */
 function shorten(text: string, limit: number): string {
   if (encodeUtf8(text).length <= limit) return text;
   let [kept, length] = ["", encodeUtf8("…").length];

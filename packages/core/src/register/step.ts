@@ -52,7 +52,7 @@ export type Change =
       readonly until?: number | undefined;
       readonly digest?: Hash | undefined;
     }
-  /** `record`: where the entry ends, if it carries over to others that the step opens. */
+  /** Ends an entry. If the entry carries over to several successors, `record` names the one in which it ends. */
   | { readonly verb: "end"; readonly entry: string; readonly record?: string | undefined }
   /** Either a field's new digest, or all charges in the order of their new ranks. */
   | {

@@ -152,7 +152,7 @@ export async function signStatement(
   return encodeSign1({ protectedBytes, unprotected: encodeEvidence(evidence), payload: claims.digest, signature });
 }
 
-/** The statement with that evidence in its unprotected header, and nothing else there. */
+/** Encodes the statement with the given map as its whole unprotected header. */
 export function withUnprotected(statement: Statement, unprotected: CborMap): Uint8Array {
   const { protectedBytes, payload, signature } = parseEnvelope(statement.entry);
   return encodeSign1({ protectedBytes, unprotected, payload, signature });
@@ -167,7 +167,7 @@ export function parseStatement(bytes: Uint8Array): Statement {
   return statementFromSign1(parseEnvelope(bytes));
 }
 
-/** As `parseStatement`, for one that is parsed as COSE already. */
+/** Reads a statement strictly, like `parseStatement`, from a COSE_Sign1 message that is already parsed. */
 export function statementFromSign1(sign1: Sign1): Statement {
   const { protectedBytes, protectedHeader: header, unprotected, payload, signature } = sign1;
   const code = "MALFORMED_STATEMENT";

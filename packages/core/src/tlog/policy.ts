@@ -151,7 +151,8 @@ function preferEd25519(keys: readonly VerifierKey[]): readonly VerifierKey[] {
 }
 
 /**
- * The trust with the policy's witnesses and quorum in place of its own. Where the policy names logs, no others remain.
+ * The trust with the policy's witnesses and quorum in place of its own. If the policy names any logs, all other logs
+ * are removed from the trust.
  * @throws MALFORMED_TRUST_FILE when a witness has a log's key
  */
 export function withPolicy(trust: Trust, policy: Policy): Trust {

@@ -185,7 +185,8 @@ function checkPrimitive({ tag: type, value, whole }: DerElement): void {
   if (first === undefined || isPadded) throw malformed("An integer is empty, or takes more octets than it needs.");
 }
 
-// Real ones have at most a few dozen octets, and arcs take time that grows with the square of their length.
+// Object identifiers are limited because decoding an arc takes quadratic time. Real ones have a few dozen octets at
+// most.
 const longestOid = 128;
 
 // X.690 §8.19

@@ -36,13 +36,13 @@ export interface Sending {
   readonly account: EvmAccount;
   /** Without an address: the transaction creates a contract. */
   readonly to?: Address;
-  /** Called only if something is signed. */
+  /** Returns the call data. It is called only when a transaction has to be signed. */
   data(): Promise<Hex>;
   /** The gas limit; estimated by default. */
   readonly gas?: number | undefined;
   /** An earlier transaction for the same purpose. */
   readonly previous?: SentTransaction | undefined;
-  /** Must store it durably before it resolves; nothing is sent before that. */
+  /** Must store the transaction durably before it resolves. The transaction is sent only after that. */
   save(sent: SentTransaction): Promise<void>;
   /** A transaction that is still pending after this many blocks is replaced. Default 5. */
   readonly patience?: number;

@@ -141,7 +141,7 @@ function publishedPorts({ ports }: Program, isTrial: boolean, shift: number): st
 
 const variableOf = (name: string): string => `HOST_${name.toUpperCase().replaceAll("-", "_")}`;
 
-/** Docker accepts only IP addresses here. */
+/** Docker accepts only IP addresses for an alias, so a host name becomes a variable that `hosts.sh` sets. */
 const addressOf = ({ name, host }: Alias): string =>
   isIP(host) === 0 ? `\${${variableOf(name)}:?run sh hosts.sh}` : host;
 

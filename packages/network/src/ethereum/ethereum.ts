@@ -72,7 +72,10 @@ export const ethereum: NetworkKind = {
   targets,
 };
 
-/** No competing fork can win once every signer has signed a block on top. */
+/**
+ * Opens the ledger. A block is final after as many more blocks as there are nodes: no competing fork can win once every
+ * signer has signed a block on top of it.
+ */
 async function open(folder: NetworkFolder, member?: string): Promise<EvmAccess> {
   const access = await openAccess(await openCards(folder), member);
   return { ...access, finality: nodesOf(folder.plan).length };
@@ -83,7 +86,7 @@ async function ownProcesses(network: EvmNetwork): Promise<ProcessRecord[]> {
   return (await Promise.all(folders.map(runningProcess))).filter((one) => one !== undefined);
 }
 
-/** Another member's nodes run from its own folder. */
+/** Reads a node's state. Another member's node does not run from this folder, so it is checked through a local node. */
 async function observe(folder: NetworkFolder, node: PlannedNode & { readonly member: string }): Promise<Observation> {
   if (existsSync(evmPathsOf(folder.path).nodeKey(node.member, node.name))) return observeProcess(folder, node);
   const network = await openCards(folder);

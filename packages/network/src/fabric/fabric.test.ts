@@ -69,7 +69,7 @@ test("a trial is one project whose ports are open on this machine alone", async 
   assert.match(textOf("trial/court/notary/records.json"), /"peer": "grpcs:\/\/localhost:7061"/);
 });
 
-test("each member's folder has its own keys alone, and a change of addresses makes no other channel", async () => {
+test("a member's folder has no other member's keys, and new addresses leave the first block unchanged", async () => {
   const firstBlock = textOf("network/first-block.base64");
   await writeWhole(pathsOf(path).plan, formatPlan(withHosts(plan)));
   const keysOf = (member: string): string[] =>

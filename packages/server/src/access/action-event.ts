@@ -34,7 +34,9 @@ export type ActionName =
 export const actionContentType = "application/vnd.attestry.action+cbor";
 /** The `sub` of every action's statement. */
 export const actionSubject = "administration";
-/** Who acts when a start completes what was interrupted. No token can have this name. */
+/**
+ * The actor that is recorded when the notary completes an interrupted action at start-up. No token can have this name.
+ */
 export const startName = "notary (start)";
 
 /** An action as it was recorded. */

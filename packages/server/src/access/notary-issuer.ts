@@ -40,13 +40,19 @@ export interface NotaryIssuer {
    */
   register(event: Uint8Array, about: EventKind): Promise<RegisteredEvent>;
   /**
-   * The first half of `register`, for callers that store the statement before registering it.
+   * Signs the statement without registering it, for callers that store it first and then call `submit`.
    * @throws MALFORMED_STATEMENT
    */
   sign(event: Uint8Array, about: EventKind): Promise<Uint8Array>;
-  /** The second half; repeated with the same statement, it returns the same entry. @throws as `register` */
+  /**
+   * Registers a statement from `sign`. Repeated with the same statement, it returns the same entry.
+   * @throws as `register`
+   */
   submit(statement: Uint8Array): Promise<RegisteredEvent>;
-  /** As `submit`, for many at once: each has its own result, in order. @throws PUSHBACK, UNAVAILABLE_*, FATAL_* */
+  /**
+   * Registers many signed statements at once, and returns a result for each, in order.
+   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*
+   */
   submitAll(statements: readonly Uint8Array[]): Promise<readonly Outcome[]>;
 }
 

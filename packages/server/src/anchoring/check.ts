@@ -66,7 +66,7 @@ export async function checkTokenByItself(token: Uint8Array, imprint: Imprint): P
 /** How many valid proofs are remembered. */
 const maxRemembered = 10_000;
 
-/** As `checkStoredProof`, but checks each valid proof only once. */
+/** Returns a version of `checkStoredProof` that remembers valid proofs, so that each is checked only once. */
 export function createProofCheck(): (record: StoredProof) => Promise<void> {
   const whole = new Set<string>();
   return async (record) => {

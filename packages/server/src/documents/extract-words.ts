@@ -2,7 +2,7 @@
 import type { CertificateLanguage } from "./words.ts";
 
 export interface ExtractWords {
-  /** By the register's name; others have the title of their rule file. */
+  /** Titles, by the register's name. A register that is not listed gets the title in its rule file. */
   readonly registers: Readonly<Record<string, string>>;
   readonly title: (register: string) => string;
   readonly subtitle: (number: string) => string;

@@ -1,6 +1,6 @@
 /**
  * A head's signatures do not name the head before it. So a head could be deleted and the next one adjusted, which gives
- * its entries a later time. Nobody can add a head, so their number shows that.
+ * its entries a later time. Nobody without the log's keys can add a head, so counting the heads reveals the deletion.
  */
 import type { Finding } from "./audit/finding.ts";
 import { scanPages } from "./audit/scan.ts";
@@ -13,7 +13,7 @@ export interface HeadRun {
   readonly count: number;
 }
 
-/** Both as one run, or only the later if somebody else wrote in between. */
+/** Joins two consecutive runs. If another process wrote in between, returns only the later run. */
 export function joinRuns(earlier: HeadRun | undefined, later: HeadRun | undefined): HeadRun | undefined {
   if (earlier === undefined || later?.from !== earlier.size) return later ?? earlier;
   return { from: earlier.from, size: later.size, count: earlier.count + later.count };
@@ -29,7 +29,7 @@ export async function checkRuns(store: LogStore, runs: readonly HeadRun[], found
   let before = { from: -1, size: 0, lacking: 0 };
   for (const { from, size, count } of runs.toSorted((a, b) => a.from - b.from || a.size - b.size)) {
     const [first, last] = [counts.get(from), counts.get(size)];
-    if (first === undefined || last === undefined) continue; // that the log is shorter shows in other ways
+    if (first === undefined || last === undefined) continue; // other checks report a log that is too short
     // A run is recorded again as it grows, which narrows down where heads are missing.
     if (before.from !== from) before = { from, size: from, lacking: 0 };
     const lacking = count - (last - first);

@@ -32,8 +32,8 @@ export interface LogWriterOptions {
   /** Called before each head is signed. @throws FATAL_CLOCK when the clock cannot be right */
   checkClock?(): Promise<void>;
   /**
-   * Creates the entry that lets time go back at the start, when the last head is from the future: `time` is the correct
-   * one, in whole seconds. Without this option such a log is refused.
+   * Called at start-up if the last head's time is in the future. Creates the clock correction, an entry that allows the
+   * log's time to go back. `time` is the correct one, in whole seconds. Without this option such a log is refused.
    * @throws FATAL_CLOCK
    */
   correct?(last: Head, time: number): Promise<AdmittedEntry>;

@@ -242,7 +242,7 @@ async function compose(
     startAnchoring: anchoring.start,
     anchors: anchoring.list,
     async newestCosigned() {
-      const row = await store.readLatestCosigned(); // only a size that the log has signed is trusted
+      const row = await store.readLatestCosigned(); // the row's size is not trusted; the signed note's is
       return (row && (await signer.checkNote(row.note).catch(() => undefined))?.size) ?? 0;
     },
     get signedHeads(): HeadRun | undefined {

@@ -98,7 +98,7 @@ test("simultaneous rotations create one new key, and a stopping notary starts no
   await assert.rejects(vault.rotate(), refusal("UNAVAILABLE_STOPPING"));
 });
 
-test("a keyring opens with the passphrase file beside it, and gets no new one", async (t) => {
+test("a keyring opens with the passphrase file beside it, and a lost passphrase file is not replaced", async (t) => {
   const folder = createDataFolder(temporaryFolder(t));
   const made = await openLocalKeyring(folder, undefined);
   assert.ok(existsSync(folder.vaultPassphrase));

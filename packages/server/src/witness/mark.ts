@@ -1,7 +1,7 @@
 /**
  * `witness.mark`: the size that the witness had cosigned for each log, signed with its Ed25519 key. An older row of
- * `witness.db` is as validly signed as the newest, so only this shows that one was put back or deleted. It is up to a
- * second behind.
+ * `witness.db` is as validly signed as the newest, so only the mark reveals that a row was rolled back or deleted. The
+ * mark is up to a second behind.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -72,7 +72,7 @@ export function forgotten(origin: string, marked: number, stored: number): strin
   return `The witness had cosigned size ${marked} of ${origin}, and witness.db has ${stored === 0 ? "nothing of it" : `size ${stored}`}. Restore the newest copy, or start in another folder, with new keys.`;
 }
 
-/** @throws FATAL_CORRUPT when the state is behind it: the witness could cosign another history */
+/** @throws FATAL_CORRUPT if the database is older than the mark, since the witness could then cosign a fork */
 export async function openWitnessMark(
   folder: string,
   signer: Signer,

@@ -128,7 +128,7 @@ export async function diverge(
   const [step, set] = isAdopted ? ["correct-identity", { sex: "F" }] : ["correct", { note: name }];
   expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
 
-  // All orders are about the same land, so that the map of a public one would show the others.
+  // All orders are about the same land, so that a leak would show the confidential orders on a public order's map.
   const outline = '{"type":"Polygon","coordinates":[[[7,46],[7.001,46],[7,46.001],[7,46]]]}';
   const make = (number: string, confidential: string, ...change: Change[]): Promise<ApplicationState> =>
     apply(

@@ -12,7 +12,7 @@ const [folder = "", begun] = process.argv.slice(2);
 const [killStep, killCount] = (process.env["KILL_AT"] ?? "").split(":");
 let left = Number(killCount);
 
-// The parent's tests start many of these; a killed one would not leave its cache behind.
+// Write the compile cache now: the tests start this program many times, and a killed process would not write it.
 flushCompileCache();
 
 function reach(step: string): void {

@@ -56,7 +56,10 @@ function trustedLedgers(anchor: EvmAnchor, ledgers: readonly EvmLedger[]): reado
   throw new AttestryError("VERIFY_ANCHOR_LEDGER", undefined, { data: { chainId, contract: encodeHex(contract) } });
 }
 
-/** The first ledger that the block is proven to be on; otherwise the first refusal; otherwise `unproven`. */
+/**
+ * Returns the first ledger that the block is proven to be on. If there is none, it throws the first error from checking
+ * a ledger; if there was no error either, the finality is `unproven`.
+ */
 function checkBlock(
   header: EvmHeader,
   hash: Uint8Array,

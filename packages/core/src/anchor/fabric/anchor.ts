@@ -18,7 +18,7 @@ export interface FabricAnchor {
   readonly rootHash: Uint8Array;
   /** Configuration blocks of the channel, oldest first, not necessarily all; the last was in force when the block was made. */
   readonly configurations: readonly FabricBlock[];
-  /** With all its transactions: their common hash is in the header. */
+  /** The block with all its transactions, which are needed because the header has one hash over all of them. */
   readonly block: FabricBlock;
   /** Which of them stored the checkpoint, from 0. */
   readonly transaction: number;
@@ -26,7 +26,7 @@ export interface FabricAnchor {
 
 const code = "MALFORMED_ANCHOR";
 
-/** So that a proof file, which may hold several, stays below its own limit. */
+/** The size limit of an anchor, so that a proof file with several anchors stays below the limit for proof files. */
 const maxFabricAnchorLength: number = 1024 * 1024;
 
 const members = [

@@ -118,7 +118,7 @@ function parseTime(value: Uint8Array): number {
   throw refuse("The value that the chaincode stored has no time.");
 }
 
-/** Far above real values: each endorsement costs a certificate check. */
+/** Endorsements are limited because each costs a certificate check. Real transactions have far fewer. */
 const mostEndorsements = 100;
 
 /**

@@ -54,7 +54,7 @@ export interface MonitorPass {
   readonly hasMore: boolean;
 }
 
-/** Entries in a pass: a run that is killed loses a few minutes at most. */
+/** The most entries that one pass reads, so that a run that is killed loses at most a few minutes of work. */
 const mostRead = 1_000_000;
 
 /** Whatever a notary answers is a finding, never an exception. @throws USAGE for a wrong address or `from` */
@@ -150,7 +150,7 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   }
 }
 
-/** The map needs every entry from the first. */
+/** Returns the map only if monitoring began at the log's first entry, since the map is built from all entries. */
 function mapOf({ map }: MonitorOptions, state: MonitorState | undefined): MonitorMap | undefined {
   return state?.first === 0 ? map : undefined;
 }

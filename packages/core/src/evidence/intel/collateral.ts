@@ -12,7 +12,10 @@ import { atLeastOne, checkMakerChain, parseMakerChain } from "../chain.ts";
 import { malformed } from "../reader.ts";
 
 export interface IntelCollateral {
-  /** The JSON text of `tcbInfo` exactly as it was signed, the signature (r ‖ s), and who signed it, up to the root: PEM. */
+  /**
+   * This member and the next two: the JSON text of `tcbInfo` exactly as it was signed, its signature (r ‖ s), and the
+   * signer's certificate chain up to the root, as PEM.
+   */
   readonly tcbInfo: Uint8Array;
   readonly tcbInfoSignature: Uint8Array;
   readonly tcbInfoSigners: Uint8Array;

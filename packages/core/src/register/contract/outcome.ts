@@ -10,8 +10,8 @@ import type { Rules } from "../rules.ts";
 import { share } from "../share.ts";
 
 /**
- * @param before as the ledger has them, the step's own first
- * @param after the same after the step, and those that it opens
+ * @param before the ledger's records before the step, starting with the record that the step is for
+ * @param after the same records after the step, followed by the records that the step opens
  */
 export function ledgerOutcome(
   rules: Rules,

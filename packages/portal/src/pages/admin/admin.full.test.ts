@@ -137,7 +137,8 @@ test("a token's secret is shown once, can be copied, works, and stops working wh
   await page.getByText("Copied.").waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), token);
   await checkAccessibility(page);
-  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("atk_…")); // screenshots are saved
+  // Hide the secret, since the screenshot is saved.
+  await page.locator(".secret .key").evaluate((key) => key.replaceChildren("atk_…"));
   await screenshot(page, "admin-token-secret");
   const ask = () => fetch(`${server.url}/v1/actions`, { headers: { authorization: `Bearer ${token}` } });
   assert.equal((await ask()).status, 200);

@@ -45,7 +45,7 @@ test("a code enrolls a recorder, the one with a problem comes first, and a lost 
   await page.getByRole("button", { name: "Create a code" }).click();
   const command = (await page.locator(".secret .key").textContent()) ?? "";
   const [, code = "", url = ""] = /^attestry devices enroll (atd_[\w-]+) --server (\S+)$/.exec(command) ?? [];
-  // Screenshots are saved.
+  // Hide the enrollment code, since the screenshot is saved.
   await page.locator(".secret .key").evaluate((key) => key.replaceChildren("attestry devices enroll atd_…"));
   await look(page, "admin-devices-code");
 

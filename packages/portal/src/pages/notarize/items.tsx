@@ -140,7 +140,7 @@ function Alert({ children }: { readonly children: VNode | readonly VNode[] }): V
   );
 }
 
-/** The files are still in this tab, so the sign-in link opens another one. */
+/** Asks the user to sign in again. The link opens a new tab, because leaving this one would lose the files. */
 function SignedOut({ words, session }: Pick<ItemsProps, "words" | "session">): VNode {
   const { words: common } = useShell();
   return (

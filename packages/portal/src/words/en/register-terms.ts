@@ -261,7 +261,7 @@ export const terms = {
     OBJECTION: "Somebody objects. The application waits until that is settled.",
     NOTICE: "Anybody may still object.",
   },
-  /** For officers. */
+  /** Warnings about an application, shown to officers. */
   warnings: {
     DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child:",
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",

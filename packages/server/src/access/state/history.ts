@@ -12,7 +12,7 @@ import { applyAction, type Expected, emptyExpected } from "./expected.ts";
 export interface History {
   /** Oldest first. */
   readonly actions: readonly Proved<RecordedAction>[];
-  /** The settings that follow from them. */
+  /** The settings that result from these actions. */
   readonly expected: Expected;
   /** The entries whose events are missing from `access.db`. */
   readonly lost: readonly number[];

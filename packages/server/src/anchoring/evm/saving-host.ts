@@ -1,6 +1,6 @@
 /**
- * Registers on the local chain. Its one node holds new blocks in memory, so nothing of a register counts as being on the
- * chain before the chain is on disk.
+ * Hosts registers on the local chain. The chain's only node holds new blocks in memory, so a register's change does not
+ * count as being on the chain before the chain is on disk.
  */
 import type { RegisterHost } from "../ledger-config.ts";
 

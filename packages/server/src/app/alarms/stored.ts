@@ -60,7 +60,7 @@ export function noteAuditResult(data: string, hasFailed: boolean): void {
   const folder = dataFolder(data);
   try {
     if (!hasFailed) rmSync(folder.failedAudit, { force: true });
-    // Readable by the notary, whichever user runs the audit.
+    // The file gets the default mode, so that the notary can read it whichever user runs the audit.
     else if (!isWitnessFolder(folder)) writeFileSync(folder.failedAudit, "");
   } catch {
     // The exit code still reports the result to whoever ran the audit.

@@ -58,7 +58,7 @@ export function dropUploads(folder: string): void {
   );
 }
 
-/** The object store that the folder's `vault.json` names, or that of its storage. */
+/** Opens the object store that `vault.json` names; by default, the one in the data folder or the shared database. */
 export async function openObjects(data: string, database: string | undefined, readOnly: boolean): Promise<ObjectStore> {
   const folder = dataFolder(data);
   const { objects } = readVaultConfig(folder.vaultConfig);

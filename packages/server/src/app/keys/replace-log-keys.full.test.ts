@@ -180,7 +180,7 @@ test("after a theft trust does not follow automatically, and old proofs count on
   assert.equal(await stopped.notary.compareCheckpoint(thief.notary.checkpoint), false);
   await stopped.close();
   await assert.rejects(replaceLogKeys({ data }), refusal("UNAVAILABLE_LOG"));
-  // The theft is dated after the forged proof's own time: a thief signs any time.
+  // The theft is dated after the time that the forged proof states, since a thief can backdate a proof.
   const keys = await replaceLogKeys({ data, stolenSince: new Date(Date.now() + 60_000) });
   const server = await startTestServer(t, { data });
   const fresh = await notarize(server);

@@ -44,7 +44,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     body: 0,
     requests: rate(100, 1000),
   },
-  // Each checks up to thousands of rows against the log.
+  // Each of these requests may check thousands of rows against the log.
   lookUp: {
     what: "searches, maps, feeds and lists of applications in registers",
     routes: [

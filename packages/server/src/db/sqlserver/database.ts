@@ -20,7 +20,7 @@ const failoverTimeout = 60_000;
 /**
  * Connects, and checks that the server's settings make commits durable. `data.sqlError` of its errors is
  * SQL Server's number, if there is one.
- * @param connect only tests replace the installed driver's
+ * @param connect replaces the installed driver's function for connecting; only tests pass it
  * @throws USAGE when the address, the user, the driver or the server's settings cannot be used; UNAVAILABLE_STORAGE
  */
 export async function openDatabase(url: string, connect?: ConnectSqlServer): Promise<Database> {
@@ -64,7 +64,7 @@ async function prepare(connection: SqlServerConnection): Promise<SqlServerConnec
   }
 }
 
-// By name: on Azure SQL Database DB_ID() is not the id in sys.databases.
+// The database is looked up by name, because on Azure SQL Database DB_ID() differs from the id in sys.databases.
 export const readServer = `
   SELECT CAST(SERVERPROPERTY('ProductMajorVersion') AS int), CAST(SERVERPROPERTY('EngineEdition') AS int),
     CAST(delayed_durability AS int)

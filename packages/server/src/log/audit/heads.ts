@@ -30,7 +30,7 @@ export async function* checkHeads(context: AuditContext): AsyncGenerator<UsableH
       before = head;
     }
     yield usable;
-    if (heads.length < page.length) break; // from here on the log has grown
+    if (heads.length < page.length) break; // the remaining heads were added after the audit began
   }
   if ((before?.size ?? -1) < newest.size && (await hasEntry(context, newest.size - 1))) {
     yield [{ ...newest, isSigned: false }];
@@ -142,7 +142,7 @@ function createCosignedChecker(context: AuditContext): CosignedChecker {
     },
     async finish(): Promise<void> {
       for await (const { size } of cursor.takeWhile(() => true)) {
-        if (await context.hasGrownTo(size)) return; // from here on the log has grown
+        if (await context.hasGrownTo(size)) return; // the log has grown since the audit began
         reportExtra(size);
       }
     },

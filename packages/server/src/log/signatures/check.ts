@@ -62,8 +62,8 @@ export async function checkStatement(bytes: Uint8Array, known: KnownKeys): Promi
 }
 
 /**
- * As `checkStatement` for each, with refusals as results. Each step is done for all statements before the next one
- * starts, so that its code and tables stay in the processor's cache.
+ * Checks many statements, and returns refusals instead of throwing them. Each step is done for all statements before
+ * the next one starts, so that its code and tables stay in the processor's cache.
  */
 export async function checkStatements(statements: readonly Uint8Array[], known: KnownKeys): Promise<Checked[]> {
   const parsed = statements.map(parseOrRefuse);

@@ -1,6 +1,6 @@
 /**
- * Registers statements of the map's root (docs/format/map.md), and keeps the map as it was at the newest. A root is
- * registered on request and otherwise rarely, so an idle log does not grow.
+ * Registers statements of the map's root (docs/format/map.md), and keeps a snapshot of the map at the newest root. A
+ * root is registered on request and otherwise rarely, so an idle log does not grow.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { equalBytes, parseStatement, type Statement, signStatement, thumbprintUri } from "@attestry/core";
@@ -47,7 +47,7 @@ export interface RootsOptions {
   readonly sequencer: Pick<Sequencer, "head" | "submitNext">;
   readonly state: LogState;
   readonly currency: Currency;
-  /** As `MapRootClaim.registers`. */
+  /** The public registers, which the root's statement lists (`MapRootClaim.registers`). */
   registers(): Promise<readonly string[]>;
   /** The head with its cosignatures, if they come in time. */
   cosigned(head: CurrentHead): Promise<CurrentHead>;

@@ -62,7 +62,8 @@ export function object(
     const strangers = await listStrangersObjections(tx, application, party);
     const open = strangers?.filter(({ settled }) => settled === undefined) ?? [];
     if (open.some((one) => one.party === party)) return advance(tx, application);
-    // Refusing is safe while another objection is open: at this limit, only a registrar can end that one.
+    // An objection over the limit is refused only while another one is open. That one still blocks the application, and
+    // at this limit only a registrar can end it.
     if (strangers !== undefined && !hasRoom(tx, application, strangers, answer) && open.length > 0)
       throw new AttestryError(
         "POLICY_TOO_LARGE",

@@ -43,7 +43,7 @@ export interface Followed {
   readonly number: string;
   /** To be registered with the court's step; undefined when the rules do not allow it, or not yet. */
   readonly event: NewStep | undefined;
-  /** For the signer of the order. */
+  /** Describes the effect to the person who signed the order. */
   readonly message: string;
 }
 

@@ -20,7 +20,7 @@ export interface Examiner {
   readonly prover: Prover;
   /** Undefined without the keyring's passphrase. */
   readonly secrets: KeyedSecrets | undefined;
-  /** By id. */
+  /** Examines these items, and returns the results by id. */
   items<K extends ItemKind>(
     kind: K,
     register: string,

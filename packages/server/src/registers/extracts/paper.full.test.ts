@@ -11,7 +11,7 @@ import { openOrCreateSigner } from "../../keys/file-signer.ts";
 
 const pins = { list: () => [], add() {} };
 
-test("the code holds the facts, also with long names, and only those that were issued are confirmed", {
+test("the QR code holds the facts, even with long names, and only facts that were issued are confirmed", {
   skip: noScanner,
 }, async (t) => {
   const publicUrl = "https://registers.register-of-deeds.kent-county.example.gov";

@@ -20,7 +20,7 @@ import type { HistoryStep } from "../state/history.ts";
 import { describeFreezes } from "./freezes.ts";
 import { decidedByOf, describeLedgerStatus } from "./ledger-status.ts";
 
-/** For extracts and credentials. @throws NOT_FOUND, and as `describeRecord` */
+/** Describes all parts of a record, for extracts and credentials. @throws NOT_FOUND, and as `describeRecord` */
 export async function describeWholeRecord(
   context: ReadContext,
   register: string,
@@ -31,7 +31,7 @@ export async function describeWholeRecord(
   return describeRecord(context, record, ["all"]);
 }
 
-/** Without its pending applications. @throws FATAL_CORRUPT, UNAVAILABLE_* */
+/** Describes a record, without its pending applications. @throws FATAL_CORRUPT, UNAVAILABLE_* */
 export async function describeRecord(
   context: ReadContext,
   stored: RecordState,

@@ -53,7 +53,7 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   mender.mended(describeItem(item));
 }
 
-/** Storing a record replaces its rows in these indexes. */
+/** Saves a record's wrong index rows as evidence, since storing the record will replace them. */
 async function saveWrongIndexRows({ store, saveRows }: Mender, state: RecordState): Promise<void> {
   const of = { register: state.register, record: state.number };
   for (const row of await store.rows.find("found_by", of))

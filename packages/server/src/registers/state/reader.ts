@@ -29,7 +29,7 @@ import { isSealed, longestUnsigned } from "./seal.ts";
  */
 export interface RegisterReader extends Pick<RegisterStore, Searches> {
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
-  /** Those that exist. */
+  /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Records that the index has in these geographic grid cells. The caller must check their real location. */
   findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
@@ -111,7 +111,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       : (parseApplication(application) as Proved<Application>);
   }
 
-  /** As `fitting`, for applications that may not be in the log. */
+  /** Reads applications that may not be in the log yet, and leaves out those that are missing or fail their check. */
   async function unlisted(register: string, numbers: readonly number[]): Promise<Proved<Application>[]> {
     const read = numbers.map((number) => readApplication(register, number).catch(skipMismatch(undefined)));
     return (await Promise.all(read)).filter((one) => one !== undefined);

@@ -17,7 +17,8 @@ export async function readSecrets(
   of?: { readonly register: string; readonly number: number },
 ): Promise<ReadonlyMap<Hash, Uint8Array>> {
   const found = new Map<Hash, Uint8Array>();
-  // In this order: registration moves a secret from the application to the permanent ones, never back.
+  // Read the application's secrets first. Registration moves them to the permanent table, so in the other order a
+  // secret that is moved between the two queries would be missed.
   if (of !== undefined) {
     const wanted = new Set(hashes);
     const applied = db.selectFrom("applied_secrets").select(["digest", "sealed"]).where("register", "=", of.register);

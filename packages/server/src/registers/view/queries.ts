@@ -70,7 +70,7 @@ export async function listApplications(
   }
 }
 
-/** Maximum records per search, and how many are examined for them where some are hidden. */
+/** The most records that a search returns, and the most that it examines if some are hidden from the viewer. */
 const [mostFound, mostExamined] = [50, 1000];
 
 /** Searches only in what the viewer may see. */

@@ -205,7 +205,7 @@ interface StoringParts {
   readonly notary: Notary;
 }
 
-/** A scope of its own, because its bodies are content and are not read into memory. */
+/** This route has its own Fastify scope, because its request bodies are streamed instead of read into memory. */
 async function storingRoute(app: FastifyInstance, { vault, notary }: StoringParts): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", (_request, payload, done) => done(null, payload));

@@ -43,7 +43,7 @@ export interface LogSql {
    * interrupted by a restart or an administrator. Once a later write is confirmed, everything before it is too.
    */
   readonly readProvenHead: string;
-  /** Position (from 1) and index of each that exists. */
+  /** For each of these statements that is in the log: its position in the list (from 1), and its entry's index. */
   findSeen(statements: readonly Pick<AdmittedEntry, "issuedAt" | "leafHash">[]): Statement;
   /** from, to → index, entry; in order. */
   readonly readEntries: string;
