@@ -21,7 +21,14 @@ import * as azure from "./index.ts";
 
 test("the package exports the drivers that vault.json and --database can name", () => {
   const drivers: AzureDrivers & { connectSqlServer: ConnectSqlServer } = azure;
-  const names = ["connectSqlServer", "openBlobBackup", "openBlobStore", "openCosmosStore", "openKeyVault"];
+  const names = [
+    "connectSqlServer",
+    "openBlobBackup",
+    "openBlobStore",
+    "openCosmosStore",
+    "openKeyVault",
+    "openKeyVaultSigner",
+  ];
   assert.deepEqual(Object.keys(drivers).sort(), names);
 });
 

@@ -55,7 +55,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(10, 200),
     applies: "strangers",
   },
-  // One search is up to a hundred look-ups.
+  // One request runs many exact searches: one for each spelling or matching issuer.
   search: {
     what: "searches of the log",
     routes: get("/v1/search"),
