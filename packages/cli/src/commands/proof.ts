@@ -7,6 +7,7 @@ import {
   AttestryError,
   emptyTrust,
   isAttestryError,
+  isProofFileName,
   type ProofFile,
   parseProofFile,
   type Trust,
@@ -24,6 +25,7 @@ import {
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
+import { isListed } from "../files/listed.ts";
 import { readSealedPdf, replaceSealedProof } from "../files/pdf.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
@@ -150,6 +152,12 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
   };
   for (const path of (await Promise.all(paths.map((given) => proofsAt(given, fail)))).flat()) {
     try {
+      if (!isProofFileName(path) && isListed(path) && readSealedPdf(path) !== undefined) {
+        const why = "A manifest or a bag lists this sealed PDF, so it must not change. Refresh a copy of it.";
+        output.value({ proof: path, changed: false, noStatus: why });
+        output.line(plain(`= ${path}: not refreshed. ${why}`));
+        continue;
+      }
       const { changed, anchors, timeStamps, asOf, why, ended } = await refreshOne(path, notary, options, maxAge);
       const currentAsOf = asOf === undefined ? undefined : iso(asOf);
       output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, noStatus: why, ended });

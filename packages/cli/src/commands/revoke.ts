@@ -1,8 +1,10 @@
 /** `attestry revoke`: registers a statement that revokes an earlier one, with a reason that verifiers are shown. */
-import { AttestryError, encodeHex, leafHash, type Statement } from "@attestry/core";
+import { existsSync, readFileSync } from "node:fs";
+import { AttestryError, encodeHex, equalBytes, leafHash, parseProofFile, type Statement, sha256 } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { readSealedPdf } from "../files/pdf.ts";
 import { readProof } from "../files/proof.ts";
 import { examples } from "../help.ts";
 import { findOtherEntries, type OtherEntry } from "../notarize/other-entries.ts";
@@ -58,21 +60,23 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
   const { notary } = await contactNotary(server, data);
   await checkClock({ url: server });
   const identity = await openIdentity(options, { data, server, notary }, output);
-  const { issuer, digest } = proof.statement;
+  const { issuer } = proof.statement;
   if (identity.issuer !== issuer) {
     output.note(
       `Note: it was issued by ${plain(issuer)}, and you sign as ${plain(identity.issuer)}. That counts only if`,
     );
     output.note("a trust file permits you to revoke for that issuer.");
   }
-  const others = options.only ? [] : await findOtherEntries(notary, proof.statement);
+  const others = options.only
+    ? []
+    : [...(await findOtherEntries(notary, proof.statement)), ...sealedInside(path, proof.statement)];
   if (!options.all) checkOneRecord(proof.statement, others);
   const after = await notary.newestCheckpoint();
   const connection = { identity, ...(after && { after }) };
   const targets = [proof.statement, ...others.map(({ statement }) => statement)];
   const statements = targets.map(async (target) => {
     const relation = { kind: "revokes", target: leafHash(target.entry), reason } as const;
-    return signDigest(digest, connection, { subject: target.subject, relation });
+    return signDigest(target.digest, connection, { subject: target.subject, relation });
   });
   const [first, ...more] = await registerAs(identity, notary, await Promise.all(statements));
   if (first === undefined || "error" in first) throw first?.error ?? new AttestryError("FATAL_INTERNAL");
@@ -89,6 +93,17 @@ async function revoke({ output }: Context, options: Options, path: string): Prom
       );
   if (failed !== undefined && "error" in failed) throw failed.error;
   return 0;
+}
+
+/** The issuer's entry inside a sealed PDF that was notarized again as a whole. Copies of the file verify by that entry. */
+function sealedInside(path: string, whole: Statement): OtherEntry[] {
+  const file = path.replace(/\.proof$/, "");
+  const sealed = existsSync(file) ? readSealedPdf(file) : undefined;
+  if (sealed === undefined) return [];
+  const { statement, receipts } = parseProofFile(sealed.proof);
+  const index = receipts[0]?.index;
+  const isWhole = equalBytes(sha256(readFileSync(file)), whole.digest);
+  return isWhole && statement.issuer === whole.issuer && index !== undefined ? [{ index, statement }] : [];
 }
 
 /**

@@ -1,6 +1,6 @@
 /** `attestry seal`: notarizes PDFs, and writes a copy of each with its proof inside. */
 import { statSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve, sep } from "node:path";
 import { AttestryError, encodeHex, tidyText } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -75,7 +75,10 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   const found = await Array.fromAsync(
     walkFiles(paths, { onProblem: fail, onSkipped() {} }, undefined, options.exclude),
   );
-  const files = found.filter(({ path }) => paths.includes(path) || /\.pdf$/i.test(path));
+  const isInOut = (path: string): boolean =>
+    options.out !== undefined && (resolve(path) + sep).startsWith(resolve(options.out) + sep);
+  const isEarlierCopy = (path: string): boolean => isInOut(path) && !paths.some(isInOut);
+  const files = found.filter(({ path }) => paths.includes(path) || (/\.pdf$/i.test(path) && !isEarlierCopy(path)));
   if (files.length + exits.length === 0) throw new AttestryError("USAGE", "There is no PDF to seal.");
   const outOf = outputPaths(options.out, paths.length === 1 && files[0]?.path === paths[0]);
   let connection: Promise<Connection> | undefined;

@@ -119,3 +119,34 @@ test("an extract verifies alone and beside its proof, and its embedded proof dis
   await online("proof", "refresh", "title.pdf");
   assert.ok(readFileSync(at("title.pdf")).equals(title), "the proof beside it still fits");
 });
+
+test("notarizing a sealed PDF as a whole hides no revocation, and revoking it covers its copies", async () => {
+  mkdirSync(at("filed"));
+  for (const name of ["one", "two"]) {
+    writeFileSync(at(`${name}.pdf`), testPdf(`Filed ${name}`));
+    await online("seal", `${name}.pdf`);
+    assert.equal((await online("seal", `${name}.sealed.pdf`, "--out", "filed/")).code, 0);
+  }
+  await online("notarize", "filed", "--manifest", "--out", "filed-proofs");
+  await online("proof", "refresh", "filed");
+  assert.equal((await online("verify", "filed", "--proof", "filed-proofs")).code, 0, "the refresh changed no file");
+
+  await online("notarize", "filed/one.sealed.pdf", "filed/two.sealed.pdf");
+  const verdictOf = async (file: string): Promise<string> => (await online("verify", file)).values[0].verdict;
+  await online("revoke", "one.sealed.pdf", "--reason", "issued in error");
+  assert.deepEqual(
+    [await verdictOf("filed/one.sealed.pdf"), await verdictOf("filed/two.sealed.pdf")],
+    ["revoked", "verified"],
+  );
+  await online("revoke", "filed/two.sealed.pdf", "--all", "--reason", "issued in error");
+  assert.equal(await verdictOf("two.sealed.pdf"), "revoked");
+});
+
+test("a sealed PDF that was changed, or has another record number, is not called sealed", async () => {
+  writeFileSync(at("numbered.pdf"), testPdf("Numbered"));
+  await online("seal", "numbered.pdf", "--subject", "N-1");
+  const sealed = readFileSync(at("numbered.sealed.pdf"));
+  writeFileSync(at("changed.pdf"), sealed.fill("X", sealed.indexOf("Numbered"), sealed.indexOf("Numbered") + 1));
+  for (const args of [["changed.pdf"], ["numbered.sealed.pdf", "--subject", "N-2"]])
+    assert.equal((await online("seal", ...args)).values[0].error.code, "CONFLICT_EXISTS");
+});

@@ -39,7 +39,7 @@ export interface SealOptions {
 }
 
 export interface Sealed {
-  /** `already`: `out` had this document with a proof, and nothing was written. */
+  /** `already`: this document had its proof inside before, and nothing was registered. */
   readonly status: "sealed" | "already";
   readonly out: string;
   /** What the log has: the SHA-256 of the original, with the additions if there are any. */
@@ -59,11 +59,7 @@ export async function sealFile(path: string, out: string, options: SealOptions):
   const { pdf, mode } = readWhole(path);
   const { additions } = options;
   const own = openSealedPdf(pdf);
-  if (own !== undefined) {
-    if (additions?.areIn(own.original) !== false) return describe("already", path, own.proof);
-    const message = `${path} is sealed already, without this signature or address. Seal its original.`;
-    throw new AttestryError("CONFLICT_EXISTS", message);
-  }
+  if (own !== undefined) return passOnSealed({ path, pdf, mode }, own, out, options);
   await refusing(path, () => checkSealable(pdf));
   checkWritable(out);
   if (!options.force && existsSync(out)) return describe("already", out, await earlierProof(out, pdf, options));
@@ -74,8 +70,34 @@ export async function sealFile(path: string, out: string, options: SealOptions):
   return describe("sealed", out, proof);
 }
 
+interface Input {
+  readonly path: string;
+  readonly pdf: Uint8Array;
+  readonly mode: number;
+}
+
+/** A PDF that is sealed already is checked, and copied as it is if the user named where it should go. */
+async function passOnSealed(
+  { path, pdf, mode }: Input,
+  { original, proof }: { readonly original: Uint8Array; readonly proof: Uint8Array },
+  out: string,
+  options: SealOptions,
+): Promise<Sealed> {
+  const conflict = (why: string): AttestryError =>
+    new AttestryError("CONFLICT_EXISTS", `${path} is sealed already, ${why}. Seal its original.`);
+  if (options.additions?.areIn(original) === false) throw conflict("without this signature or address");
+  if (!(await isWanted(proof, sha256(original), { ...options, isIssuerNamed: false })))
+    throw conflict("but it was changed since, or has another record number");
+  if (out === sealedName(path)) return describe("already", path, proof);
+  if (existsSync(out) && equalBytes(readWhole(out).pdf, pdf)) return describe("already", out, proof);
+  if (!options.force && existsSync(out)) throw existing(out);
+  checkWritable(out);
+  writeFileWhole(out, [pdf], { durable: true, mode });
+  return describe("already", out, proof);
+}
+
 async function sealWithAdditions(
-  original: { readonly path: string; readonly pdf: Uint8Array; readonly mode: number },
+  original: Input,
   out: string,
   additions: Additions,
   options: SealOptions,
@@ -101,10 +123,12 @@ async function earlierProof(out: string, pdf: Uint8Array, options: SealOptions):
     const isSame = options.additions?.areIn(original, pdf.length) ?? original.length === pdf.length;
     if (isSame && (await isWanted(proof, sha256(original), options))) return proof;
   }
-  throw new AttestryError(
-    "CONFLICT_EXISTS",
-    `${out} exists. Name another file with --out, or replace it with --force.`,
-  );
+  throw existing(out);
+}
+
+function existing(out: string): AttestryError {
+  const message = `${out} exists. Name another file with --out, or replace it with --force.`;
+  return new AttestryError("CONFLICT_EXISTS", message);
 }
 
 /** Reads the PDF. Also returns the file mode for the sealed copy, so that the copy is as private as the original. */

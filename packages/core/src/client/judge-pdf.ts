@@ -41,6 +41,7 @@ export function judgePdf(question: Question, context: JudgeContext, read: ReadPd
 async function judgeAgainstNamed(question: Question, read: ReadPdf, judge: JudgeContent): Promise<PdfAnswer> {
   const answer = await judge(question);
   const { digest } = answer.report?.statement ?? {};
+  if (answer.outcome === "verified") return (await withdrawnInside(read, judge)) ?? answer;
   if (
     digest === undefined ||
     !answer.report?.checks.some(({ name, status }) => name === "content" && status === "fail")
@@ -50,6 +51,16 @@ async function judgeAgainstNamed(question: Question, read: ReadPdf, judge: Judge
   if (seal?.state === "intact" && equalBytes(seal.digest, digest))
     return judge({ ...question, digest }, rehashOriginal(read, seal));
   return withRevision(answer, [...(seal ? [sealedRevision(seal)] : []), ...((await read(hashRevisions)) ?? [])]);
+}
+
+/** Notarizing a sealed PDF as a whole must not hide that the document in it was revoked or replaced. */
+async function withdrawnInside(read: ReadPdf, judge: JudgeContent): Promise<PdfAnswer | undefined> {
+  const seal = await read(hashSeal);
+  if (seal?.state !== "intact") return undefined;
+  const answer = await judge({ proof: seal.proof, digest: seal.digest }, rehashOriginal(read, seal));
+  return answer.outcome === "revoked" || answer.outcome === "superseded"
+    ? { ...answer, isProofInside: true }
+    : undefined;
 }
 
 async function judgeAlone(question: Question, read: ReadPdf, judge: JudgeContent): Promise<PdfAnswer> {

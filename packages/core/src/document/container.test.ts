@@ -20,6 +20,7 @@ test("documents are paired with their proofs, also in an archive in a mail", asy
   const mail = testMail([
     ["Título.pdf", "t1"],
     ["Título.pdf", "t2"],
+    ["~$Título.pdf", "t3"],
     ["scans.zip", scans],
     ["case.zip", scans],
     ["case.zip.proof", "proof 3"],
@@ -27,6 +28,7 @@ test("documents are paired with their proofs, also in an archive in a mail", asy
   assert.deepEqual(await listed("mail.EML", mail), [
     ["Título.pdf", "t1", undefined],
     ["Título.pdf", "t2", undefined],
+    ["~$Título.pdf", "t3", undefined],
     ["scans.zip/a/Peña.pdf", "p1", "proof 1"],
     ["scans.zip/gone.pdf", undefined, "proof 2"],
     ["case.zip", "PK", "proof 3"],

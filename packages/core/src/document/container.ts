@@ -24,7 +24,7 @@ const maxDepth = 3;
 
 /**
  * A mail or archive inside is opened too, unless it has a proof file or a manifest covers it: then it is a document
- * itself. A mail's text, the pictures in that text, and operating systems' metadata files are left out.
+ * itself. A mail's text, the pictures in that text, and an archive's system files are left out.
  * @param name the file's name, which shows whether it is a mail or an archive
  * @throws USAGE_FILE with a `ContainerRefusal`
  */
@@ -40,9 +40,7 @@ async function open(
   left: { files: number; bytes: number },
 ): Promise<Contained[]> {
   if (depth > maxDepth || bytes.length > maxContainerLength) throw containerRefusal("limit");
-  const entries = (/\.zip$/i.test(name) ? parseZip(bytes) : await parseMail(bytes)).filter(
-    (one) => !isLitter(one.name),
-  );
+  const entries = /\.zip$/i.test(name) ? parseZip(bytes).filter((one) => !isLitter(one.name)) : await parseMail(bytes);
   left.files -= entries.length;
   left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
   if (left.files < 0 || left.bytes < 0) throw containerRefusal("limit");
