@@ -43,7 +43,7 @@ function calls(source: string): string[] {
 }
 
 function types(source: string, wanted = /./): string[] {
-  const declaration = String.raw`export (?:interface (\w+)(?: extends ([^\n]*))? \{\n([^]*?)\n\}|type (\w+) = ([^\n]*);)`;
+  const declaration = String.raw`export (?:interface (\w+)(?:\s+extends ([^\n]*))? \{\n([^]*?)\n\}|type (\w+) = ([^\n]*);)`;
   const found = source.matchAll(new RegExp(`(?:${comment})?${declaration}`, "g"));
   return [...found].flatMap(([, about, name, parent, body, alias = "", definition]) => {
     if (!wanted.test(name ?? alias)) return [];

@@ -17,8 +17,11 @@ import { openKeyVaultSigner } from "./key-vault-signer.ts";
 let vaults = 0;
 
 /** Azure Government differs only in its address and in the resource named in the challenge. */
-function createFixture(cloud = "vault.usgovcloudapi.net"): { fake: FakeVault; options: KeyVaultOptions } {
-  const fake = createFakeVault("records", `https://${cloud}`);
+function createFixture(
+  cloud = "vault.usgovcloudapi.net",
+  curve?: "P-256" | "P-384",
+): { fake: FakeVault; options: KeyVaultOptions } {
+  const fake = createFakeVault("records", `https://${cloud}`, curve);
   const client = { httpClient: fake.transport, retryOptions: { maxRetries: 0 } };
   const vault = `https://vault-${vaults++}.${cloud}`;
   return { fake, options: { vault, key: "records", credential: fakeCredential, client } };
@@ -88,4 +91,20 @@ test("Azure Key Vault: a key signs a PDF, and stays the same version after a rot
   fake.fail(403);
   await assert.rejects(addToPdf(testPdf("Deed"), { signer }), { code: "UNAVAILABLE_KEYS" });
   await assert.rejects(openKeyVaultSigner({ ...options, address: options.vault }), { code: "USAGE" });
+});
+
+test("Azure Key Vault: keys on P-256 and P-384 sign a PDF", async (t) => {
+  if (missing !== undefined || noOpenssl) return t.skip(missing ?? String(noOpenssl));
+  const folder = temporaryFolder(t);
+  const ca = await startCertificateAuthority(t, folder);
+  for (const namedCurve of ["P-256", "P-384"] as const) {
+    const { fake, options } = createFixture(undefined, namedCurve);
+    fake.set({ operations: ["sign"] });
+    const key = await openKeyVaultSigner({ ...options, address: `${options.vault}/keys/records` });
+    const point = Uint8Array.from(key.publicKey.bytes);
+    const publicKey = await crypto.subtle.importKey("raw", point, { name: "ECDSA", namedCurve }, true, ["verify"]);
+    const { certificates } = await ca.certify(namedCurve, { keys: { ...ca.issuing.keys, publicKey } });
+    const signer = createPdfSigner({ key, certificates }, testStamper(folder));
+    assert.equal(checkedSigner((await addToPdf(testPdf("Deed"), { signer })).pdf, ca.rootFile, folder), namedCurve);
+  }
 });

@@ -15,6 +15,7 @@ import {
 import type * as Pipeline from "@azure/core-rest-pipeline";
 import type { HttpClient, PipelineResponse } from "@azure/core-rest-pipeline";
 import type { TokenCredential } from "@azure/identity";
+import { type Curve, signEcdsaDigest } from "../../core/test-kit/ecdsa.ts";
 import { loadSdk } from "../src/sdk.ts";
 
 /** What an administrator of the vault sets for a version of a key. */
@@ -48,15 +49,17 @@ interface Version extends KeySettings {
   readonly key: KeyObject;
 }
 
-/** A vault with one RSA key of that name. `resource` is the audience of its tokens; it differs in Azure Government. */
-export function createFakeVault(name: string, resource: string): FakeVault {
+/** A vault with one key of that name: RSA, or on that curve. `resource` is the audience of its tokens; it differs in Azure Government. */
+export function createFakeVault(name: string, resource: string, curve?: Curve): FakeVault {
   const versions = new Map<string, Version>();
   const requests: { url: string; authorization: string | undefined }[] = [];
   let failure: "line" | 403 | 429 | undefined;
   const newest = (): string => [...versions.keys()].at(-1) ?? "";
 
   const rotate = () => {
-    const { privateKey: key } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+    const { privateKey: key } = curve
+      ? generateKeyPairSync("ec", { namedCurve: curve })
+      : generateKeyPairSync("rsa", { modulusLength: 2048 });
     versions.set(randomBytes(16).toString("hex"), { key });
   };
   rotate();
@@ -76,19 +79,17 @@ export function createFakeVault(name: string, resource: string): FakeVault {
     const kid = `${url.origin}/keys/${name}/${version}`;
     if (!enabled) return forbidden("KeyDisabled");
     if (operation === "") {
-      const { n, e } = key.export({ format: "jwk" });
-      return [200, { key: { kid, kty: "RSA", key_ops: operations, n, e }, attributes: { enabled, exp } }];
+      const { kty, n, e, crv, x, y } = key.export({ format: "jwk" });
+      return [200, { key: { kid, kty, key_ops: operations, n, e, crv, x, y }, attributes: { enabled, exp } }];
     }
     if (!operations.some((one) => one.toLowerCase() === operation)) return forbidden("KeyOperationForbidden");
     // Outside its dates a key still decrypts, unwraps and verifies ("Date-time controlled operations" in Microsoft's page About keys).
     if (operation === "wrapkey" && exp !== undefined && exp * 1000 <= Date.now()) return forbidden("KeyExpired");
     const { alg, value } = JSON.parse(body);
     if (operation === "sign") {
-      // The service signs a digest; RS256 puts it into a DigestInfo (RFC 8017 §9.2).
-      const digest = Buffer.from(value, "base64url");
-      if (alg !== "RS256" || digest.length !== 32) return [400, { error: { code: "BadParameter" } }];
-      const info = Buffer.concat([Buffer.from("3031300d060960864801650304020105000420", "hex"), digest]);
-      return [200, { kid, value: privateEncrypt(key, info).toString("base64url") }];
+      const signature = signDigest(key, curve, alg, Buffer.from(value, "base64url"));
+      if (signature === undefined) return [400, { error: { code: "BadParameter" } }];
+      return [200, { kid, value: Buffer.from(signature).toString("base64url") }];
     }
     const options = { key, padding: constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha256" };
     if (alg !== "RSA-OAEP-256") return [400, { error: { code: "BadParameter" } }];
@@ -123,6 +124,14 @@ export function createFakeVault(name: string, resource: string): FakeVault {
       },
     },
   };
+}
+
+/** The service signs a digest. RS256 puts it into a DigestInfo (RFC 8017 §9.2). */
+function signDigest(key: KeyObject, curve: Curve | undefined, alg: string, digest: Buffer): Uint8Array | undefined {
+  const [algorithm, length] = curve === "P-384" ? ["ES384", 48] : [curve ? "ES256" : "RS256", 32];
+  if (alg !== algorithm || digest.length !== length) return undefined;
+  if (curve) return signEcdsaDigest(curve, Buffer.from(key.export({ format: "jwk" }).d ?? "", "base64url"), digest);
+  return privateEncrypt(key, Buffer.concat([Buffer.from("3031300d060960864801650304020105000420", "hex"), digest]));
 }
 
 function forbidden(reason: string): Answer {

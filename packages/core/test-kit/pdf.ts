@@ -42,3 +42,40 @@ export function testPdf(text: string, { isStream, trailer = "", object = "null" 
     encodeUtf8(`\nendstream\nendobj\n${end}`),
   );
 }
+
+/**
+ * A form whose field `Owner` was filled in by an update. That update is hybrid (ISO 32000-1 §7.5.8.4): the field and the
+ * form are in an object stream, which only a cross-reference stream lists. As in Word's files, an empty table names it.
+ * @param owner ASCII, without parentheses
+ */
+export function filledForm(owner: string): Uint8Array {
+  let pdf = new TextDecoder().decode(testPdf("Owner:"));
+  const add = (number: number, body: string): number => {
+    const offset = pdf.length;
+    pdf += `${number} 0 obj\n${body}\nendobj\n`;
+    return offset;
+  };
+  const stream = (entries: string, data: string): string =>
+    `<<${entries}/Length ${data.length}>>\nstream\n${data}\nendstream`;
+  const table = (rows: string, entries: string): void => {
+    const previous = /(\d+)\n%%EOF\n(?!.*%%EOF)/s.exec(pdf)?.[1];
+    pdf += `xref\n${rows}trailer\n<</Size 11/Root 1 0 R/Prev ${previous}${entries}>>\nstartxref\n${pdf.length}\n%%EOF\n`;
+  };
+  const font = "<</Font<</F1<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>";
+  const form = `<</Fields[7 0 R]/DR${font}/DA(/F1 24 Tf 0 g)>> `;
+  const field = `<</Type/Annot/Subtype/Widget/FT/Tx/T(Owner)/V(${owner})/Rect[170 690 470 725]/F 4/P 3 0 R/AP<</N 8 0 R>>>>`;
+  const index = `6 0 7 ${form.length} `;
+  const objects = new Map([
+    [1, "<</Type/Catalog/Pages 2 0 R/AcroForm 6 0 R>>"],
+    [3, `<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources${font}/Annots[7 0 R]>>`],
+    [8, stream(`/Subtype/Form/BBox[0 0 300 35]/Resources${font}`, `BT /F1 24 Tf 2 10 Td (${owner}) Tj ET`)],
+    [9, stream(`/Type/ObjStm/N 2/First ${index.length}`, index + form + field)],
+  ]);
+  const row = (number: number, offset: number): string => `${number} 1\n${String(offset).padStart(10, "0")} 00000 n \n`;
+  const rows = [...objects].map(([number, body]) => row(number, add(number, body)));
+  const hidden = add(10, stream("/Type/XRef/Size 11/Index[6 2]/W[1 1 1]", "\x02\x09\x00\x02\x09\x01"));
+  const free = "0 1\n0000000000 65535 f \n";
+  table(`${free}${rows.join("")}${row(10, hidden)}`, "");
+  table("0 0\n", `/XRefStm ${hidden}`);
+  return encodeUtf8(pdf);
+}

@@ -1,6 +1,7 @@
 /** PDFs of several producers, each sealed once without a signature and once with one. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { filledForm } from "../../core/test-kit/pdf.ts";
 import { createExtract } from "../src/documents/extract.ts";
 import { findAddOn } from "../src/system/add-ons.ts";
 import { startCertificateAuthority } from "../test-kit/certificate-authority.ts";
@@ -71,7 +72,7 @@ export async function sealPdfs(python: CommandOf, work: string): Promise<SealedP
     const response = await fetch(`${notary.url}/v1/entries/0/certificate.pdf?lang=${language}`);
     writeFileSync(join(signed, `own-certificate-${language}.pdf`), await response.bytes());
   }
-  printed(await command("proof", "refresh", signed));
+  printed(await command("proof", "refresh", signed, "--force"));
   printed(await run([attestry, "verify", sealed, signed, "--offline", "--data", at("data")]));
 
   const scan = readFileSync(join(signed, "scan.pdf"));
@@ -94,6 +95,7 @@ async function produce(python: CommandOf, work: string, cwd: string): Promise<vo
   printed(await run([...python("signed_pdfs.py"), "make", join(work, "judge.pem")], { cwd }));
   const names = [...builtInNames, ...(findAddOn("fonts", "harfbuzzjs") === undefined ? [] : furtherNames)];
   writeFileSync(join(cwd, "names.pdf"), await createExtract(extractOf(names)));
+  writeFileSync(join(cwd, "hybrid-form.pdf"), filledForm("A. Moreau"));
   for (const [name, line] of Object.entries(producers)) {
     const argv = line.split(" ").map((word) => word.replace("WORK", work));
     if ("missing" in (await installed(argv[0] ?? ""))) console.error(`interop: no ${name}.pdf: ${argv[0]} is missing`);

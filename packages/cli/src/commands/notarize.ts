@@ -158,7 +158,7 @@ async function notarize(context: Context, options: Options, paths: readonly stri
         events.files,
       )
     : await notarizeFiles(files, what, events.files);
-  await manifest?.finish({ ...what, server, data, reason: options.reason });
+  await manifest?.finish({ ...what, server, data, reason: options.reason, exclude: options.exclude });
   progress.end();
   return summary.finish(stopped);
 }

@@ -25,7 +25,7 @@ import {
 import { type Command, Option } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
-import { isListed } from "../files/listed.ts";
+import { whyFrozen } from "../files/frozen.ts";
 import { readSealedPdf, replaceSealedProof } from "../files/pdf.ts";
 import { parseProofAt, proofPath, readProofBytes } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
@@ -45,6 +45,7 @@ interface Options {
   readonly data?: string;
   readonly maxAge: string;
   readonly status: boolean;
+  readonly force?: boolean;
 }
 
 export function configure(command: Command): void {
@@ -62,6 +63,7 @@ export function configure(command: Command): void {
     .option("--data <dir>", "folder with the pinned keys of known logs (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--max-age <seconds>", "the greatest age of the status proof; the notary reuses one that young", "10")
     .option("--no-status", "fetch no status proof")
+    .option("--force", "also change a sealed PDF that a manifest, a bag or a proof elsewhere covers as a whole")
     .option("--json", "print one JSON object per proof, each on its own line")
     .addHelpText(
       "after",
@@ -152,10 +154,10 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
   };
   for (const path of (await Promise.all(paths.map((given) => proofsAt(given, fail)))).flat()) {
     try {
-      if (!isProofFileName(path) && isListed(path) && readSealedPdf(path) !== undefined) {
-        const why = "A manifest or a bag lists this sealed PDF, so it must not change. Refresh a copy of it.";
-        output.value({ proof: path, changed: false, noStatus: why });
-        output.line(plain(`= ${path}: not refreshed. ${why}`));
+      const frozen = options.force || isProofFileName(path) ? undefined : await whyFrozen(path, notary);
+      if (frozen !== undefined) {
+        output.value({ proof: path, changed: false, noStatus: frozen });
+        output.line(plain(`= ${path}: not refreshed. ${frozen}`));
         continue;
       }
       const { changed, anchors, timeStamps, asOf, why, ended } = await refreshOne(path, notary, options, maxAge);

@@ -7,12 +7,14 @@ import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
+import { readSealedPdf } from "../files/pdf.ts";
 import { type FoundFile, walkFiles } from "../files/walk.ts";
+import { fileIdentity } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { openAdditions } from "../notarize/additions.ts";
 import type { Connection } from "../notarize/notarize.ts";
 import { endsTheRun } from "../notarize/registration.ts";
-import { type Sealed, sealedName, sealFile } from "../notarize/seal.ts";
+import { replacesInput, type Sealed, sealedName, sealFile } from "../notarize/seal.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import {
@@ -48,7 +50,7 @@ export function configure(command: Command): void {
     .option("--subject <id>", "number of the record; no personal data (default: the file's hash)", tidyText)
     .option("--print-address <url>", "print a link into this portal, and its QR code, below the first page")
     .option(...excludeOption)
-    .option("--force", "replace existing files")
+    .option("--force", "replace existing files, but never an original")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object per file, each on its own line");
@@ -81,6 +83,13 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   const files = found.filter(({ path }) => paths.includes(path) || (/\.pdf$/i.test(path) && !isEarlierCopy(path)));
   if (files.length + exits.length === 0) throw new AttestryError("USAGE", "There is no PDF to seal.");
   const outOf = outputPaths(options.out, paths.length === 1 && files[0]?.path === paths[0]);
+  const inputs = new Map(found.map(({ path }) => [fileIdentity(path), path]));
+  /** Of the files that were found, only the sealed copies of an earlier run may be replaced. */
+  const isOtherOriginal = (out: string, own: string): boolean => {
+    const input = inputs.get(fileIdentity(out) ?? "");
+    if (input === undefined || fileIdentity(input) === fileIdentity(own)) return false;
+    return !((options.out === undefined || isEarlierCopy(input)) && readSealedPdf(input) !== undefined);
+  };
   let connection: Promise<Connection> | undefined;
   const connect = (): Promise<Connection> => (connection ??= openConnection(options, output));
   const isIssuerNamed = (options.key ?? options.issuer ?? options.chain) !== undefined;
@@ -88,7 +97,9 @@ async function seal({ output }: Context, options: Options, paths: readonly strin
   const sealing = { ...options, connect, isIssuerNamed, additions };
   for (const file of files) {
     try {
-      show(file.path, await sealFile(file.path, outOf(file), sealing), output);
+      const out = outOf(file);
+      if (options.force && isOtherOriginal(out, file.path)) throw replacesInput(file.path, out);
+      show(file.path, await sealFile(file.path, out, sealing), output);
     } catch (thrown) {
       await connection; // throws if connecting failed, which would affect every file
       const error = asAttestryError(thrown);

@@ -160,7 +160,7 @@ async function verifyFiles(
   followTotals(progress, walkFiles(paths, { onProblem() {}, onSkipped() {} }, undefined, exclude));
   const proofs = isKind(proof, "folder") ? proof : undefined;
   const inventory = createInventory(paths.some((path) => isKind(path, "folder")) ? proofs : undefined, exclude);
-  const manifests = createManifests({ paths, isRequired: manifest === true });
+  const manifests = createManifests({ paths, exclude, isRequired: manifest === true });
   const rows = createRows();
   const events = {
     onProblem: fail,
@@ -193,7 +193,7 @@ async function verifyFiles(
   }
   progress.end();
   for (const { file, report } of inventory.missing()) summary.add(show(file, report, output, false));
-  for (const [path, report] of manifests.finish())
+  for (const [path, report] of await manifests.finish())
     if (isAttestryError(report)) fail(path, report);
     else summary.add(show(path, report, output, false), report);
   for (const file of rows.afterMissing())

@@ -32,6 +32,8 @@ export interface WalkEvents {
   onSkipped(path: string, why: string): void;
   /** Called for each proof in a folder, including saved earlier ones. */
   onProof?(proof: string): void;
+  /** Called for each file or folder in a folder that is skipped for its name, unless `exclude` names it. */
+  onHidden?(path: string): void;
   /** A proof in a folder without its file. */
   onLoneProof?(proof: string): void;
 }
@@ -164,18 +166,21 @@ async function* walkFolder(root: string, below: string, events: Search): AsyncGe
   const tellOfProof = (relative: string): void => {
     const [path, file] = [join(root, relative), fileOf(relative)];
     events.onProof?.(path);
+    events.onHidden?.(path);
     if (path.endsWith("proof") && !isThere(basename(file)) && !isUnwanted(file)) events.onLoneProof?.(path);
   };
   for (const item of items) {
     const relative = join(below, item.name);
     const path = join(root, relative);
     const why = isUnwanted(relative) ? excluded : whyLitter(item.name, item.isDirectory());
-    if (why !== undefined) events.onSkipped(path, why);
-    else if (item.isDirectory()) yield* walkFolder(root, relative, events);
+    if (why !== undefined) {
+      events.onSkipped(path, why);
+      if (why !== excluded && (item.isFile() || item.isDirectory())) events.onHidden?.(path);
+    } else if (item.isDirectory()) yield* walkFolder(root, relative, events);
     else if (item.isSymbolicLink()) events.onSkipped(path, "it is a symbolic link");
     else if (!item.isFile()) events.onSkipped(path, "it is not a file but a device, pipe or socket");
     else if (item.name.includes("\ufffd")) events.onProblem(path, unreadableName(path));
-    else if (unfinished.test(item.name)) continue;
+    else if (unfinished.test(item.name)) events.onHidden?.(path);
     else if (!isProof(path, isThere)) yield { path, relative };
     else tellOfProof(relative);
   }

@@ -1,6 +1,7 @@
 /** Writes files atomically, with errors that name the file, and keeps copies of earlier ones. */
 
-import { constants, copyFileSync, statSync } from "node:fs";
+import { constants, copyFileSync, existsSync, lstatSync, realpathSync, statSync } from "node:fs";
+import { resolve } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
 import { fileError } from "../errors.ts";
 
@@ -31,9 +32,7 @@ export function writeFileWhole(
  * @throws as `writeFileWhole`
  */
 export function saveCopy(path: string): string | undefined {
-  if (!((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)) return undefined;
-  for (let number = 1; ; number++) {
-    const copy = `${path}.${number}`;
+  for (let copy = nextCopy(path); copy !== undefined; copy = nextCopy(path)) {
     try {
       copyFileSync(path, copy, constants.COPYFILE_EXCL);
       return copy;
@@ -41,4 +40,26 @@ export function saveCopy(path: string): string | undefined {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw fileError(error, copy, "written");
     }
   }
+  return undefined;
+}
+
+/** What `saveCopy` would return now. @throws as `writeFileWhole` */
+export function nextCopy(path: string): string | undefined {
+  if (!((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)) return undefined;
+  let number = 1;
+  try {
+    while (lstatSync(`${path}.${number}`, { throwIfNoEntry: false }) !== undefined) number++;
+  } catch (error) {
+    throw fileError(error, `${path}.${number}`, "written");
+  }
+  return `${path}.${number}`;
+}
+
+/** What all names of one file have in common, whatever links lead to it. Undefined when there is no such file. */
+export function fileIdentity(path: string): string | undefined {
+  // In "new/../deed.pdf", writing would create the folder "new" first.
+  const name = [path, resolve(path)].find((one) => existsSync(one));
+  if (name === undefined) return undefined;
+  const { dev, ino } = statSync(name, { bigint: true });
+  return ino === 0n ? realpathSync.native(name) : `${dev}:${ino}`; // some network drives do not number their files
 }

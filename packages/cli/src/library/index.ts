@@ -9,14 +9,18 @@ import type {
   Application,
   ApproveOptions,
   FileVerification,
+  FolderVerification,
   KeyOptions,
   Notarized,
+  NotarizedFolder,
+  NotarizeFolderOptions,
   NotarizeOptions,
   ReadOptions,
   Sealed,
   SealOptions,
   StepOptions,
   VerifyFileOptions,
+  VerifyFolderOptions,
 } from "./types.ts";
 
 export * from "@attestry/core";
@@ -39,6 +43,14 @@ export function notarize(path: string, options: NotarizeOptions): Promise<Notari
 }
 
 /**
+ * Notarizes each file of a folder, and then a manifest: the signed list of them. It is safe to repeat. If a file fails,
+ * the others keep their proofs, no manifest is written, and the call rejects with that file's error.
+ */
+export function notarizeFolder(folder: string, options: NotarizeFolderOptions): Promise<NotarizedFolder> {
+  return call(async () => (await import("./notarize-folder.ts")).notarizeFolder(folder, options));
+}
+
+/**
  * Registers a PDF, and writes a copy with the proof inside; with `pdfCertificate` also with a PAdES signature. It is safe
  * to repeat, and never changes the original.
  */
@@ -52,6 +64,11 @@ export function seal(path: string, options: SealOptions): Promise<Sealed> {
  */
 export function verifyFile(path: string, options: VerifyFileOptions = {}): Promise<FileVerification> {
   return call(async () => (await import("./verify.ts")).verifyFile(path, options));
+}
+
+/** Verifies each file of a folder, and compares the folder with its manifest. Without one, the verdict is `not_found`. */
+export function verifyFolder(folder: string, options: VerifyFolderOptions = {}): Promise<FolderVerification> {
+  return call(async () => (await import("./verify-folder.ts")).verifyFolder(folder, options));
 }
 
 /** Reads a record with its holders, entries and history, as far as the register's rules show them to you. */

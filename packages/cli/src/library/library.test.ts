@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as core from "@attestry/core";
@@ -25,6 +25,26 @@ async function newKey(name: string): Promise<core.Signer> {
 
 test("the package re-exports everything from core, unchanged", () => {
   for (const [name, value] of Object.entries(core)) assert.equal(Reflect.get(library, name), value, name);
+});
+
+test("a folder gets a manifest, which misses a file that was removed with its proof", async () => {
+  const folder = join(home, "case");
+  mkdirSync(folder);
+  const [kept, lost] = [file("case/a.txt"), file("case/b.txt")];
+  const options = { ...user, key: clerk, subject: "2026-1187" };
+  assert.equal((await library.verifyFolder(folder, user)).verdict, "not_found");
+  const { manifest, files } = await library.notarizeFolder(folder, options);
+  assert.deepEqual([manifest.status, files.map(({ path }) => path)], ["notarized", [kept, lost]]);
+  assert.equal((await library.verifyFolder(folder, user)).verdict, "verified");
+
+  for (const path of [lost, `${lost}.proof`]) rmSync(path);
+  const after = await library.verifyFolder(folder, user);
+  assert.deepEqual([after.verdict, after.files[0]?.manifest?.missing], ["altered", ["b.txt"]]);
+  await assert.rejects(library.notarizeFolder(folder, options), /b\.txt is missing/);
+  await library.notarizeFolder(folder, { ...options, reason: "exhibit returned" });
+  assert.equal((await library.verifyFolder(folder, user)).verdict, "verified");
+  rmSync(manifest.path);
+  assert.equal((await library.verifyFolder(folder, user)).verdict, "not_found");
 });
 
 test("a file is notarized once, and its verdict follows what happens to it", async () => {

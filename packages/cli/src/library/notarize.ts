@@ -38,7 +38,11 @@ export async function notarize(path: string, options: NotarizeOptions): Promise<
   const events: NotarizeEvents = { onBytes() {}, onOutcome: (_file, outcome) => resolve(outcome) };
   if (store) await storeFiles(only(path), { ...stated, server, purpose, journal: openJournal(data, server) }, events);
   else await notarizeFiles(only(path), stated, events);
-  const outcome = await result;
+  return notarizedOf(await result);
+}
+
+/** @throws the outcome's error */
+export function notarizedOf(outcome: Outcome): Notarized {
   if ("error" in outcome) throw outcome.error;
   const { status, proofPath, digest, object } = outcome;
   const index = outcome.status === "notarized" ? outcome.index : undefined;
@@ -74,9 +78,13 @@ function checkUse(path: string, options: NotarizeOptions): void {
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
   if (!isFile(path))
-    throw new AttestryError("USAGE_FILE", `${path} is not a file. Call notarize for each file of a folder.`, {
-      data: { path },
-    });
+    throw new AttestryError(
+      "USAGE_FILE",
+      `${path} is not a file. Call notarizeFolder, or notarize for each file of a folder.`,
+      {
+        data: { path },
+      },
+    );
 }
 
 function isFile(path: string): boolean {

@@ -63,11 +63,28 @@ export interface Notarized {
   readonly object?: string;
 }
 
+/** Who signs a folder's files and its manifest. `out` is a folder that is laid out like the files. */
+export interface NotarizeFolderOptions
+  extends Pick<NotarizeOptions, "server" | "data" | "key" | "subject" | "issuer" | "chain" | "out" | "force"> {
+  /** Why the earlier manifest is replaced; needed unless files were only added. It is public. */
+  readonly reason?: string | undefined;
+  /** Names or paths to skip, such as `*.tmp`. */
+  readonly exclude?: readonly string[] | undefined;
+}
+
+/** A folder whose files have proofs, and are listed in its manifest. */
+export interface NotarizedFolder {
+  /** `attestry-manifest.txt`. Its status is `already` if the folder has not changed. */
+  readonly manifest: Notarized & { readonly path: string };
+  /** The other files, in the order of their paths. */
+  readonly files: readonly (Notarized & { readonly path: string })[];
+}
+
 /** Who seals a PDF, and what is added to it. */
 export interface SealOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "subject" | "issuer" | "chain"> {
   /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
   readonly out?: string | undefined;
-  /** Replaces another file at that path. */
+  /** Replaces another file at that path, but never the original. */
   readonly force?: boolean | undefined;
   /** The portal's public address. A link into it and its QR code are printed below the first page of an unsigned PDF. */
   readonly printAddress?: string | undefined;
@@ -121,6 +138,33 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly segments?: SegmentsReport | undefined;
   /** Show these whatever the verdict. */
   readonly warnings: readonly string[];
+}
+
+/** Where a folder's proofs are, and whom you trust. */
+export interface VerifyFolderOptions
+  extends Pick<VerifyFileOptions, "server" | "data" | "trust" | "offline" | "timeout"> {
+  /** The folder of the proofs. Default: each is beside its file. */
+  readonly proofs?: string | undefined;
+  /** Names or paths to skip, such as `*.tmp`. A listed file that is skipped counts as missing. */
+  readonly exclude?: readonly string[] | undefined;
+}
+
+/** The verdict on a folder. */
+export interface FolderVerification {
+  /** `verified` if every one of `files` is; otherwise the first other verdict. */
+  readonly verdict: FileVerification["verdict"];
+  /** Set if it is set for any file. */
+  readonly unanswered?: true | undefined;
+  /** The verdict on each file. Manifests come first. */
+  readonly files: readonly FileInFolder[];
+}
+
+/** The verdict on a file of a folder. */
+export interface FileInFolder extends FileVerification {
+  /** It begins with the folder's path. */
+  readonly path: string;
+  /** For a manifest that verifies: the paths that differ from it, below its folder. */
+  readonly manifest?: Readonly<Record<"missing" | "added" | "changed" | "unchecked", readonly string[]>> | undefined;
 }
 
 /** Who reads a register. Without a key or a token, you see what is public. */

@@ -8,32 +8,36 @@ import { proofPathFor } from "../notarize/thumbprint.ts";
 import { openPins } from "../settings/pins.ts";
 import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { readTrust } from "../trust/read.ts";
+import type { VerifyContext } from "../verify/verification.ts";
 import { checkOptions, checkString, notaryOptions } from "./arguments.ts";
 import { judgeFile } from "./judge-file.ts";
 import type { FileVerification, VerifyFileOptions } from "./types.ts";
 
+/** The options that `verifyFile` and `verifyFolder` share. */
+export const verifyOptions: Parameters<typeof checkOptions<Omit<VerifyFileOptions, "proof">>>[1] = {
+  ...notaryOptions,
+  trust: "string or object",
+  offline: "boolean",
+  timeout: "number",
+};
+
 export async function verifyFile(path: string, options: VerifyFileOptions): Promise<FileVerification> {
   checkString(path, "The file's path");
-  checkOptions(options, {
-    ...notaryOptions,
-    proof: "string",
-    trust: "string or object",
-    offline: "boolean",
-    timeout: "number",
-  });
-  const trust = typeof options.trust === "string" ? readTrust(options.trust, options.trust) : options.trust;
-  if (trust !== undefined && !(Array.isArray(trust.logs) && Array.isArray(trust.issuers)))
-    throw new AttestryError("USAGE", "The option trust must be a trust file's path, or the result of parseTrustFile.");
-  const context = {
-    trust,
-    pins: openPins(dataFolder(options.data)),
-    reach: options.offline ? undefined : reachOnce(options),
-  };
+  checkOptions(options, { ...verifyOptions, proof: "string" });
+  const context = contextOf(options);
   const location = {
     path: options.proof ?? orExported(proofPathFor({ path, relative: basename(path) })),
     required: options.proof !== undefined,
   };
   return judgeFile(path, (await hashFile(path)).digest, location, context);
+}
+
+/** @throws USAGE, USAGE_FILE */
+export function contextOf(options: VerifyFileOptions): VerifyContext {
+  const trust = typeof options.trust === "string" ? readTrust(options.trust, options.trust) : options.trust;
+  if (trust !== undefined && !(Array.isArray(trust.logs) && Array.isArray(trust.issuers)))
+    throw new AttestryError("USAGE", "The option trust must be a trust file's path, or the result of parseTrustFile.");
+  return { trust, pins: openPins(dataFolder(options.data)), reach: options.offline ? undefined : reachOnce(options) };
 }
 
 function reachOnce({ server, timeout = 30_000 }: VerifyFileOptions): () => Promise<Reached> {

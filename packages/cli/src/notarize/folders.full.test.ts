@@ -1,10 +1,20 @@
 /** Folders that are more than their files: BagIt bags, and cases with a manifest. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
-import { testZip } from "../../../core/test-kit/containers.ts";
+import { testMail, testZip } from "../../../core/test-kit/containers.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
 const { home, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -93,6 +103,36 @@ test("a manifest names a file that was removed with its proof, and an added one,
   remove("case/attestry-manifest.txt");
   assert.deepEqual(await faults("case"), [0]);
   assert.deepEqual(await faults("case", "--manifest"), [1, "case/attestry-manifest.txt not_found"]);
+});
+
+test("no file escapes a manifest by its name, in a folder or an archive", async () => {
+  write(
+    "box/a.txt",
+    "box/.git/HEAD",
+    "box/a.txt.proof",
+    "box/attestry-manifest.txt",
+    "box/attestry-manifest.txt.proof",
+  );
+  await attestry("notarize", "box", "--manifest", "--reason", "both proofs were damaged");
+  assert.deepEqual(await faults("box", "--manifest"), [0], "the damaged proofs are saved and listed");
+
+  cpSync(at("box/a.txt.proof"), at("box/a.txt.proof.2"));
+  writeFileSync(at("box/.DS_Store"), "\0\0\0\x01Bud1");
+  const added = ["._a.txt", ".b.spool", ".git/b.pdf", "Thumbs.db", "__MACOSX/c/d.pdf", "a.txt.proof.3", "~$deed.pdf"];
+  write(...added.map((name) => `box/${name}`));
+  writeFileSync(at("box/x.proof.1"), Buffer.from("d284", "hex"));
+  writeFileSync(at("box/a.txt.proof.1"), "changed");
+  const files = readdirSync(at("box"), { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
+  const paths = files.map(({ parentPath, name }) => join(parentPath, name));
+  const zip = testZip(paths.map((path) => [relative(home, path), readFileSync(path)]));
+  writeFileSync(at("box.eml"), testMail([["box.zip", zip]]));
+  for (const path of ["box", "box.eml"]) {
+    const { verdict, manifest } = (await attestry("verify", path)).values.find((one) => one.manifest);
+    assert.deepEqual(
+      [verdict, manifest.added.sort(), manifest.changed, manifest.missing],
+      ["altered", [...added, "x.proof.1"].sort(), ["a.txt.proof.1"], []],
+    );
+  }
 });
 
 test("a new manifest supersedes the earlier one, and needs --reason to drop a missing file", async () => {

@@ -1,6 +1,6 @@
 /** `notarize --manifest`: lists a folder's files once all have their proofs, and notarizes that list. */
 import { existsSync, statSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 import { AttestryError, defaultSubject, encodeHex, manifestName, type Relation, sha256 } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client/judge";
 import {
@@ -13,12 +13,13 @@ import {
 } from "@attestry/core/manifest";
 import { asAttestryError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
+import { hiddenFiles } from "../files/hidden.ts";
 import { readManifest } from "../files/manifest.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { proofsInBags } from "../files/proof-location.ts";
 import type { FoundFile, WalkEvents } from "../files/walk.ts";
 import { checkWritable } from "../files/writable.ts";
-import { writeFileWhole } from "../files/write-file.ts";
+import { nextCopy, writeFileWhole } from "../files/write-file.ts";
 import { openPins } from "../settings/pins.ts";
 import { listDifferences } from "../verify/manifests.ts";
 import { verifyWithProof } from "../verify/verification.ts";
@@ -36,6 +37,7 @@ export interface ManifestOptions extends Pick<NotarizeOptions, "connection" | "o
   readonly data: string;
   /** Why the earlier manifest is replaced; needed unless files were only added. */
   readonly reason: string | undefined;
+  readonly exclude: readonly string[] | undefined;
 }
 
 /** Wraps a run's event handlers: each file is recorded for the manifest, and the event is then forwarded. */
@@ -51,13 +53,13 @@ export function startManifest(folder: string, events: RunEvents): ManifestRun {
   const files: ListedFile[] = [];
   const inner: FoundFile[] = [];
   let isWhole = true;
-  const add = ({ relative }: FoundFile, digest: Uint8Array): void =>
-    void files.push([relative.replaceAll(sep, "/"), encodeHex(digest)]);
+  const add = (file: FoundFile, digest: Uint8Array): void =>
+    void files.push([file.relative.replaceAll(sep, "/"), encodeHex(digest)]);
   const notarize = async (options: ManifestOptions): Promise<Outcome> => {
     if (!isWhole)
       throw refusal(own, "was not written, since it must list every file. Resolve the errors, and run this again.");
     for (const file of inner) add(file, (await hashFile(file.path)).digest);
-    return notarizeManifest(own, files, options);
+    return notarizeManifest(own, [...files, ...(await listHidden(folder, own, options))], options);
   };
   return {
     walk: {
@@ -81,6 +83,18 @@ export function startManifest(folder: string, events: RunEvents): ManifestRun {
       events.files.onOutcome(own, await notarize(options).catch(failed));
     },
   };
+}
+
+/** Files that were skipped for their names get no proof, but are listed. @throws VERIFY_DIGEST */
+async function listHidden(folder: string, own: FoundFile, { exclude, out }: ManifestOptions): Promise<ListedFile[]> {
+  const ownProof = resolve(newProofPathFor(own, out));
+  return (await hiddenFiles([folder], exclude)).flatMap(([path, hash]): ListedFile[] => {
+    if (hash === undefined)
+      throw refusal(own, `was not written, since ${path} cannot be read. Correct that, or name it with --exclude.`);
+    // The manifest's own proof is among them if it is damaged, and is about to be saved under another name.
+    const kept = resolve(path) === ownProof ? nextCopy(path) : path;
+    return kept === undefined ? [] : [[relative(folder, kept).replaceAll(sep, "/"), hash]];
+  });
 }
 
 /** @throws USAGE, USAGE_FILE when the folder cannot have a manifest */

@@ -1,6 +1,6 @@
 /** Sealed PDFs through the program: folders, revisions, mails, and the notary's own documents. */
 import assert from "node:assert/strict";
-import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { openSealedPdf, parseProofFile } from "@attestry/core";
@@ -39,6 +39,24 @@ test("in a folder each PDF is sealed once, and nothing is registered for one tha
     (await online("verify", "sealed")).values.map(({ verdict }) => verdict),
     ["verified", "verified"],
   );
+});
+
+test("--force replaces an earlier copy, but no original, by whatever path it is named", async () => {
+  const originals = ["desk/a.pdf", "desk/a.sealed.pdf", "desk/old/a.pdf"];
+  mkdirSync(at("desk/old"), { recursive: true });
+  for (const name of originals) writeFileSync(at(name), testPdf(name));
+  symlinkSync("desk", at("linked"));
+  symlinkSync("desk/a.pdf", at("link.pdf"));
+  for (const args of [
+    ["link.pdf", "--out", "desk/new/../a.pdf"],
+    ["desk", "--out", "linked"],
+    ["desk", "--out", "desk/old", "--exclude", "*.sealed.pdf"],
+    ["desk/a.pdf", "desk/a.sealed.pdf"],
+  ])
+    assert.match((await online("seal", ...args, "--force")).values[0].error.message, /which is an original/);
+  for (const name of originals) assert.ok(readFileSync(at(name)).equals(testPdf(name)), name);
+  const copy = await online("seal", "desk/a.sealed.pdf", "desk/a.sealed.sealed.pdf", "--force");
+  assert.deepEqual([copy.code, copy.values[0].status], [0, "sealed"]);
 });
 
 test("when something was appended to a PDF, its registered revision is found at the notary and saved", async () => {
@@ -118,6 +136,9 @@ test("an extract verifies alone and beside its proof, and its embedded proof dis
   }
   await online("proof", "refresh", "title.pdf");
   assert.ok(readFileSync(at("title.pdf")).equals(title), "the proof beside it still fits");
+  assert.match((await online("proof", "refresh", "alone.pdf")).values[0].noStatus, /registered as a whole.*--force/);
+  assert.ok(readFileSync(at("alone.pdf")).equals(title), "a proof in another folder still fits");
+  assert.equal((await online("proof", "refresh", "alone.pdf", "--force")).values[0].changed, true);
 });
 
 test("notarizing a sealed PDF as a whole hides no revocation, and revoking it covers its copies", async () => {

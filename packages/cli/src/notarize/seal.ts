@@ -18,7 +18,7 @@ import { readSealedPdf } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";
 import { besideFile } from "../files/proof-location.ts";
 import { checkWritable } from "../files/writable.ts";
-import { writeFileWhole } from "../files/write-file.ts";
+import { fileIdentity, writeFileWhole } from "../files/write-file.ts";
 import { quoted } from "../terminal/output.ts";
 import type { Additions } from "./additions.ts";
 import type { Connection } from "./notarize.ts";
@@ -32,7 +32,7 @@ export interface SealOptions {
   readonly subject?: string | undefined;
   /** The user chose the key or the issuer, so an existing proof does not count. */
   readonly isIssuerNamed: boolean;
-  /** Replace a file at `out`. */
+  /** Replace a file at `out`, unless that is the input. */
   readonly force?: boolean | undefined;
   /** A signature or an address, which becomes part of what is registered. */
   readonly additions?: Additions | undefined;
@@ -62,6 +62,7 @@ export async function sealFile(path: string, out: string, options: SealOptions):
   if (own !== undefined) return passOnSealed({ path, pdf, mode }, own, out, options);
   await refusing(path, () => checkSealable(pdf));
   checkWritable(out);
+  if (fileIdentity(out) === fileIdentity(path)) throw replacesInput(path, out);
   if (!options.force && existsSync(out)) return describe("already", out, await earlierProof(out, pdf, options));
   if (additions !== undefined) return sealWithAdditions({ path, pdf, mode }, out, additions, options);
   const digest = sha256(pdf);
@@ -124,6 +125,11 @@ async function earlierProof(out: string, pdf: Uint8Array, options: SealOptions):
     if (isSame && (await isWanted(proof, sha256(original), options))) return proof;
   }
   throw existing(out);
+}
+
+export function replacesInput(path: string, out: string): AttestryError {
+  const message = `${path} was not sealed: its copy would replace ${out}, which is an original. Name another place with --out.`;
+  return new AttestryError("CONFLICT_EXISTS", message);
 }
 
 function existing(out: string): AttestryError {

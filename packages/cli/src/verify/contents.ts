@@ -39,7 +39,8 @@ export async function lookInside(path: string, own: FileReport, context: VerifyC
   for (const one of contents) {
     const report = await verifyContained(one, path, context);
     const manifest = isManifestPath(one.name) ? one.bytes : undefined;
-    reports.push([`${path}/${one.name}`, manifest ? withFolder(report, one.name, manifest, hashed(contents)) : report]);
+    const compared = manifest && withFolder(report, one.name, manifest, [...hashed(contents), ...(one.hidden ?? [])]);
+    reports.push([`${path}/${one.name}`, compared ?? report]);
   }
   const [first, ...rest] = reports;
   if (first === undefined) return [[path, own]];

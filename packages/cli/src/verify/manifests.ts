@@ -5,6 +5,7 @@ import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestN
 import { compareManifest, type ManifestReport, manifestVerdict, type PresentFile } from "@attestry/core/manifest";
 import { asAttestryError } from "../errors.ts";
 import { comparablePath } from "../files/bag.ts";
+import { hiddenFiles } from "../files/hidden.ts";
 import { readManifest } from "../files/manifest.ts";
 import { count } from "../terminal/progress.ts";
 import type { FileReport } from "./verification.ts";
@@ -19,16 +20,17 @@ export interface Manifests {
   /**
    * Returns the deferred reports. If manifests are required, it adds a report for documents that no manifest covers.
    */
-  finish(): (readonly [path: string, report: FileReport | AttestryError])[];
+  finish(): Promise<(readonly [path: string, report: FileReport | AttestryError])[]>;
 }
 
 export interface ManifestsOptions {
   /** The files and folders that the user named. */
   readonly paths: readonly string[];
+  readonly exclude: readonly string[] | undefined;
   readonly isRequired: boolean;
 }
 
-export function createManifests({ paths, isRequired }: ManifestsOptions): Manifests {
+export function createManifests({ paths, exclude, isRequired }: ManifestsOptions): Manifests {
   const folders = paths
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory())
     .map((path) => comparablePath(join(path, manifestName)));
@@ -59,7 +61,10 @@ export function createManifests({ paths, isRequired }: ManifestsOptions): Manife
       documents.push(name);
       if (isInside && isManifestPath(name)) manifests.push(comparablePath(name));
     },
-    finish() {
+    async finish() {
+      const hidden = deferred.length === 0 ? [] : await hiddenFiles(paths, exclude);
+      for (const [path, hash] of new Map(hidden.map(([path, hash]) => [comparablePath(path), hash])))
+        files.push([path, hash]);
       const unlisted = documents.find((name) => !isCovered(comparablePath(name), manifests));
       const lacking =
         unlisted === undefined ? [] : [[join(dirname(unlisted), manifestName), noManifest(unlisted)] as const];

@@ -1,6 +1,10 @@
 /** `@attestry/core/container`: the documents in a mail (RFC 5322, RFC 2045) or a ZIP archive, each with its proof file. */
+import { encodeHex } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
 import { whyLitter } from "../litter.ts";
+import { isCompanion } from "./companion.ts";
 import { isContainerName, maxContainerLength } from "./container-name.ts";
+import type { ListedFile } from "./manifest.ts";
 import { belowManifest, isManifestPath } from "./manifest-name.ts";
 import { pairWithProofs } from "./pair.ts";
 import { containerRefusal, parseZip, type ZipEntry } from "./zip.ts";
@@ -18,6 +22,8 @@ export interface Contained {
   readonly bytes: Uint8Array | undefined;
   /** The file NAME.proof beside it or in its bag's folder of proofs, as it was saved. */
   readonly proof: Uint8Array | undefined;
+  /** For a manifest: the files that it covers, but that are no documents because of their names. Paths are as `name`. */
+  readonly hidden?: readonly ListedFile[];
 }
 
 const maxDepth = 3;
@@ -40,22 +46,44 @@ async function open(
   left: { files: number; bytes: number },
 ): Promise<Contained[]> {
   if (depth > maxDepth || bytes.length > maxContainerLength) throw containerRefusal("limit");
-  const entries = /\.zip$/i.test(name) ? parseZip(bytes).filter((one) => !isLitter(one.name)) : await parseMail(bytes);
+  const isZip = /\.zip$/i.test(name);
+  const all = isZip ? parseZip(bytes) : await parseMail(bytes);
+  const entries = all.filter((one) => !(isZip && isLitter(one.name)));
   left.files -= entries.length;
   left.bytes -= entries.reduce((sum, { length }) => sum + length, 0);
   if (left.files < 0 || left.bytes < 0) throw containerRefusal("limit");
   const contents: Contained[] = [];
   const pairs = pairWithProofs(entries);
   const manifests = pairs.filter((pair) => isManifestPath(pair.name));
+  const isListed = (path: string): boolean =>
+    manifests.some((manifest) => belowManifest(manifest.name, path.normalize("NFC")) !== undefined);
+  const documents = new Set(pairs.map(({ file }) => file));
+  const others = all.filter((one) => !documents.has(one) && isListed(one.name));
+  left.bytes -= others.reduce((sum, one) => sum + (isZip && isLitter(one.name) ? one.length : 0), 0);
+  if (left.bytes < 0) throw containerRefusal("limit");
+  const hidden = await hashHidden(others);
   for (const { name: own, ...pair } of pairs) {
     const file = { name: own, bytes: await pair.file?.read(), proof: await pair.proof?.read() };
-    const isListed = manifests.some((manifest) => belowManifest(manifest.name, own) !== undefined);
-    const isOpened = file.proof === undefined && !isListed && isContainerName(own);
+    const isOpened = file.proof === undefined && !isListed(own) && isContainerName(own);
     const inside = file.bytes !== undefined && isOpened ? await open(own, file.bytes, depth + 1, left) : [];
-    if (inside.length === 0) contents.push(file);
-    else contents.push(...inside.map((one) => ({ ...one, name: `${own}/${one.name}` })));
+    if (inside.length === 0) contents.push(isManifestPath(own) ? { ...file, hidden } : file);
+    else contents.push(...inside.map((one) => within(own, one)));
   }
   return contents;
+}
+
+function within(container: string, { name, hidden, ...rest }: Contained): Contained {
+  const moved = hidden?.map(([path, hash]): ListedFile => [`${container}/${path}`, hash]);
+  return { name: `${container}/${name}`, ...rest, ...(moved && { hidden: moved }) };
+}
+
+async function hashHidden(entries: readonly ZipEntry[]): Promise<ListedFile[]> {
+  const files: ListedFile[] = [];
+  for (const entry of entries) {
+    const bytes = await entry.read();
+    if (!isCompanion(entry.name, bytes)) files.push([entry.name.normalize("NFC"), encodeHex(sha256(bytes))]);
+  }
+  return files;
 }
 
 function isLitter(path: string): boolean {

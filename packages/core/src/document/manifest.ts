@@ -5,6 +5,8 @@ import { AttestryError, isAttestryError } from "../errors.ts";
 import type { Report } from "../verify/report.ts";
 import { belowManifest } from "./manifest-name.ts";
 
+export { isCompanion, maxCompanionLength } from "./companion.ts";
+
 /** A file's path, with "/" between its parts, and its SHA-256 in hexadecimal. */
 export type ListedFile = readonly [path: string, hash: string];
 
@@ -59,7 +61,7 @@ export interface ManifestQuestion {
   readonly bytes: Uint8Array;
   /** From the manifest's report. The caller decides whether its verdict is good enough. */
   readonly statement: Report["statement"];
-  /** Those outside the manifest's folder are ignored. */
+  /** Every file but the companions (`isCompanion`). Those outside the manifest's folder are ignored. */
   readonly files: Iterable<PresentFile>;
 }
 

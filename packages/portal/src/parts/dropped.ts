@@ -1,13 +1,12 @@
 /** The files dropped on a page, including those in folders (File and Directory Entries API). */
-import { whyLitter } from "@attestry/core";
+import { manifestName, whyLitter } from "@attestry/core";
 
 /**
  * The files, including those within folders, ordered by path. A folder that cannot be read is returned as an unreadable
  * file, which is reported later. Call it while the drop event is handled, since the browser clears the data afterwards.
  */
 export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
-  const folders = [...items].map((item) => item.webkitGetAsEntry()).filter((entry) => entry?.isDirectory);
-  if (folders.length === 0) return Promise.resolve([...files]);
+  if (![...items].some((item) => item.webkitGetAsEntry()?.isDirectory)) return Promise.resolve([...files]);
   const dropped = [...items].filter(({ kind }) => kind === "file");
   const found = dropped.map((item) => {
     const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
@@ -18,6 +17,21 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
 }
 
 const paths = new WeakMap<File, string>();
+const folders = new WeakMap<File, FileSystemDirectoryEntry>();
+
+/** For the manifest of a dropped folder: the files in the folders of systems, which `droppedFiles` leaves out. */
+export async function skippedBeside(manifest: File): Promise<File[]> {
+  const folder = folders.get(manifest);
+  return folder === undefined ? [] : skippedIn(folder, false);
+}
+
+async function skippedIn(folder: FileSystemDirectoryEntry, isSkipped: boolean): Promise<File[]> {
+  const found = (await entriesOf(folder)).map(async (entry) => {
+    if (isFolder(entry)) return skippedIn(entry, isSkipped || whyLitter(entry.name, true) !== undefined);
+    return isSkipped ? [await fileOf(entry as FileSystemFileEntry)] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
 
 /** The path that begins with the dropped folder's name; the name of a file that was dropped by itself. */
 export function pathOf(file: File): string {
@@ -34,7 +48,11 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<File[]> {
   for (const entry of entries) {
     if (isFolder(entry) && whyLitter(entry.name, true) !== undefined) continue;
     if (isFolder(entry)) files.push(...(await filesIn(entry)));
-    else files.push(await fileOf(entry as FileSystemFileEntry));
+    else {
+      const file = await fileOf(entry as FileSystemFileEntry);
+      if (file.name === manifestName) folders.set(file, folder);
+      files.push(file);
+    }
   }
   return files;
 }

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { extractOf } from "../../test-kit/names.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
-import { readAgency } from "./agency.ts";
+import { readAgency, sealProblem } from "./agency.ts";
 
 test("agency.json is read as Windows saves it, and each mistake is named", (t) => {
   const folder = temporaryFolder(t);
@@ -26,4 +27,13 @@ test("agency.json is read as Windows saves it, and each mistake is named", (t) =
     writeFileSync(path, content);
     assert.throws(() => readAgency(path), { message });
   }
+});
+
+test("a seal that documents cannot show is named, with the cure", async () => {
+  const png = Buffer.from(extractOf([]).agency?.seal?.bytes ?? assert.fail("the test extract has no seal"));
+  const jpeg = (channels: number): Buffer => Buffer.from(`ffd8ffc0000808001000100${channels}0000`, "hex");
+  const problemOf = async (bytes: Buffer) => (await sealProblem({ name: "A", seal: { type: "", bytes } }))?.join(" ");
+  for (const bytes of [png, jpeg(1), jpeg(3)]) assert.equal(await problemOf(bytes), undefined);
+  for (const bytes of [Buffer.from("<svg/>"), Buffer.from("RIFF....WEBP"), jpeg(4), png.subarray(0, -5)])
+    assert.match((await problemOf(bytes)) ?? "", /without the agency's seal.*Save it as a PNG/);
 });

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";
 import { AttestryError, decodeSavedText, isAttestryError, tidyText } from "@attestry/core";
+import { isPrintable } from "../documents/image.ts";
 
 export interface Agency {
   readonly name: string;
@@ -35,6 +36,17 @@ export function readAgency(path: string): Agency | undefined {
   const { name, seal, phone, email, website } = given;
   if (name === undefined) throw wrong('"name" is missing.');
   return { name, phone, email, website, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal)) };
+}
+
+/** Why documents lack the seal that the portal shows, and the cure. It is no error, since the portal can use the file. */
+export async function sealProblem(
+  agency: Agency | undefined,
+): Promise<readonly [what: string, cure: string] | undefined> {
+  if (agency?.seal === undefined || (await isPrintable(agency.seal.bytes))) return undefined;
+  return [
+    "Extracts and certificates are issued without the agency's seal: it is SVG, WebP, in CMYK, or damaged.",
+    'Save it as a PNG in an image editor, name that file as "seal" in agency.json, and restart the notary.',
+  ];
 }
 
 function readJson(path: string): unknown {

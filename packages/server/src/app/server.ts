@@ -25,7 +25,7 @@ import type { StrangerLimits } from "../registers/state/allowance.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { openTimeStampAuthority } from "../tsa/open.ts";
 import { openVault } from "../vault/open.ts";
-import { readAgency } from "./agency.ts";
+import { readAgency, sealProblem } from "./agency.ts";
 import { openAlarms } from "./alarms/alarms.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
@@ -221,7 +221,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   });
   const url = await listen(app, host, port);
   const moved = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
-  const warnings = [...moved, ...(pdfSigning?.warnings ?? [])];
+  const unprinted = (await sealProblem(agency))?.join(" ");
+  const warnings = [...moved, ...(pdfSigning?.warnings ?? []), ...(unprinted === undefined ? [] : [unprinted])];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;

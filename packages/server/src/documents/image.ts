@@ -1,16 +1,22 @@
 /**
  * Decides which images can be printed. An agency's seal that cannot be printed is left out, so that it does not prevent
- * documents from being created.
+ * documents from being created; the notary warns of it when it starts.
  */
 import { crc32 } from "node:zlib";
-import type { Document } from "./paper.ts";
+
+/** Whether documents will show this image. Only a JPEG takes pdfkit to decide, which is slow to load. */
+export async function isPrintable(bytes: Uint8Array): Promise<boolean> {
+  if (bytes[0] !== 0xff) return wholePng(bytes) !== undefined;
+  const { default: PDFDocument } = await import("pdfkit");
+  return printableImage(new PDFDocument({ autoFirstPage: false, font: "" }), bytes) !== undefined;
+}
 
 /** A PNG or JPEG as pdfkit takes it; undefined for other formats, damaged files, and CMYK, which PDF/A would not allow. */
-export function printableImage(doc: Document, bytes: Uint8Array): Buffer | undefined {
+export function printableImage(doc: PDFKit.PDFDocument, bytes: Uint8Array): Buffer | undefined {
+  if (bytes[0] !== 0xff) return wholePng(bytes);
   const image = Buffer.from(bytes);
-  if (image.toString("latin1", 1, 4) === "PNG") return isWholePng(image) ? image : undefined;
   try {
-    const { colorSpace } = (doc as Document & { openImage(image: Buffer): { colorSpace?: string } }).openImage(image);
+    const { colorSpace } = (doc as typeof doc & { openImage(image: Buffer): { colorSpace?: string } }).openImage(image);
     return colorSpace === "DeviceRGB" || colorSpace === "DeviceGray" ? image : undefined;
   } catch {
     return undefined; // pdfkit throws errors and strings without codes
@@ -18,12 +24,14 @@ export function printableImage(doc: Document, bytes: Uint8Array): Buffer | undef
 }
 
 /** pdfkit decodes a PNG in the background, where its errors cannot be caught. So the checksums are checked first (PNG §5.3). */
-function isWholePng(png: Buffer): boolean {
+function wholePng(bytes: Uint8Array): Buffer | undefined {
+  const png = Buffer.from(bytes);
+  if (png.toString("latin1", 0, 4) !== "\x89PNG") return undefined;
   for (let at = 8; at + 12 <= png.length; ) {
     const end = at + 8 + png.readUInt32BE(at);
-    if (end + 4 > png.length || crc32(png.subarray(at + 4, end)) !== png.readUInt32BE(end)) return false;
-    if (png.toString("latin1", at + 4, at + 8) === "IEND") return true;
+    if (end + 4 > png.length || crc32(png.subarray(at + 4, end)) !== png.readUInt32BE(end)) return undefined;
+    if (png.toString("latin1", at + 4, at + 8) === "IEND") return png;
     at = end + 4;
   }
-  return false;
+  return undefined;
 }

@@ -11,7 +11,7 @@ import { checkTimeStamp, derContext, derElement, derSequence, parseCertificate }
 import { pino } from "pino";
 import { extension, issue, revocationList } from "../../../core/test-kit/certificates.ts";
 import { noOpenssl } from "../../../core/test-kit/openssl.ts";
-import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { filledForm, testPdf } from "../../../core/test-kit/pdf.ts";
 import { positions } from "../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { type AgencyCertificate, startCertificateAuthority } from "../../test-kit/certificate-authority.ts";
@@ -39,7 +39,7 @@ const ca = await startCertificateAuthority({ after }, folder);
 const openAuthority = (keys: string) =>
   openTimeStampAuthority({ folder: keys, origin: "log.example", now, logger: pino({ level: "silent" }) });
 const authority = openAuthority(folder);
-const kinds = [testPdf("Deed"), testPdf("Deed", { isStream: true })];
+const kinds = [testPdf("Deed"), testPdf("Deed", { isStream: true }), filledForm("A. Moreau")];
 const address = "https://deeds.example.gov/search?subject=4711";
 
 async function signerOf(
@@ -77,6 +77,20 @@ test("RSA and EC keys sign; validation data and a time stamp of everything follo
       checkSealable(pdf);
     }
   }
+});
+
+test("a filled-in form behind a hybrid table keeps its field and value beside the signature's fields", async () => {
+  const signer = await signerOf(await ca.certify("Deeds"));
+  const editor = openEditor((await addToPdf(filledForm("A. Moreau"), { signer, address })).pdf);
+  const form = editor.child(editor.catalog, "/AcroForm");
+  for (const list of [form.entries.get("/Fields"), firstPage(editor).entries.get("/Annots")]) {
+    const fields = [list ?? []].flat().map((field) => editor.open(field).entries);
+    assert.deepEqual(
+      [fields[0]?.get("/V"), ...fields.map((field) => field.get("/FT"))],
+      ["(A. Moreau)", "/Tx", "/Sig", "/Sig"],
+    );
+  }
+  assert.equal(form.entries.get("/DA"), "(/F1 24 Tf 0 g)");
 });
 
 test("a revoked or expired certificate signs nothing", { skip: noOpenssl }, async () => {

@@ -1,15 +1,17 @@
 /** Verifies the documents in a dropped folder, mail or ZIP archive. It is loaded only for those. */
-import { isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
+import { belowManifest, isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
 import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";
 import {
   compareManifest,
+  isCompanion,
   type ManifestReport,
   manifestVerdict,
+  maxCompanionLength,
   maxManifestLength,
   type PresentFile,
 } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
-import { pathOf } from "../../parts/dropped.ts";
+import { pathOf, skippedBeside } from "../../parts/dropped.ts";
 import { isLitter } from "../../parts/kinds-of-files.ts";
 import type { Answer } from "../../verify/question.ts";
 import { notePin, trustInput } from "../../verify/trust-store.ts";
@@ -40,6 +42,8 @@ interface Found {
   readonly name: string;
   readonly file: Blob | undefined;
   readonly proof: Blob | undefined;
+  /** As in `Contained`. */
+  readonly hidden?: readonly PresentFile[] | undefined;
 }
 
 /** The most documents that are verified, since each needs a request to the notary. */
@@ -56,7 +60,7 @@ export async function judgeContents(container: File, watcher: Watcher): Promise<
   if (typeof contents === "string") return contents;
   const blob = (content: Uint8Array | undefined): Blob | undefined => content && new Blob([content as BlobPart]);
   return judgeAll(
-    contents.map(({ name, bytes: content, proof }) => ({ name, file: blob(content), proof: blob(proof) })),
+    contents.map(({ bytes: content, proof, ...rest }) => ({ ...rest, file: blob(content), proof: blob(proof) })),
     watcher,
   );
 }
@@ -69,7 +73,23 @@ export async function judgeFolder(files: readonly File[], watcher: Watcher): Pro
     file: file?.blob,
     proof: proof?.blob,
   }));
-  return found.length > maxDocuments ? undefined : judgeAll(found, watcher);
+  if (found.length > maxDocuments) return undefined;
+  const documents = new Set(found.map(({ file }) => file));
+  const others = files.filter((file) => !documents.has(file));
+  const withHidden = async (one: (typeof found)[number]): Promise<Found> =>
+    one.file && isManifestPath(one.name) ? { ...one, hidden: await hashHidden(one.file, others, watcher) } : one;
+  return judgeAll(await Promise.all(found.map(withHidden)), watcher);
+}
+
+/** @param others the dropped files that are no documents */
+async function hashHidden(manifest: File, others: readonly File[], { signal }: Watcher): Promise<PresentFile[]> {
+  const hidden: PresentFile[] = [];
+  for (const file of [...others, ...(await skippedBeside(manifest))]) {
+    if (belowManifest(pathOf(manifest), pathOf(file)) === undefined) continue;
+    if (file.size > maxCompanionLength || !isCompanion(file.name, new Uint8Array(await file.arrayBuffer())))
+      hidden.push([pathOf(file).normalize("NFC"), await hashFile(file, { signal })]);
+  }
+  return hidden;
 }
 
 /** Manifests come first in the result. */
@@ -82,7 +102,8 @@ async function judgeAll(found: readonly Found[], watcher: Watcher): Promise<Judg
     if (hash !== undefined) present.push([one.name, hash]);
   }
   const manifests = judged.filter(({ name }) => isManifestPath(name));
-  const compared = await Promise.all(manifests.map((manifest) => withFolder(manifest, present)));
+  const hiddenFrom = (manifest: JudgedDocument) => found[judged.indexOf(manifest)]?.hidden ?? [];
+  const compared = await Promise.all(manifests.map((one) => withFolder(one, [...present, ...hiddenFrom(one)])));
   return [...compared, ...judged.filter((document) => !manifests.includes(document))];
 }
 

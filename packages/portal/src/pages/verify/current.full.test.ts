@@ -90,8 +90,15 @@ async function compareFolder(page: Page, server: TestServer, home: string): Prom
 
   remove("case/photos/4.jpg");
   const files = globSync("case/*.*", { cwd: home }).map((name) => [name, readFileSync(at(name))] as const);
-  writeFileSync(at("case.zip"), testZip([...files, ["case/note.txt", "added"]]));
-  assert.deepEqual(await drop("case.zip", differs), ["Missing: photos/4.jpg", "Added: note.txt"]);
+  writeFileSync(at("case.zip"), testZip([...files, ["case/note.txt", "added"], ["case/~$a.pdf", "added"]]));
+  assert.deepEqual(await drop("case.zip", differs), ["Missing: photos/4.jpg", "Added: note.txt", "Added: ~$a.pdf"]);
   remove("case/deed.txt");
-  assert.deepEqual(await drop("case", differs), ["Missing: deed.txt", "Missing: photos/4.jpg"]);
+  mkdirSync(at("case/.git"));
+  const hidden = ["x.proof.1", "~$a.pdf", ".git/a.pdf"];
+  for (const name of hidden) writeFileSync(at(`case/${name}`), name);
+  assert.deepEqual(await drop("case", differs), [
+    "Missing: deed.txt",
+    "Missing: photos/4.jpg",
+    ...hidden.map((name) => `Added: ${name}`),
+  ]);
 }

@@ -22,7 +22,7 @@ import { isoTime } from "../../system/iso-time.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
-import { readAgency } from "../agency.ts";
+import { readAgency, sealProblem } from "../agency.ts";
 import { cureOf, describeAlarm, readAlarms } from "../alarms/stored.ts";
 import { readReport } from "../audit/report.ts";
 import { type Checks, checkExpiry, daysUntil, fail, pass, type Result, warn } from "./diagnosis.ts";
@@ -75,10 +75,10 @@ export const folderChecks: Checks<DataFolder> = {
   async settings({ vaultConfig, portal, agency, notices }) {
     try {
       readVaultConfig(vaultConfig);
-      readAgency(agency);
+      const unprinted = await sealProblem(readAgency(agency));
       await readSignInConfig(portal);
       await readNoticeConfig(notices);
-      return pass("The configuration files are valid.");
+      return unprinted === undefined ? pass("The configuration files are valid.") : warn(...unprinted);
     } catch (error) {
       return fail((error as Error).message, "Fix this, or the next start will fail.");
     }

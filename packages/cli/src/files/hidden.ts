@@ -1,0 +1,30 @@
+/** The files that a search of folders skips for their names, but that a manifest covers all the same. */
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import { encodeHex } from "@attestry/core";
+import { isCompanion, maxCompanionLength, type PresentFile } from "@attestry/core/manifest";
+import { hashFile } from "./hash-file.ts";
+import { walkFiles } from "./walk.ts";
+
+/** Each with its path below the named one, as `walkFiles` spells it. A file or folder that cannot be read has no hash. */
+export async function hiddenFiles(paths: readonly string[], exclude?: readonly string[]): Promise<PresentFile[]> {
+  const skipped = new Set<string>();
+  const events = { onProblem() {}, onSkipped() {}, onHidden: (path: string) => void skipped.add(path) };
+  for await (const _ of walkFiles(paths, events, undefined, exclude));
+  const files: PresentFile[] = [];
+  for (const path of skipped) for await (const file of filesAt(path)) files.push(file);
+  return files;
+}
+
+async function* filesAt(path: string): AsyncGenerator<PresentFile> {
+  try {
+    const found = statSync(path);
+    if (found.isDirectory()) {
+      for (const item of readdirSync(path, { withFileTypes: true }))
+        if (item.isFile() || item.isDirectory()) yield* filesAt(join(path, item.name));
+    } else if (found.size > maxCompanionLength || !isCompanion(basename(path), readFileSync(path)))
+      yield [path, encodeHex((await hashFile(path)).digest)];
+  } catch {
+    yield [path, undefined];
+  }
+}

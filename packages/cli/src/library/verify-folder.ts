@@ -1,0 +1,45 @@
+/** The library's `verifyFolder`. */
+import { statSync } from "node:fs";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { hashFile } from "../files/hash-file.ts";
+import { orExported } from "../files/proof.ts";
+import { walkFiles } from "../files/walk.ts";
+import { proofPathFor } from "../notarize/thumbprint.ts";
+import { createManifests } from "../verify/manifests.ts";
+import { checkOptions, checkString } from "./arguments.ts";
+import { judgeFile } from "./judge-file.ts";
+import type { FileInFolder, FolderVerification, VerifyFolderOptions } from "./types.ts";
+import { contextOf, verifyOptions } from "./verify.ts";
+
+export async function verifyFolder(folder: string, options: VerifyFolderOptions): Promise<FolderVerification> {
+  checkString(folder, "The folder's path");
+  checkOptions(options, { ...verifyOptions, proofs: "string", exclude: "string[]" });
+  const refusal = (why: string): AttestryError =>
+    new AttestryError("USAGE_FILE", `${folder} ${why}`, { data: { path: folder } });
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw refusal("is not a folder. For a file, call verifyFile.");
+  const { proofs, exclude } = options;
+  const context = contextOf(options);
+  const manifests = createManifests({ paths: [folder], exclude, isRequired: true });
+  const problems: AttestryError[] = [];
+  const events = { onProblem: (_path: string, error: AttestryError) => void problems.push(error), onSkipped() {} };
+  const documents: FileInFolder[] = [];
+  for await (const file of walkFiles([folder], events, proofs, exclude)) {
+    const { digest } = await hashFile(file.path);
+    manifests.addFile(file.path, digest);
+    const location = { path: orExported(proofPathFor(file)), required: false, folder: proofs };
+    const report = await judgeFile(file.path, digest, location, context);
+    if (manifests.defer(file.path, report)) continue;
+    manifests.addDocument(file.path, false);
+    documents.push({ ...report, path: file.path });
+  }
+  if (problems[0] !== undefined) throw problems[0];
+  const lists = (await manifests.finish()).map(([path, report]): FileInFolder => {
+    if (isAttestryError(report)) throw report;
+    return { ...report, path };
+  });
+  const files = [...lists, ...documents];
+  if (files.length === 0) throw refusal("has no file to verify.");
+  const verdict = files.find((one) => one.verdict !== "verified")?.verdict ?? "verified";
+  return { verdict, files, ...(files.some((one) => one.unanswered) && { unanswered: true }) };
+}

@@ -1,0 +1,47 @@
+/** The files that a manifest leaves out. A name alone never decides, or any file could be hidden under such a name. */
+import { isAttestryError } from "../errors.ts";
+import { decodeSavedProof } from "../saved-proof.ts";
+import { decodeSavedText } from "../saved-text.ts";
+import { maxProofFileLength, parseProofFile } from "../statement/proof-file.ts";
+
+/** No longer file is a companion. A proof may be saved as base64. */
+export const maxCompanionLength: number = 2 * maxProofFileLength;
+
+const beginsWith =
+  (...start: number[]) =>
+  (bytes: Uint8Array): boolean =>
+    start.every((byte, at) => bytes[at] === byte);
+
+const isShortText =
+  (form: RegExp) =>
+  (bytes: Uint8Array): boolean =>
+    bytes.length <= 4096 && form.test(decodeSavedText(bytes, "replace"));
+
+const forms: readonly (readonly [name: RegExp, fits: (bytes: Uint8Array) => boolean])[] = [
+  [/\.(tlog-)?proof(\.\d+)?$/, isProof],
+  [/^\.DS_Store$/i, beginsWith(0, 0, 0, 1, 0x42, 0x75, 0x64, 0x31)],
+  [/^\._/, beginsWith(0, 5, 0x16, 7)], // AppleDouble (RFC 1740)
+  [/^(eh)?thumbs\.db$/i, beginsWith(0xd0, 0xcf, 0x11, 0xe0)],
+  [/^desktop\.ini$/i, isShortText(/^\s*\[[\w.]+\]/)],
+  [/^~\$/, ({ length }) => length === 162 || length === 165], // who has it open in Word or Excel
+  [/^\.~lock\..*#$/, isShortText(/^([^,]*,){4,}[^,]*;$/)], // the same in LibreOffice
+];
+
+/**
+ * Whether both name and content are those of a proof, or of a file that a system or office program puts into folders.
+ * @param path with "/" between its parts
+ */
+export function isCompanion(path: string, bytes: Uint8Array): boolean {
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  return bytes.length <= maxCompanionLength && forms.some(([form, fits]) => form.test(name) && fits(bytes));
+}
+
+function isProof(bytes: Uint8Array): boolean {
+  try {
+    parseProofFile(decodeSavedProof(bytes));
+    return true;
+  } catch (error) {
+    if (isAttestryError(error)) return false;
+    throw error;
+  }
+}
