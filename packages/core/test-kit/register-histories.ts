@@ -68,7 +68,13 @@ const title = (...change: string[]): HistoryStep => ({ step: "take-over", by: "k
 const secondTitle = (...change: string[]): HistoryStep => ({ ...title(...change), on: "T2" });
 
 const birth = (on: string): HistoryStep[] => [
-  { on, step: "declare", by: "M, clerk", change: ["open", "set name", "add entitled M"], answer: "registered" },
+  {
+    on,
+    step: "declare",
+    by: "M, clerk",
+    change: ["open", "set name", "set date-of-birth", "add entitled M"],
+    answer: "registered",
+  },
   { on, step: "register", by: "clerk, officer", change: ["set number"], answer: "registered" },
 ];
 
@@ -397,7 +403,7 @@ export const histories: readonly History[] = [
         on: "G2",
         step: "declare",
         by: "M, clerk",
-        change: ["open", "set name", "add entitled M"],
+        change: ["open", "set name", "set date-of-birth", "add entitled M"],
         answer: "registered",
       },
       { on: "G2", step: "suspect", by: "clerk", change: ["add suspicion clerk", "link like G1"], answer: "registered" },
@@ -524,7 +530,12 @@ export const histories: readonly History[] = [
     title: "A birth is declared late: the officer alone cannot register it",
     register: "births",
     events: [
-      { step: "declare", by: "M, clerk", change: ["open", "set name", "add late clerk"], answer: "registered" },
+      {
+        step: "declare",
+        by: "M, clerk",
+        change: ["open", "set name", "set date-of-birth", "add late clerk"],
+        answer: "registered",
+      },
       { step: "register", by: "clerk, officer", change: ["set number"], answer: "waits: RESTRICTED" },
       {
         step: "register-late",

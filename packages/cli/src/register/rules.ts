@@ -212,7 +212,9 @@ function inWords(needs: StepRule["needs"]): string {
 function withVisibility(text: string): string {
   const file = JSON.parse(text) as object;
   if ("visibility" in file) return text;
-  const stated = `${JSON.stringify({ ...file, visibility: parseRules(text).visibility }, undefined, 2)}\n`;
+  const { visibility, steps } = parseRules(text);
+  const recordParties = visibility.recordParties.filter((one) => !one.startsWith("step ") || one.slice(5) in steps);
+  const stated = `${JSON.stringify({ ...file, visibility: { ...visibility, recordParties } }, undefined, 2)}\n`;
   try {
     parseRules(stated);
     return stated;

@@ -126,6 +126,8 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
     "holidays",
     "apart",
     "amend",
+    "fields",
+    "numbers",
     "visibility",
   ] as const;
   const members = plain.filter((member) => JSON.stringify(before[member]) !== JSON.stringify(next[member]));

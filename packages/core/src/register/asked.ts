@@ -1,5 +1,6 @@
 /** Checks, before anybody signs, that a notary returned exactly the requested step. */
 import { commitStep } from "./ledger/commitment.ts";
+import { numbersGiven, withNumbers } from "./numbers.ts";
 import type { RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
 import { type Step, stepHash } from "./step.ts";
@@ -12,9 +13,9 @@ export interface AskedFor {
   readonly draft: Step;
 }
 
-/** The notary adds the arrival and the ledger commitment. They are recomputed here. */
+/** The notary adds the arrival, the numbers of new records, and the ledger commitment, which is recomputed here. */
 export function isAsAsked(stored: Step, { draft, ...known }: AskedFor): boolean {
   const step: Step = { ...stored, ledger: undefined };
-  if (stepHash({ ...step, at: draft.at }) !== stepHash(draft)) return false;
+  if (stepHash({ ...step, at: draft.at }) !== stepHash(withNumbers(draft, numbersGiven(draft, stored)))) return false;
   return stepHash(commitStep({ ...known, step, now: stored.at.time })) === stepHash(stored);
 }

@@ -249,3 +249,29 @@ test("thousands of holders whose shares have different denominators are refused 
   );
   assert.ok(performance.now() - start < 2000);
 });
+
+test("a representative acts only for those without a key: everybody else who loses or gains approves", () => {
+  const [clerk, seller] = [party("7"), partyByName(new Uint8Array(16), "A. Moreau")];
+  const staffed = parseRules(appoint(landRules, { ...rules.officials, clerk: [clerk] }));
+  const opening: Change[] = [
+    { verb: "open", holders: [{ party: seller, share: [1, 1] }] },
+    { verb: "add", kind: "mortgage", party: bank },
+  ];
+  const imported = registered(apply(undefined, "take-over", opening, [keeper]));
+  const deal = (record: RecordState, change: Change[], approvals: Party[]): Decision => {
+    const about = { register: "land", rules: staffed.hash, record: "4711", version: 1, name: "dealing-on-paper" };
+    const step = { ...about, change, instruments: [party("1")], applicant: clerk, at: { number: 2, time: monday } };
+    return decide({ rules: staffed, record, step, approvals, now: monday });
+  };
+  const move = (from: Party): Change => ({ verb: "move", from: { party: from }, to: { party: ben }, share: [1, 1] });
+  const sale: Change[] = [move(seller), { verb: "end", entry: "1.1" }];
+  const waiting = deal(imported, sale, [clerk, officer, senior]);
+  assert.deepEqual(waiting.decision === "wait" && waiting.missing, [
+    { as: "losers", party: bank },
+    { as: "taker", party: ben },
+  ]);
+  assert.equal(deal(imported, sale, [clerk, senior, bank, ben]).decision, "wait", "one officer is not enough");
+  assert.equal(registered(deal(imported, sale, [clerk, officer, senior, bank, ben])).holders[0]?.party, ben);
+  const needless = deal(title, [move(anna)], [clerk, officer, senior, anna, ben]);
+  assert.equal(needless.decision === "refuse" && needless.reason, "PARTY");
+});

@@ -4,14 +4,15 @@
  */
 import { carryOut } from "./change.ts";
 import { deadline } from "./days.ts";
-import { checkCommitment } from "./ledger/commitment.ts";
+import { checkCommitment, isTakingOver } from "./ledger/commitment.ts";
 import { longestWait, withLedgerVersions } from "./ledger/version.ts";
 import { findMissing, isConcerned, listMissing, type Missing, readSigning, type Signing } from "./needs.ts";
 import type { SealedOrder } from "./order.ts";
 import { findEarlier, findReservation, findStops, withoutUsed } from "./priority.ts";
 import { type RefusalReason, Refused, refuse, type WaitReason } from "./reasons.ts";
 import type { Party, RecordState } from "./record.ts";
-import type { Rules, StepRule } from "./rules.ts";
+import { checkRepresented, findUnrepresented } from "./representation.ts";
+import { allows, type Rules, type StepRule } from "./rules.ts";
 import { changeHash, type Step } from "./step.ts";
 
 export interface Question {
@@ -80,7 +81,7 @@ export function preview(question: Question): Preview | Refusal {
   return orRefusal(() => {
     const signing = examine(question);
     const { record, closed, opened } = signing.outcome;
-    const missing = [...findStops(signing), ...findMissing(signing)];
+    const missing = [...findStops(signing), ...findUnrepresented(signing), ...findMissing(signing)];
     return { decision: "possible", record, others: [...closed, ...opened], missing };
   });
 }
@@ -100,8 +101,20 @@ export function examine({ rules, record, others = [], step, approvals, lifts, no
   checkVersion(rule, record, step);
   checkInstrument(rule, step);
   const outcome = carryOut({ rules, rule, record, others, step, now });
+  checkRequired(rules, rule, outcome.record);
   checkCommitment({ rules, rule, step, outcome });
-  return readSigning({ rules, rule, step, outcome }, approvals, orders, now, lifts);
+  const signing = readSigning({ rules, rule, step, outcome }, approvals, orders, now, lifts);
+  checkRepresented(signing);
+  return signing;
+}
+
+/** An imported record is taken as it is, and a step that may not set a field cannot be blamed for its absence. */
+function checkRequired({ fields }: Rules, rule: StepRule, record: RecordState): void {
+  if (rule.to === undefined || isTakingOver(rule)) return;
+  for (const [name, { required }] of Object.entries(fields)) {
+    if (required.includes(rule.to) && allows(rule, "set", name) && !record.fields.some((one) => one.name === name))
+      refuse("CHANGE", `A record cannot be ${rule.to} without the field "${name}". Set it in this step.`);
+  }
 }
 
 function answer(question: Question): Decision {
@@ -111,7 +124,7 @@ function answer(question: Question): Decision {
   if (!isConcerned(signing)) refuseStranger(signing);
 
   const stops = findStops(signing);
-  const missing = [...stops, ...findMissing(signing)];
+  const missing = [...stops, ...findUnrepresented(signing), ...findMissing(signing)];
   const isOpposed = objections.length > 0 && !signing.isOrdered;
   const lapse = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
   if (missing.length > 0 && !isOpposed && now > lapse)

@@ -40,6 +40,7 @@ export { deadline } from "./days.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export { fieldDigest } from "./field.ts";
+export { describeFieldProblem, type FieldProblem, type FieldRule, findFieldProblem, isDay } from "./field-rules.ts";
 export {
   type CheckedHistory,
   checkHistory,
@@ -74,6 +75,7 @@ export {
 } from "./money.ts";
 export { hashOfValue, isNameField, nameFieldOf, partyField } from "./names.ts";
 export { liftedBy, listMissing, type Missing } from "./needs.ts";
+export { newNumber, placeholdersOf, proposeNumbers, withNumbers } from "./numbers.ts";
 export { encodeOrder, fallenOrders, type Order, orderHash, parseOrder, type SealedOrder } from "./order.ts";
 export { type PaperFacts, type PaperRow, type PaperSection, signPaper } from "./paper.ts";
 export { checkPass, encodePass, passHash, passSeconds } from "./pass.ts";
@@ -91,11 +93,13 @@ export {
   type RegisteredStep,
 } from "./registered.ts";
 export { createReplay, type Replay } from "./replay.ts";
+export { isRepresented } from "./representation.ts";
 export { appoint, newVersion, parseRules } from "./rule-file.ts";
 export { birthRules } from "./rules/births.ts";
 export { courtOrderRules } from "./rules/court-orders.ts";
 export { landRules } from "./rules/land.ts";
 export { shippedRules } from "./rules/shipped.ts";
+export { withAdditions } from "./rules/update.ts";
 export { allows, type EntryRule, hidesLink, type Need, type Rules, type StepRule } from "./rules.ts";
 export type { Share } from "./share.ts";
 export {

@@ -6,7 +6,9 @@
 import { encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
+import { parseFieldRules } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
+import { parseNumbers, usualNumbers } from "./numbers.ts";
 import type { Hash, Party } from "./record.ts";
 import { defaultVisibility } from "./rules/visibility.ts";
 import { checkNames, type EntryRule, type Need, type Rules, type StepRule } from "./rules.ts";
@@ -59,6 +61,8 @@ function parseRuleFile(text: string): Rules {
     "approvals",
     "entries",
     "steps",
+    "fields",
+    "numbers",
     "visibility",
   ]);
   const days = asNumber(file["days"] ?? 20, "days", 1);
@@ -88,6 +92,8 @@ function parseRuleFile(text: string): Rules {
     approvals: asList(approvals, "approvals").map(asApproval),
     entries: asTable(file["entries"], "entries", parseEntryRule),
     steps: asTable(file["steps"], "steps", (rule, jsonPath) => parseStepRule(rule, jsonPath, days)),
+    fields: parseFieldRules(file["fields"], asNames(file["states"], "states")),
+    numbers: parseNumbers(file["numbers"] ?? usualNumbers),
   };
   const visibility = parseVisibility(file["visibility"] ?? defaultVisibility(parsed));
   const rules: Rules = { ...parsed, visibility };

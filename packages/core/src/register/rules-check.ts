@@ -1,5 +1,6 @@
 /** Rejects contradictory rule files: steps that nobody can take, or rights that anybody could take away. */
 
+import { isDay } from "./field-rules.ts";
 import { type EntryRule, partyWords, type Rules, type StepRule } from "./rules.ts";
 import { refuseRules } from "./rules-json.ts";
 import { findVerb, verbNames } from "./verbs.ts";
@@ -29,11 +30,6 @@ export function checkRules(rules: Rules): void {
   for (const [name, step] of Object.entries(rules.steps)) checkStep(step, `steps.${name}`, rules);
   for (const [kind, entry] of Object.entries(rules.entries)) checkEntry(kind, entry, rules);
   checkReach(rules);
-}
-
-function isDay(day: string): boolean {
-  const time = Date.parse(`${day}T00:00:00Z`);
-  return /^\d{4}-\d\d-\d\d$/.test(day) && !Number.isNaN(time) && new Date(time).toISOString().startsWith(day);
 }
 
 function checkStates(states: readonly string[], jsonPath: string, rules: Rules): void {

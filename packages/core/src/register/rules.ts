@@ -1,5 +1,6 @@
 /** What a register's rules say, as data: its states, its offices, what its entries do, and what each step needs. */
 
+import type { FieldRule } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
 import type { Hash, Party } from "./record.ts";
 import type { Verb } from "./step.ts";
@@ -45,6 +46,10 @@ export interface Rules {
   readonly approvals: readonly WrittenApproval[];
   readonly entries: Readonly<Record<string, EntryRule>>;
   readonly steps: Readonly<Record<string, StepRule>>;
+  /** The types and checks of fields, by name. Other fields are free text. */
+  readonly fields: Readonly<Record<string, FieldRule>>;
+  /** The form of the record numbers that the office assigns: "B-{year}-{application}". */
+  readonly numbers: string;
   /** Who sees what. A file without this member gets restrictive defaults. */
   readonly visibility: Visibility;
 }

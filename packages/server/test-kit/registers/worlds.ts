@@ -120,7 +120,11 @@ export async function diverge(
   const born = isAdopted ? "B3" : "B4";
   expect(
     "registered",
-    await apply({ about: ["births", born, "declare"], change: [opening, entitled], set: { name } }, mother, clerk),
+    await apply(
+      { about: ["births", born, "declare"], change: [opening, entitled], set: { name, "date-of-birth": "2026-03-01" } },
+      mother,
+      clerk,
+    ),
   );
   const refused = expect("waiting", await apply({ about: ["births", born, "register"] }, clerk));
   await admin.refuse("births", refused.application, reason);

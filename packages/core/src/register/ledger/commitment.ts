@@ -56,6 +56,6 @@ export function checkCommitment(context: {
  * Whether the step imports a record from an older register. Such a step needs no commitment: the ledger adopts the
  * record from the notary before its first step there.
  */
-function isTakingOver({ from, needs }: StepRule): boolean {
+export function isTakingOver({ from, needs }: StepRule): boolean {
   return from.includes("none") && needs.every((need) => need.join() === "keeper");
 }

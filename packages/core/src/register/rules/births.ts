@@ -19,7 +19,12 @@ export const birthRules: string = `{
     "entitled": {},
     "suspicion": { "stops": ["register", "register-late"], "own": true },
     "late": { "stops": ["register"] },
-    "correction": { "stops": ["certify", "ask-correction"], "own": true }
+    "correction": { "stops": ["certify", "ask-correction", "certify-on-paper"], "own": true }
+  },
+  "numbers": "B-{year}-{application}",
+  "fields": {
+    "date-of-birth": { "type": "date", "past": true, "late": 365, "required": ["registered"] },
+    "sex": { "type": "choice", "of": ["female", "male", "other", "unknown"] }
   },
   "visibility": ${JSON.stringify(birthVisibility)},
   "steps": {
@@ -66,7 +71,15 @@ export const birthRules: string = `{
     "reinstate": {
       "from": ["revoked"], "to": "registered", "needs": [["senior", "order"]], "change": ["set note"], "instrument": true
     },
-    "entitle": { "from": ["registered"], "needs": [["clerk", "officer"]], "change": ["add entitled"], "instrument": true }
+    "entitle": { "from": ["registered"], "needs": [["clerk", "officer"]], "change": ["add entitled"], "instrument": true },
+    "declare-on-paper": {
+      "from": ["none", "notified"], "to": "declared", "needs": ["clerk"], "change": ["open", "set", "add suspicion", "add late"],
+      "checks": ["by name"], "ground": "signed paper", "instrument": true, "days": 60
+    },
+    "certify-on-paper": {
+      "from": ["registered"], "needs": ["clerk", "officer"], "change": [],
+      "checks": ["by name"], "ground": "signed paper", "instrument": true
+    }
   }
 }
 `;

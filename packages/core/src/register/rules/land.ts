@@ -5,6 +5,13 @@
  */
 import { landVisibility } from "./visibility.ts";
 
+/** What a representative may do: sell, charge and discharge. */
+const dealings = [
+  "move",
+  ...["mortgage", "easement", "lease"].flatMap((kind) => [`add ${kind}`, `end ${kind}`]),
+  "set",
+];
+
 export const landRules: string = `{
   "register": "land",
   "version": 1,
@@ -12,7 +19,7 @@ export const landRules: string = `{
   "states": ["open", "closed"],
   "held": ["open"],
   "days": 20,
-  "officials": { "keeper": [], "officer": [], "senior": [], "surveyor": [], "court": [] },
+  "officials": { "keeper": [], "officer": [], "senior": [], "surveyor": [], "court": [], "clerk": [], "conveyancer": [] },
   "apart": ["officer", "senior", "surveyor"],
   "amend": ["officer", "senior"],
   "entries": {
@@ -89,6 +96,14 @@ export const landRules: string = `{
     },
     "carry-out-order": {
       "from": ["open"], "needs": ["order", "officer"], "change": ["move", "add", "end", "set", "set ranks"], "instrument": true
+    },
+    "dealing-on-paper": {
+      "from": ["open"], "needs": [["clerk", "conveyancer"], "officer", "senior"], "change": ${JSON.stringify(dealings)},
+      "checks": ["by name"], "ground": "signed paper", "instrument": true
+    },
+    "dealing-by-attorney": {
+      "from": ["open"], "needs": [["clerk", "conveyancer"], "officer", "senior"], "change": ${JSON.stringify(dealings)},
+      "checks": ["by name"], "ground": "power of attorney", "instrument": true
     }
   }
 }

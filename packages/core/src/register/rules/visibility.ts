@@ -18,6 +18,7 @@ export const birthVisibility: object = {
   recordParties: [
     ...["record", "state", "holders", "entries", "parcels", "links", "field names"],
     ...["step take-over", "step notify", "step declare", "step register", "step register-late", "step certify"],
+    ...["step declare-on-paper", "step certify-on-paper"],
     "application revoke", // they may object to it
   ],
   offices: { clerk: withoutValues, officer: withoutValues, senior: withoutValues, court: withoutValues },

@@ -135,6 +135,10 @@ export const terms: typeof en = {
     reserve: "Reserva del próximo turno",
     correct: "Corrección",
     "carry-out-order": "Orden judicial",
+    "dealing-on-paper": "Acto sobre documento firmado",
+    "dealing-by-attorney": "Acto mediante poder",
+    "declare-on-paper": "Declaración sobre documento firmado",
+    "certify-on-paper": "Certificado por solicitud firmada",
     declare: "Declaración de un nacimiento",
     suspect: "Posible duplicado",
     "decide-other-child": "No es un duplicado",
@@ -164,6 +168,13 @@ export const terms: typeof en = {
     "replace-key":
       "Para quien ha perdido su teléfono. Tarda 30 días hábiles, durante los que cualquiera puede oponerse.",
     transfer: "Vender o donar una parte, con una hipoteca para quien compra si la hay.",
+    "dealing-on-paper":
+      "Un auxiliar o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han firmado un documento.",
+    "dealing-by-attorney":
+      "Un auxiliar o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han otorgado un poder.",
+    "declare-on-paper": "Un auxiliar presenta la declaración que la madre o el padre ha firmado en papel.",
+    "certify-on-paper":
+      "Un auxiliar pide un certificado para alguien sin llave de acceso que ha firmado una solicitud.",
     split: "Hace varias inscripciones de una, para poder vender una parte.",
     merge: "Hace una inscripción de varias que tienen los mismos propietarios.",
     charge: "Garantizar un préstamo con la finca, o dar a alguien el derecho de usarla.",
@@ -211,6 +222,7 @@ export const terms: typeof en = {
     keeper: "Quien lleva el registro",
     court: "Un tribunal",
     clerk: "El funcionario",
+    conveyancer: "El gestor",
     hospital: "El hospital",
     judge: "El juez",
     appeal: "El tribunal de apelación",

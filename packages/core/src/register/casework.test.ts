@@ -1,0 +1,89 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkContinuity, describeAmendment } from "./amendment.ts";
+import { isAsAsked } from "./asked.ts";
+import { type FieldRule, findFieldProblem } from "./field-rules.ts";
+import { proposeNumbers, withNumbers } from "./numbers.ts";
+import { parseRules } from "./rule-file.ts";
+import { birthRules } from "./rules/births.ts";
+import { landRules } from "./rules/land.ts";
+import { withAdditions } from "./rules/update.ts";
+import type { Step } from "./step.ts";
+
+const now = Date.UTC(2026, 11, 27, 12) / 1000;
+const edited = (text: string, members: object): string => JSON.stringify({ ...JSON.parse(text), ...members });
+
+test("a field's value is checked by its type", () => {
+  const { fields } = parseRules(
+    edited(birthRules, { fields: { ...JSON.parse(birthRules).fields, grams: { type: "number" } } }),
+  );
+  for (const [field, value, problem] of [
+    ["date-of-birth", "2024-02-29", undefined],
+    ["date-of-birth", "2026-12-28", undefined], // that day has begun in Kiribati
+    ["date-of-birth", "2026-12-29", "future"],
+    ["date-of-birth", "2026-02-30", "date"],
+    ["date-of-birth", "04/03/2020", "date"],
+    ["sex", "female", undefined],
+    ["sex", "banana", "choice"],
+    ["grams", "3250", undefined],
+    ["grams", "3,250", "number"],
+  ] as const)
+    assert.equal(findFieldProblem(fields[field] as FieldRule, value, now), problem, value);
+});
+
+test("contradictory fields and forms of numbers are refused with their place", () => {
+  for (const [members, place] of [
+    [{ fields: { sex: { type: "choice" } } }, /fields\.sex: a choice/],
+    [{ fields: { sex: { past: true } } }, /fields\.sex: "past"/],
+    [{ fields: { sex: { type: "colour" } } }, /fields\.sex\.type/],
+    [{ fields: { sex: { required: ["born"] } } }, /fields\.sex\.required/],
+    [{ numbers: "B-{year}" }, /numbers: /],
+    [{ numbers: "{application}{month}" }, /numbers: /],
+  ] as const)
+    assert.throws(() => parseRules(edited(birthRules, members)), place);
+});
+
+test("the notary may fill in placeholders, and change no other number", () => {
+  const rules = parseRules(landRules);
+  const draft: Step = {
+    ...{ register: "land", rules: rules.hash, record: "4711", version: 1, name: "split" },
+    ...{ instruments: [], applicant: "a".repeat(64), at: { number: 0, time: 0 } },
+    change: [
+      { verb: "open", record: "new-1", holders: [] },
+      { verb: "open", record: "4711b", holders: [] },
+      { verb: "end", entry: "1.1", record: "new-1" },
+    ],
+  };
+  const arrived = { ...draft, at: { number: 17, time: now } };
+  const lodged = withNumbers(arrived, proposeNumbers(rules.numbers, arrived));
+  assert.deepEqual(
+    lodged.change.map((one) => "record" in one && one.record),
+    ["2026-17-1", "4711b", "2026-17-1"],
+  );
+  assert.ok(isAsAsked(lodged, { rules, record: undefined, draft }));
+  assert.ok(!isAsAsked(withNumbers(lodged, new Map([["4711b", "9"]])), { rules, record: undefined, draft }));
+});
+
+test("an update adds what a rule file lacks at the end, and keeps what the office has changed", () => {
+  const { fields: _, numbers: __, ...file } = JSON.parse(birthRules);
+  const { "declare-on-paper": ___, "certify-on-paper": ____, ...steps } = file.steps;
+  const old = JSON.stringify({
+    ...file,
+    visibility: undefined,
+    entries: { ...file.entries, correction: { stops: ["certify"], own: true } },
+    steps: { ...steps, register: { ...steps.register, days: 5 } },
+    ledger: { chainId: 1, contract: `0x${"0".repeat(40)}` },
+  });
+  const updated = withAdditions(old, birthRules);
+  const [before, next] = [parseRules(old), parseRules(updated)];
+  checkContinuity(before, next);
+  assert.deepEqual(describeAmendment(before, next), [
+    "steps.declare-on-paper: new",
+    "steps.certify-on-paper: new",
+    "entries.correction: changed",
+    "fields: changed",
+    "numbers: changed",
+  ]);
+  assert.deepEqual(next.entries["correction"]?.stops, ["certify", "certify-on-paper"]);
+  assert.equal(withAdditions(updated, birthRules), updated);
+});

@@ -1,0 +1,66 @@
+/**
+ * The types and checks of a register's fields: the member `fields` of a rule file (docs/format/register.md). A step has
+ * only the hashes of its values, so the notary checks a value when it arrives, and the engine only that it is there.
+ */
+import { asFlag, asName, asNames, asNumber, asObject, asTable, refuseRules } from "./rules-json.ts";
+
+const types = ["text", "date", "number", "choice"] as const;
+
+export interface FieldRule {
+  readonly type: (typeof types)[number];
+  /** The values of a choice. */
+  readonly of: readonly string[];
+  /** The states that a record cannot enter without this field. */
+  readonly required: readonly string[];
+  /** Whether a date must not be in the future. */
+  readonly past: boolean;
+  /** Days after the date, beyond which an application that sets it is flagged as late. */
+  readonly late: number | undefined;
+}
+
+export type FieldProblem = "date" | "future" | "number" | "choice" | "empty";
+
+/** @throws MALFORMED_RULES */
+export function parseFieldRules(value: unknown, states: readonly string[]): Readonly<Record<string, FieldRule>> {
+  return asTable(value, "fields", (given, jsonPath): FieldRule => {
+    const rule = asObject(given, jsonPath, ["type", "of", "required", "past", "late"]);
+    const type = asName(rule["type"] ?? "text", `${jsonPath}.type`, types);
+    const [of, required] = [asNames(rule["of"], `${jsonPath}.of`), asNames(rule["required"], `${jsonPath}.required`)];
+    const past = asFlag(rule["past"], `${jsonPath}.past`);
+    const late = rule["late"] === undefined ? undefined : asNumber(rule["late"], `${jsonPath}.late`, 1);
+    if ((type === "choice") !== of.length > 0)
+      refuseRules(jsonPath, `a choice, and nothing else, lists values in "of"`);
+    if (type !== "date" && (past || late !== undefined)) refuseRules(jsonPath, `"past" and "late" are for dates`);
+    const unknown = required.find((state) => !states.includes(state));
+    if (unknown !== undefined) refuseRules(`${jsonPath}.required`, `"${unknown}" is not a state of this file`);
+    return { type, of, required, past, late };
+  });
+}
+
+/** Whether the text is a day of the calendar, written like 2026-12-25. */
+export function isDay(text: string): boolean {
+  return /^\d{4}-\d\d-\d\d$/.test(text) && new Date(`${text}T00:00:00Z`).toJSON()?.startsWith(text) === true;
+}
+
+/** Seconds by which the earliest time zone is ahead of UTC. */
+const earliestZone = 14 * 3600;
+
+/** What is wrong with a value; undefined if nothing is. @param now seconds of Unix time */
+export function findFieldProblem({ type, of, past }: FieldRule, value: string, now: number): FieldProblem | undefined {
+  if (type === "choice") return of.includes(value) ? undefined : "choice";
+  if (type === "number") return /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? undefined : "number";
+  if (type === "text") return value.trim() === "" ? "empty" : undefined;
+  if (!isDay(value)) return "date";
+  return past && Date.parse(value) / 1000 > now + earliestZone ? "future" : undefined;
+}
+
+/** The problem as the end of a sentence that begins with the field's name. It does not quote the value. */
+export function describeFieldProblem({ of }: FieldRule, problem: FieldProblem): string {
+  return {
+    date: "is not a day of the calendar; write it like 2026-11-02",
+    future: "is in the future",
+    number: "is not a number; write it like 3250 or 3.25",
+    choice: `must be one of ${of.join(", ")}`,
+    empty: "is empty",
+  }[problem];
+}

@@ -1,0 +1,59 @@
+/**
+ * Record numbers that the office assigns. A draft names a new record `new`, or `new-1`, `new-2`, … for the successors of
+ * a split, and the notary puts the numbers in before anybody signs.
+ */
+import { refuseRules } from "./rules-json.ts";
+import type { Change, Step } from "./step.ts";
+
+/** What a draft has in place of a number that the office is to assign. */
+export const newNumber = "new";
+
+/** The form of numbers in a rule file without the member `numbers`. */
+export const usualNumbers = "{year}-{application}";
+
+/** @throws MALFORMED_RULES */
+export function parseNumbers(value: unknown): string {
+  const isPattern = typeof value === "string" && /^(?:[\w/.-]|\{year\}|\{application\}){1,32}$/.test(value);
+  if (isPattern && value.includes("{application}")) return value;
+  return refuseRules("numbers", `it has {application}, and may have {year}, letters, digits and _ / . -`);
+}
+
+/** The placeholders among the records that a draft opens, in order. */
+export function placeholdersOf({ record, version, change }: Step): string[] {
+  const opened = [
+    ...(version === 0 ? [record] : []),
+    ...change.flatMap((one) => (one.verb === "open" && one.record) || []),
+  ];
+  return [...new Set(opened)].filter((number) => /^new(-\d{1,4})?$/.test(number));
+}
+
+/**
+ * The numbers for a step's placeholders. They contain its application's number, so no two applications get the same.
+ * @param attempt above 0 if an imported or typed number was in the way
+ */
+export function proposeNumbers(pattern: string, step: Step, attempt = 0): Map<string, string> {
+  const year = String(new Date(step.at.time * 1000).getUTCFullYear());
+  const own = pattern.replaceAll("{year}", year).replaceAll("{application}", String(step.at.number));
+  const base = attempt === 0 ? own : `${own}.${attempt}`;
+  return new Map(placeholdersOf(step).map((one) => [one, base + one.slice(newNumber.length)]));
+}
+
+/** The step with numbers in place of its placeholders. */
+export function withNumbers(step: Step, numbers: ReadonlyMap<string, string>): Step {
+  if (numbers.size === 0) return step;
+  const change = step.change.map((one): Change => {
+    const record = one.verb === "open" || one.verb === "end" ? numbers.get(one.record ?? "") : undefined;
+    return record === undefined ? one : { ...(one as Extract<Change, { verb: "open" | "end" }>), record };
+  });
+  return { ...step, record: (step.version === 0 && numbers.get(step.record)) || step.record, change };
+}
+
+/** The numbers that the lodged step has where its draft had placeholders. */
+export function numbersGiven(draft: Step, lodged: Step): Map<string, string> {
+  const opened = ({ record, change }: Step): string[] => [
+    record,
+    ...change.map((one) => (one.verb === "open" && one.record) || ""),
+  ];
+  const [asked, given] = [opened(draft), opened(lodged)];
+  return new Map(placeholdersOf(draft).map((one) => [one, given[asked.indexOf(one)] || one]));
+}
