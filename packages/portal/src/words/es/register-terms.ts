@@ -169,12 +169,12 @@ export const terms: typeof en = {
       "Para quien ha perdido su teléfono. Tarda 30 días hábiles, durante los que cualquiera puede oponerse.",
     transfer: "Vender o donar una parte, con una hipoteca para quien compra si la hay.",
     "dealing-on-paper":
-      "Un auxiliar o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han firmado un documento.",
+      "Un funcionario o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han firmado un documento.",
     "dealing-by-attorney":
-      "Un auxiliar o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han otorgado un poder.",
-    "declare-on-paper": "Un auxiliar presenta la declaración que la madre o el padre ha firmado en papel.",
+      "Un funcionario o un gestor vende, hipoteca o cancela por personas sin llave de acceso que han otorgado un poder.",
+    "declare-on-paper": "Un funcionario presenta la declaración que la madre o el padre ha firmado en papel.",
     "certify-on-paper":
-      "Un auxiliar pide un certificado para alguien sin llave de acceso que ha firmado una solicitud.",
+      "Un funcionario pide un certificado para alguien sin llave de acceso que ha firmado una solicitud.",
     split: "Hace varias inscripciones de una, para poder vender una parte.",
     merge: "Hace una inscripción de varias que tienen los mismos propietarios.",
     charge: "Garantizar un préstamo con la finca, o dar a alguien el derecho de usarla.",
