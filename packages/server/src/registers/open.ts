@@ -85,6 +85,7 @@ export async function openRegisters({
     blindingPath,
     keeper: notaryParty,
     page: passkeyPage(publicUrl),
+    onApplication: (register, number) => alerts.check(register, number),
     now,
   });
   opening.defer(state.idle);

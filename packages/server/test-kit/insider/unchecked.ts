@@ -8,7 +8,10 @@ import type { Scene } from "./scene.ts";
 const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   [/ (turn|log\.fence)\b/, "a lock, which each writer takes anew"],
   [/ (part|vault_schema)\b/, "the version of the tables: a program that does not know it refuses to start"],
-  [/^(?!change deliveries\.follow).* deliveries\b/, "a queue of true events, each sent only to who subscribed to it"],
+  [
+    / deliveries\.(id|due|attempts)$|^(insert|set back) deliveries$/,
+    "it can only reorder or repeat an alert, or delay it by an hour",
+  ],
   [/ (pending|blinding)\b/, "a crash can leave such a row; the log decides whether it counts"],
   [/^set back actions$/, "the row is as a crash leaves it, without its entry's index; the next start completes it"],
   [/\.(last_used_at|seen_at|touched_at|lock_holder|lock_until)$/, "the time of last use, and an upload's lock"],

@@ -107,6 +107,12 @@ function put<K extends ItemKind>(store: RegisterStore, kind: K, id: string, valu
   return store.putItems([{ kind, register, id, value } as ItemChange]);
 }
 
+/** @param records an empty one for the whole register */
+function follow(store: RegisterStore, id: string, ...records: string[]): Promise<void> {
+  const followed = records.map((record) => ({ record, afterNumber: 0 }));
+  return put(store, "subscription", id, { id, url: "https://bank.example", time: 1, followed });
+}
+
 const orderBody = encodeOrder({
   register,
   number: "17/26",
@@ -150,14 +156,15 @@ export async function useRegisters(store: RegisterStore): Promise<void> {
     });
     await put(store, "proposals", "", [{ ...about, id: hash("a"), text: "" }]);
     await put(store, "proposals", "", []);
-    await store.addFollow({ id: "f", url: "", time: 1 }, register);
+    await follow(store, "f", "");
     await putApplication(store, sampleApplication(3, "1"));
-    for (const one of await store.listDue(1, 9)) {
+    for (const one of await store.listDue(1, 9, 3600)) {
       await store.take(one, 2);
-      await store.delay(one.id, 3);
-      await store.delivered(one, 0);
+      await store.delay(one, 3);
+      await store.delivered(one, 1, "seal");
     }
-    await store.removeFollow("f");
+    await store.dropSent(2);
+    await put(store, "subscription", "f", undefined);
     await store.putKey(new Uint8Array(1));
   };
   await store.withWriteLock(change, async () => {});
@@ -299,10 +306,10 @@ export function testRegisterStore(
   promise("a new key replaces every secret, or none", async (store) => {
     const names = Array.from({ length: 1001 }, (_, at) => `name ${at}`);
     const [old, wrapped] = [await store.putKey(new Uint8Array(40)), new Uint8Array(40).fill(1)];
-    const [of, follow] = [{ register, number: 1 }, { id: "f", url: "", time: 1 }]; // biome-ignore format: one line
+    const of = { register, number: 1 };
     await store.addPending([], names.map((name) => sampleSecret(name, "old"))); // biome-ignore format: one line
     await putApplication(store, sampleApplication(1, "1"), [sampleSecret("applied")]);
-    await store.addFollow(follow, register);
+    await follow(store, "f", "");
     assert.deepEqual(await store.listFollows(), ["f"]);
     const stored = async (): Promise<unknown[]> => {
       const found = await store.readSecrets([...names, "applied", "added"].map(hash), of);
@@ -358,9 +365,8 @@ export function testRegisterStore(
   );
 
   promise("who follows is told of each thing once and in its order, and one notary tells them", async (store) => {
-    const follow = { id: "f", url: "https://bank.example", time: 1 };
-    await store.addFollow(follow, register, "2");
-    await store.addFollow({ ...follow, id: "all" }, register);
+    await follow(store, "f", "2");
+    await follow(store, "all", "");
     await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"));
     await putApplication(store, sampleApplication(1, "1", {}, "2"));
     await putApplication(store, sampleApplication(1, "1", { reason: "still" }, "2"));
@@ -378,22 +384,30 @@ export function testRegisterStore(
     assert.deepEqual(await store.listNews(register, { after: news[1]?.id }, 9), news.slice(0, 1));
     assert.deepEqual(await store.readNews(news[0]?.id ?? 0), news[0]);
 
-    const due = await store.listDue(5, 9);
+    const due = await store.listDue(5, 9, 3600);
     assert.deepEqual(new Set(due.map((one) => one.follow)), new Set(["f", "all"]));
     const [first] = due;
     assert.ok(first);
     assert.deepEqual([await store.take(first, 50), await store.take(first, 50)], [true, false]);
-    assert.deepEqual([(await store.listDue(5, 9)).length, await store.nextDue()], [1, 0]);
-    await store.delay(first.id, 60);
-    assert.equal((await store.listDue(60, 9)).find(({ id }) => id === first.id)?.attempts, 1);
-    await store.delivered(first, 60);
-    const [other, next] = await store.listDue(60, 9);
+    assert.deepEqual([(await store.listDue(5, 9, 3600)).length, await store.nextDue()], [1, 0]);
+    await store.delay(first, 10_000);
+    assert.equal((await store.listDue(60, 9, 3600)).length, 2, "a time too far ahead counts as due");
+    await store.take({ ...first, due: 10_000 }, 60);
+    assert.equal((await store.listDue(60, 9, 3600)).find(({ id }) => id === first.id)?.attempts, 1);
+    await store.delivered(first, 60, "seal");
+    const [other, next] = await store.listDue(60, 9, 3600);
     assert.deepEqual([other?.due, next?.due, next?.follow, next?.news], [0, 60, first.follow, news[0]?.id]);
-    await store.putFollowed(["2", "4", "5"].map((record) => ({ register, record, follow: "f", seal: "new" })));
-    await store.removeFollow("all");
-    assert.deepEqual([await store.countFollows(), { ...(await store.readFollow("f")) }], [1, follow]);
+    const countSent = async (): Promise<number> => (await store.rows.find("deliveries", { sent_at: 60 })).length;
+    await store.dropSent(60);
+    assert.equal(await countSent(), 1);
+    await store.dropSent(61);
+    assert.equal(await countSent(), 0);
+    await follow(store, "f", "2", "4", "5");
+    await put(store, "subscription", "all", undefined);
+    assert.equal(await store.countFollows(), 1);
+    assert.deepEqual([...(await store.readItems("followers", register, ["", "4"]))], [["4", ["f"]]]);
     await putApplication(store, sampleApplication(3, "5"));
-    assert.equal((await store.listDue(60, 9)).length, 1);
+    assert.equal((await store.listDue(60, 9, 3600)).length, 1);
   });
 
   promise("objections, orders, proposals and extracts are kept until they are settled", async (store) => {
@@ -451,10 +465,10 @@ export function testRegisterStore(
   promise("of writes that come together, one that fails takes no other with it", async (store, fixture) => {
     const one = { id: "1", url: "", time: 1 };
     const outcomes = await Promise.allSettled([
-      store.addFollow(one, register),
-      store.addFollow({ ...one, id: "2" }, register),
-      store.addFollow(one, register),
-      store.addFollow({ ...one, id: "3" }, register),
+      store.rows.add("follows", one),
+      store.rows.add("follows", { ...one, id: "2" }),
+      store.rows.add("follows", one),
+      store.rows.add("follows", { ...one, id: "3" }),
     ]);
     assert.deepEqual(
       outcomes.map(({ status }) => status),

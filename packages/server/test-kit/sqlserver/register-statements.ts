@@ -142,6 +142,13 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       store.putItems([
         { kind: "application", register, id: "1", value: { ...application, state: "registered" } },
         { kind: "objections", register, id: "1", value: [objection] },
+        {
+          kind: "subscription",
+          register,
+          id: "f",
+          value: { id: "f", url: "u", time, followed: [{ record, afterNumber: 0 }] },
+        },
+        { kind: "subscription", register, id: "f", value: undefined },
         { kind: "order", register, id: record, value: order },
         { kind: "proposals", register, id: "", value: [{ register, id: hash, text: "", approvals: [], time }] },
         {
@@ -156,7 +163,10 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       await store.rows.find("steps", { register, number: [1, 2] });
       if (found !== undefined) await store.rows.remove("places", found);
     },
-    readItems: () => store.readItems("titles", register, ["P", "Q"]),
+    async readItems() {
+      for (const kind of ["titles", "subscription", "followers"] as const)
+        await store.readItems(kind, register, ["P", "Q"]);
+    },
     async listApplications() {
       await store.listApplications(register, {}, 5);
       await store.listApplications(register, { record, state: "waiting", before: 9 }, 5);
@@ -180,18 +190,17 @@ export async function callAll(store: StoreMethods, isFound: boolean): Promise<vo
       await store.listNews(register, { record, after: 1, before: 9 }, 5);
     },
     readNews: () => store.readNews(1),
-    addFollow: () => store.addFollow({ id: "f", url: "u", time }, register),
-    putFollowed: () => store.putFollowed([{ register, record, follow: "f", seal: "s" }]),
-    readFollow: () => store.readFollow("f"),
+    putFollowed: () => store.putFollowed([{ register, record, follow: "f", after_number: 0, seal: "s" }]),
     listFollows: () => store.listFollows(),
-    listFollowers: () => store.listFollowers(register, record),
+    listSealedFollows: () => store.listSealedFollows(),
     countFollows: () => store.countFollows(),
-    removeFollow: () => store.removeFollow("f"),
-    listDue: () => store.listDue(time, 5),
+    queueAlerts: () => store.queueAlerts([{ follow: "f", news: 1 }]),
+    dropSent: () => store.dropSent(time),
+    listDue: () => store.listDue(time, 5, 3600),
     nextDue: () => store.nextDue(),
     take: () => store.take(delivery, time),
-    delay: () => store.delay(1, time),
-    delivered: () => store.delivered({ id: 1, follow: "f", news: 1, due: 0, attempts: 0 }, 1),
+    delay: () => store.delay(delivery, time),
+    delivered: () => store.delivered(delivery, 1).then(() => store.delivered(delivery, 1, "seal")),
     findPlaces: () => store.findPlaces(register, [bytes]),
     findAlike: () => store.findAlike(register, record, number),
   };

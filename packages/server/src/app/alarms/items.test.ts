@@ -17,6 +17,8 @@ test("every item of a register is named by its kind, id and register", () => {
     proposals: "rules",
     erasures: "record",
     extracts: "record",
+    subscription: "subscription",
+    followers: "subscription",
   };
   for (const [stored, kind] of Object.entries(kinds)) {
     const what = describeItem({ kind: stored as ItemKind, register: "land", id: "4 b" });

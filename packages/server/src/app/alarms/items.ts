@@ -7,6 +7,7 @@ type Item = NonNullable<Alarm["item"]>;
 type Patterns = readonly (readonly [Item["kind"], RegExp])[];
 
 const inRegister: Patterns = [
+  ["subscription", /^the subscriptions? (?:to all events|(?:to record )?(.+))$/],
   ["record", /(?:^| )record (.+)$/],
   ["parcel", /(?:^| )parcel (.+)$/],
   ["application", /(?:^| )application (.+)$/],

@@ -4,7 +4,7 @@ import { AttestryError } from "@attestry/core";
 import type { StrangerLimits } from "../state/allowance.ts";
 import type { RegisterStore } from "../store.ts";
 
-export interface Subscription {
+export interface WantedSubscription {
   readonly register: string;
   /** Undefined: the whole register. */
   readonly record: string | undefined;
@@ -27,7 +27,7 @@ interface Followers extends Pick<RegisterStore, "countFollows"> {
 export async function checkRoom(
   store: Followers,
   limits: StrangerLimits,
-  { register, record, url, isEntitled }: Subscription,
+  { register, record, url, isEntitled }: WantedSubscription,
 ): Promise<void> {
   const followers = (await store.listFollowers(register, record ?? "")).flatMap((one) => URL.parse(one) ?? []);
   const own = new URL(url);
@@ -40,10 +40,6 @@ export async function checkRoom(
   if (followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows) return;
   const message = `There are too many subscriptions, and ${siteOf(own)} has one for this already. Use another site, or the feed.`;
   throw new AttestryError("POLICY_TOO_LARGE", message);
-}
-
-export function isSameAddress(stored: string, url: string): boolean {
-  return URL.canParse(stored) && addressOf(new URL(stored)) === addressOf(new URL(url));
 }
 
 const addressOf = ({ origin, pathname, search }: URL): string => origin + pathname + search;

@@ -16,7 +16,10 @@ import { person, startRegister } from "../../../test-kit/register.ts";
 import { edit } from "../../../test-kit/tampering.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
+import { repair } from "../../app/repair/repair.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
+import type { Mismatch } from "../../log/map/mismatches.ts";
+import { strangerLimits } from "../state/allowance.ts";
 import { blindingSubject } from "../state/blinding.ts";
 import { stateContentType } from "../state/facts.ts";
 import { isPublicAddress } from "./public-address.ts";
@@ -119,37 +122,107 @@ test("a follower is notified even if an earlier follower unsubscribes at that mo
   assert.match((await other.next()).body, /"record":"2"/);
 });
 
+/** The owner's title "1" has followers at these addresses, and a thief has applied for its transfer. */
+async function startFraud(t: TestContext, urls: readonly string[]) {
+  const clock = { now: Date.now() };
+  const options = { alertNetworks: ["127.0.0.1"], clock: () => clock.now };
+  const stage = await startRegister(t, options);
+  const [owner, thief] = [person(), person()];
+  await stage.ownTitle("1", owner);
+  const follows = [];
+  for (const url of urls) follows.push(await stage.anybody.follow("land", url, "1"));
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: thief.party }, share: [1, 1] }];
+  const { data } = stage.server;
+  return {
+    ...{ stage, clock, follows, data, database: join(data, "registers.db") },
+    apply: () => stage.apply({ record: "1", name: "transfer", change }, thief),
+    restart: () => startTestServer(t, { data, ...options }),
+  };
+}
+
 test("a subscription that was inserted or redirected gets nothing, also after a restart", async (t) => {
-  const [own, insider] = [await listen(t, { status: 200 }), await listen(t, { status: 200 })];
-  const options = { alertNetworks: ["127.0.0.1"] };
-  const { server, anybody, apply, ownTitle } = await startRegister(t, options);
-  const [owner, buyer] = [person(), person()];
-  await ownTitle("1", owner);
-  const { id } = await anybody.follow("land", `${own.url}/redirected`, "1");
-  await anybody.follow("land", own.url, "1");
-  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: buyer.party }, share: [1, 1] }];
-  await apply({ record: "1", name: "transfer", change }, buyer);
-  await server.close();
+  const [answers, insider] = [{ status: 503 }, await listen(t, { status: 200 })];
+  const own = await listen(t, answers);
+  const { stage, follows, data, database, apply, restart } = await startFraud(t, [`${own.url}/redirected`, own.url]);
+  await apply();
+  await stage.server.close();
   edit(
-    join(server.data, "registers.db"),
-    `UPDATE follows SET url = '${insider.url}/1' WHERE id = '${id}';
+    database,
+    `UPDATE follows SET url = '${insider.url}/1' WHERE id = '${follows[0]?.id}';
     INSERT INTO follows VALUES ('planted', '${insider.url}/2', 1);
     INSERT INTO followed (register, record, follow) VALUES ('land', '', 'planted');
     DELETE FROM deliveries;
-    INSERT INTO deliveries SELECT rowid, id, (SELECT max(id) FROM news), 0, 0 FROM follows`,
+    INSERT INTO deliveries SELECT rowid, id, (SELECT max(id) FROM news), 0, 0, 0, '' FROM follows`,
   );
   own.heard.length = 0;
-  const again = await startTestServer(t, { data: server.data, ...options });
+  const again = await restart();
   await own.next();
-  const planted = createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`);
-  await assert.rejects(planted, { code: "UNAVAILABLE_MISMATCH" }, "it must not count as subscribed");
+  await createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`); // it did not count as subscribed
   await again.close(); // waits for all deliveries, which began together
   assert.deepEqual(insider.heard, []);
-  const tables = (await Array.fromAsync(auditData({ data: server.data }))).map(({ at }) => at["table"]);
-  assert.deepEqual(tables, ["follows", "follows", "followed", "followed", "deliveries", "deliveries"]);
+  const found = (await Array.fromAsync(auditData({ data }))).map(({ at }) => at["table"] ?? at["subscription"]);
+  assert.deepEqual(found.filter(Boolean), [follows[0]?.id, "follows", "followed"]);
 });
 
-test("the first start seals the subscriptions of an earlier version, and no later start does", async (t) => {
+test("a deleted subscription raises an alarm at the next application, and can be written off", async (t) => {
+  const own = await listen(t, { status: 200 });
+  const { stage, follows, data, database, apply } = await startFraud(t, [`${own.url}/lost`, own.url]);
+  const id = follows[0]?.id;
+  edit(database, `DELETE FROM follows WHERE id = '${id}'; DELETE FROM followed WHERE follow = '${id}'`);
+  const alarm = new Promise<Mismatch>((resolve) => stage.server.notary.state.mismatches.watch(resolve));
+  await apply();
+  assert.equal((await alarm).what, 'the subscriptions to record 1 of the register "land"');
+  await own.next();
+  await stage.server.close();
+  const { ok, canWriteOff } = await repair({ data });
+  assert.deepEqual([ok, canWriteOff], [false, ["land/subscriptions"]]);
+  assert.ok((await repair({ data, writeOff: { names: canWriteOff, reason: "in no backup" } })).ok);
+});
+
+test("an alert that was deleted from the queue or marked as sent is named by the audit, and sent anyway", async (t) => {
+  const answers = { status: 503 };
+  const own = await listen(t, answers);
+  const { stage, clock, follows, data, database, apply, restart } = await startFraud(t, [`${own.url}/1`, own.url]);
+  const { application } = await apply();
+  await stage.server.close();
+  edit(
+    database,
+    `DELETE FROM deliveries WHERE follow = '${follows[0]?.id}'; UPDATE deliveries SET sent_at = 1, seal = 'AAAA'`,
+  );
+  assert.match(String(await findingsOf({ data })), new RegExp(`alert about application ${application} .* neither`));
+  [own.heard.length, answers.status] = [0, 200];
+  const again = await restart();
+  clock.now += 60_000;
+  await createRegisterClient({ url: again.url }).follow("land", `${own.url}/wake`); // any change wakes the sender
+  const told = [await own.next(), await own.next()].map(({ headers }) => String(headers["webhook-id"]).split(".")[0]);
+  assert.deepEqual(new Set(told), new Set(follows.map(({ id }) => id)));
+  assert.match(String(again.notary.state.mismatches.list()[0]?.what), /^the alerts about application/);
+});
+
+test("a subscription's entries name nothing, and strangers can add only so many a day", async (t) => {
+  const { url } = await listen(t, { status: 200 });
+  const limits = { ...strangerLimits, listedBytes: 2 * strangerLimits.changeBytes };
+  const { server, anybody, registrar } = await startRegister(t, {
+    alertNetworks: ["127.0.0.1"],
+    strangerLimits: limits,
+  });
+  await registrar.importRecords("land", {
+    records: [{ number: "4711", holders: [{ name: "A. Moreau", share: [1, 1] }], parcels: [{ number: "P1" }] }],
+  });
+  const before = server.notary.status.head.size;
+  const first = await anybody.follow("land", `${url}/1`, "4711");
+  await anybody.follow("land", `${url}/2`, "4711");
+  await anybody.unfollow("land", first);
+  await assert.rejects(anybody.follow("land", `${url}/3`, "4711"), { code: "POLICY_TOO_LARGE" });
+  await registrar.follow("land", `${url}/3`, "4711");
+  assert.equal(server.notary.status.head.size, before + 4);
+  for (let index = before; index < before + 4; index++) {
+    const { subject, also, facts } = (await server.notary.state.entry(index)).statement;
+    assert.deepEqual([subject, also, facts?.length], ["register:*", undefined, 16]);
+  }
+});
+
+test("the first start puts an earlier version's subscriptions in the log, and no later start does", async (t) => {
   const { url } = await listen(t, { status: 200 });
   const options = { alertNetworks: ["127.0.0.1"] };
   const server = await startTestServer(t, options);
@@ -161,7 +234,6 @@ test("the first start seals the subscriptions of an earlier version, and no late
   await issuer.register(secret, { contentType: stateContentType, subject: blindingSubject });
   const client = createRegisterClient({ url: server.url, token: server.token });
   await client.proposeOfficials("land", { officer: [person().party] });
-  await client.follow("land", url);
   await server.close();
   edit(join(server.data, "registers.db"), "INSERT INTO blinding VALUES (?)", secret);
   const findingsAfter = async (edits: string): Promise<number> => {
@@ -169,8 +241,12 @@ test("the first start seals the subscriptions of an earlier version, and no late
     await (await startTestServer(t, { data: server.data, ...options })).close();
     return (await findingsOf({ data: server.data })).length;
   };
-  assert.equal(await findingsAfter("ALTER TABLE followed DROP COLUMN seal; PRAGMA user_version = 4"), 0);
-  assert.equal(await findingsAfter("UPDATE followed SET seal = ''"), 2);
+  const plainRows = (id: string): string =>
+    `INSERT INTO follows VALUES ('${id}', '${url}', 1); INSERT INTO followed VALUES ('land', '', '${id}', '', 0)`;
+  assert.equal(await findingsAfter(plainRows("earlier")), 0);
+  assert.equal(await findingsAfter("DELETE FROM follows; DELETE FROM followed"), 1, "the log has it now");
+  assert.equal(await findingsAfter(plainRows("earlier")), 0);
+  assert.equal(await findingsAfter(plainRows("planted")), 3);
 });
 
 test("followers who do not answer do not delay the others", async (t) => {

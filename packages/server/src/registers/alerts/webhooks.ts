@@ -8,34 +8,40 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
-import { partiesOf, recordsOf } from "@attestry/core/register";
+import { partiesOf } from "@attestry/core/register";
 import type { Logger } from "pino";
 import { anybody, type Viewer } from "../audience/viewer.ts";
-import { noRecord, type ReadContext } from "../state/context.ts";
-import { followsAny, readSubscription, subscriptionContent } from "../state/subscriptions.ts";
-import type { Delivery, RegisterStore } from "../store.ts";
+import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
+import { alertsCheckedFor, followedRecordsOf, sentContent } from "../state/due-alerts.ts";
+import { newsOf } from "../state/reader.ts";
+import { followsAny, wholeRegister } from "../state/subscriptions.ts";
+import type { Delivery, RegisterStore, Subscription } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
-import { checkRoom, isSameAddress, type Subscription } from "./room.ts";
+import { createQueueCheck, firstCheckAfter } from "./queue-check.ts";
+import { checkRoom, type WantedSubscription } from "./room.ts";
 
 export interface Alerts {
   /**
    * Subscribes a URL. It must echo a challenge first, so that nobody can subscribe a third party.
    * @param record omitted: the whole register
+   * @param address the IP address that asks
    * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER; as `checkRoom`
    */
-  follow(register: string, url: string, record?: string, viewer?: Viewer): Promise<NewFollow>;
+  follow(register: string, url: string, record?: string, viewer?: Viewer, address?: string): Promise<NewFollow>;
   /** @throws NOT_FOUND when no subscription has that id and secret */
   unfollow(id: string, secret: string): Promise<void>;
   /** Signals that there may be new events to deliver. */
   wake(): void;
+  /** Signals that an application has changed, so that the queue is checked for its alerts. */
+  check(register: string, number: number): void;
   close(): Promise<void>;
 }
 
 export interface AlertsContext {
-  readonly context: ReadContext;
-  /** Subscriptions and deliveries, which are no part of a register's state. */
+  readonly context: RegisterContext;
+  /** The queue of alerts. */
   readonly store: RegisterStore;
   /** Private networks that webhooks may also be sent to. */
   readonly own: OwnNetworks;
@@ -44,8 +50,11 @@ export interface AlertsContext {
   readonly logger: Logger;
 }
 
-/** Seconds between attempts; delivery stops after the last one. */
-const pauses = [10, 60, 300, 1800, 3600, 3600 * 4, 3600 * 8, 3600 * 16, 3600 * 24, 3600 * 24];
+/** Seconds between attempts. No pause is longer than an hour, so an edited row cannot delay an alert for longer. */
+const pauses = [10, 60, 300, 1800];
+const longestPause = 3600;
+/** A subscription ends when an alert has failed that often, and its event is that many seconds old. */
+const [leastAttempts, retriedFor] = [10, 3 * 24 * 3600];
 const timeout = 10_000;
 /** Timeout of one delivery, in seconds. */
 const longestTry = 30;
@@ -58,24 +67,24 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   let timer: NodeJS.Timeout | undefined;
   let planned = Number.POSITIVE_INFINITY; // when the timer fires
   const working = createLock();
-  const adding = createLock();
+  const checking = createLock();
+  const queueCheck = createQueueCheck(context, store, stopping.signal);
   const underway = new Set<Promise<void>>();
+  let droppedAt = now();
 
-  const mismatch = (): AttestryError => issuer.state.log.mismatches.report("registers", "a subscription to alerts");
+  function checkRoomFor(on: ReadContext, wanted: WantedSubscription): Promise<void> {
+    const listFollowers = async (register: string, record: string): Promise<string[]> =>
+      (await on.reader.listSubscriptions(register, record)).map(({ url }) => url);
+    return checkRoom({ listFollowers, countFollows: store.countFollows }, context.allowance.limits, wanted);
+  }
 
-  /**
-   * Checks the limits on subscriptions. Rows with the same address are verified first, so that a forged row cannot make
-   * somebody believe that their address is subscribed already.
-   */
-  async function checkRoomFor(wanted: Subscription): Promise<void> {
-    const { register, record = "", url } = wanted;
-    const followers = await store.listFollowers(register, record);
-    for (const { id } of followers.filter((one) => isSameAddress(one.url, url))) {
-      const found = await readSubscription(store, issuer.state, id);
-      if (found !== undefined && !followsAny(found, register, [record])) throw mismatch();
+  /** Undefined if it has ended. @throws UNAVAILABLE_MISMATCH */
+  async function findSubscription(id: string): Promise<(Subscription & { readonly register: string }) | undefined> {
+    for (const register of context.rules.registers) {
+      const subscription = await reader.readSubscription(register, id);
+      if (subscription !== undefined) return { ...subscription, register };
     }
-    const listFollowers = async (): Promise<string[]> => followers.map((one) => one.url);
-    await checkRoom({ listFollowers, countFollows: store.countFollows }, context.allowance.limits, wanted);
+    return undefined;
   }
 
   async function secretOf(id: string): Promise<Uint8Array> {
@@ -99,30 +108,34 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     return postToStranger(url, { headers, body, own, signal });
   }
 
+  /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
   async function deliver(delivery: Delivery): Promise<void> {
-    const { id, follow, news, attempts } = delivery;
-    const [to, item] = await Promise.all([readSubscription(store, issuer.state, follow), store.readNews(news)]);
-    if (to === undefined || item === undefined) return store.delivered(delivery, now());
+    const { follow, news, attempts } = delivery;
+    const [to, row] = await Promise.all([findSubscription(follow), store.readNews(news)]);
+    // An earlier version's subscription has no fact yet if the log refused entries at the start.
+    if (to === undefined && (await store.listSealedFollows()).includes(follow)) return;
+    if (to === undefined) return store.delivered(delivery, now());
+    const application = row && (await reader.readApplication(to.register, row.application));
+    const item = row && newsOf(row, application);
+    if (application === undefined || item === undefined || !followsAny(to, followedRecordsOf(application))) {
+      issuer.state.log.mismatches.report("registers", "a subscription to alerts");
+      return store.delivered(delivery, now());
+    }
     // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
-    const shown = await viewFor(context, item.register, anybody).news(item, base());
-    if (shown === undefined) return store.delivered(delivery, now());
-    const { step } = (await reader.readApplication(item.register, item.application)) ?? {};
-    // The delivery stays queued, so that the true subscriber gets it after a repair.
-    if (!followsAny(to, item.register, ["", ...(step ? recordsOf(step) : [])])) return void mismatch();
-    let status = 0;
+    const shown = await viewFor(context, to.register, anybody).news(item, base());
+    let status = shown === undefined ? 204 : 0;
     try {
-      ({ status } = await post(to.url, follow, `${follow}.${news}`, shown));
+      if (shown !== undefined) ({ status } = await post(to.url, follow, `${follow}.${news}`, shown));
     } catch (error) {
       if (stopping.signal.aborted) return;
       logger.info({ err: error, follow }, "a register webhook could not be delivered");
     }
-    // If the subscription was removed meanwhile, this delivery's id may now belong to another delivery.
-    if ((await store.readFollow(follow)) === undefined) return;
-    const pause = pauses[attempts];
-    if (status >= 200 && status < 300) await store.delivered(delivery, now());
-    else if (status === 410 || pause === undefined)
-      await store.removeFollow(follow); // 410 Gone: the subscriber wants no more messages
-    else await store.delay(id, now() + pause);
+    const time = now();
+    const isGone = status === 410 || (attempts >= leastAttempts && item.time < time - retriedFor);
+    if (status >= 200 && status < 300)
+      await store.delivered(delivery, time, await issuer.seal(sentContent(follow, item, time)));
+    else if (isGone) await context.transact((tx) => tx.endSubscription(to.register, follow));
+    else await store.delay(delivery, time + (pauses[attempts] ?? longestPause));
   }
 
   function logFailure(error: unknown): void {
@@ -132,7 +145,7 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   /** Fills the free slots without waiting for responses. */
   async function sendDue(): Promise<void> {
     if (stopping.signal.aborted || underway.size >= atOnce) return;
-    for (const delivery of await store.listDue(now(), atOnce - underway.size)) {
+    for (const delivery of await store.listDue(now(), atOnce - underway.size, longestPause + longestTry)) {
       if (!(await store.take(delivery, now() + longestTry))) continue;
       const sending: Promise<void> = deliver(delivery)
         .catch(logFailure)
@@ -151,12 +164,22 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       await sendDue().catch(logFailure);
       await planNext();
     });
+    void checking.run(() => tend().catch(logFailure));
+  }
+
+  async function tend(): Promise<void> {
+    if (stopping.signal.aborted) return;
+    await queueCheck.run();
+    if (now() < droppedAt + longestPause) return;
+    droppedAt = now();
+    await store.dropSent(droppedAt - 2 * alertsCheckedFor);
   }
 
   async function planNext(): Promise<void> {
     if (stopping.signal.aborted) return;
     const next = await store.nextDue().catch(() => now() + 60); // the database is unreachable
-    if (next !== undefined && !stopping.signal.aborted) plan(Math.min(3600, Math.max(1, next - now())) * 1000);
+    const seconds = Math.min(firstCheckAfter, Math.max(1, (next ?? Number.POSITIVE_INFINITY) - now()));
+    if (!stopping.signal.aborted) plan(seconds * 1000);
   }
 
   function plan(milliseconds: number): void {
@@ -168,14 +191,14 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
   }
 
   return {
-    async follow(register, url, record, viewer = anybody) {
+    async follow(register, url, record, viewer = anybody, address) {
       checkSeesAllNews(viewFor(context, register, anybody));
       const found = record === undefined ? undefined : await reader.readRecord(register, record);
       if (record !== undefined && found === undefined) throw noRecord(register, record);
       const isHolder = found !== undefined && viewer.parties.some((party) => partiesOf(found).has(party));
       if (!URL.canParse(url)) throw new AttestryError("MALFORMED_REQUEST", "That is not an address like https://….");
       const subscription = { register, record, url, isEntitled: isHolder || viewer.roles.length > 0 };
-      await checkRoomFor(subscription);
+      await checkRoomFor(context, subscription);
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await post(url, id, id, {
@@ -189,29 +212,32 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
         const message = `${host} did not answer with the challenge, so it was not subscribed.`;
         throw new AttestryError("POLICY_FORBIDDEN", message);
       }
-      await adding.run(async () => {
+      await context.transact(async (tx) => {
         // Other subscriptions may have been added during the challenge.
-        await checkRoomFor(subscription);
-        const follow = { id, url, time: now() };
-        const seal = await issuer.seal(subscriptionContent(follow, { register, record: record ?? "" }));
-        await store.durably(() => store.addFollow(follow, register, record, seal));
+        await checkRoomFor(tx, subscription);
+        if (!subscription.isEntitled && !tx.allowance.admitSubscription(register, address)) {
+          const message = "Too many subscriptions were made today. Try again in an hour, or use the feed.";
+          throw new AttestryError("POLICY_TOO_LARGE", message);
+        }
+        await tx.addFollowing(register, [{ follow: { id, url, time: now() }, records: [record ?? wholeRegister] }]);
       });
       return { id, secret: `whsec_${encodeBase64(await secretOf(id))}` };
     },
     async unfollow(id, secret) {
       const own = encodeUtf8(`whsec_${encodeBase64(await secretOf(id))}`);
       const isOwn = encodeUtf8(secret).length === own.length && timingSafeEqual(encodeUtf8(secret), own);
-      if (!isOwn || (await store.readFollow(id)) === undefined)
-        throw new AttestryError("NOT_FOUND", "No subscription has that id and secret.");
-      await store.durably(() => store.removeFollow(id));
+      const found = isOwn ? await findSubscription(id) : undefined;
+      if (found === undefined) throw new AttestryError("NOT_FOUND", "No subscription has that id and secret.");
+      await context.transact((tx) => tx.endSubscription(found.register, id));
     },
+    check: queueCheck.note,
     wake() {
       if (!stopping.signal.aborted) plan(100);
     },
     async close() {
       clearTimeout(timer);
       stopping.abort();
-      await working.idle();
+      await Promise.all([working.idle(), checking.idle()]);
       await Promise.all(underway);
     },
   };

@@ -3,7 +3,6 @@ import {
   type Decision,
   encodeRegisteredStep,
   type Question,
-  type RecordState,
   type Rules,
   readApproval,
   recordsOf,
@@ -125,7 +124,6 @@ async function registerStep(tx: Transaction, rules: Rules, application: Applicat
   const { decision, approvals, entered } = taken;
   const after = [decision.record, ...decision.others];
   const body = encodeRegisteredStep({ step: bytes, approvals, orders: await ordersBehind(tx.reader, step), entered });
-  if (decision.others.length > 0) await passOnFollows(tx, step, decision.others);
   const followed = await followCourt(tx, { application, approvals, after: decision.record });
   const steps = [{ register, number, body, after, application }, ...followed.flatMap(({ event }) => event ?? [])];
   await tx.registerSteps(steps, await carryNames(tx, rules, step));
@@ -148,17 +146,6 @@ export async function concludeSubmitted(tx: Transaction, register: string): Prom
     if (taken !== "void") await registerStep(tx, rules, application, taken);
     else await tx.putApplication(application, { state: "waiting", code: "RULES_CHANGED", message });
   }
-}
-
-/** The followers of a title that is split or merged also follow its successors. */
-function passOnFollows(tx: Transaction, { register, record }: Step, others: readonly RecordState[]): Promise<void> {
-  const isNew = ({ version }: RecordState): boolean => version === 1;
-  const numbers = (records: readonly RecordState[]): string[] => records.map(({ number }) => number);
-  return tx.passOnFollows(
-    register,
-    [record, ...numbers(others.filter((one) => !isNew(one)))],
-    numbers(others.filter(isNew)),
-  );
 }
 
 interface Decided {

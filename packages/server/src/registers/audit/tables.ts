@@ -45,9 +45,7 @@ export async function* auditTables({
     yield { record: "storage", problem: "missing", at: { table: "blinding" }, message };
     if ((await blinding.find().catch(() => undefined)) === undefined) return [];
   }
-  const limits = [
-    "Subscriptions to alerts and unsigned applications are not in the log: a deleted one is not noticed.",
-  ];
+  const limits = ["Unsigned applications are not in the log: a deleted one is not noticed."];
   const secrets = await openExistingSecrets({ folder, passphrase }, store).catch((error: unknown) => {
     if (!isAttestryError(error)) throw error;
     return error;
@@ -92,6 +90,7 @@ function describeLack({ item, of }: Lack): Finding {
     rows: `What is stored of ${what} differs from the log.`,
     index: `Rows that lead to ${what} are missing, so searches or feeds miss it.`,
     values: `A name or value of ${what} is missing.`,
+    alerts: `An alert about ${what} is neither queued nor sent.`,
   };
   const record = item.kind === "record" ? "record" : "casework";
   const at = { register: item.register, [item.kind]: item.id };

@@ -3,9 +3,10 @@
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterState } from "../state/open.ts";
+import { createProver } from "../state/prover.ts";
 import type { LoggedRules } from "../state/rule-files.ts";
-import { adoptSubscriptions } from "../state/subscriptions.ts";
 import { type AdoptParts, adoptRegisters, needsAdoption } from "./adopt.ts";
+import { logSubscriptions, sealSubscriptions } from "./earlier-subscriptions.ts";
 import { deriveRecords } from "./rebuild.ts";
 
 type Parts = Pick<AdoptParts, "store" | "issuer" | "logger">;
@@ -29,13 +30,20 @@ export async function startRegisters(
   // A log that currently refuses entries must not keep the notary from starting.
   await state
     .transact(async () => {
-      await adoptSubscriptions(parts, state.ruleFiles.size > 0);
+      await sealSubscriptions(parts, state.ruleFiles.size > 0);
       if (mayRebuild) await deriveRecords(store, logger);
     })
     .catch((error: unknown) => {
       logger.error({ err: error }, "the registers could not be brought up to date with the log");
     });
   if (mustAdopt) await adopt(state, parts);
+  const sources = { store, state: issuer.state };
+  const prover = createProver({ ...sources, blinding: state.blinding, settled: state.logWriter.settled });
+  await state
+    .transact((tx) => logSubscriptions({ ...sources, prover }, tx))
+    .catch((error: unknown) => {
+      logger.error({ err: error }, "an earlier version's subscriptions to alerts could not be put in the log");
+    });
 }
 
 /**

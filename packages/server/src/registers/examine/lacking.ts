@@ -4,10 +4,12 @@
  */
 import { decodeHex } from "@attestry/core";
 import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import { createSealCheck } from "../../keys/seal.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import { soughtFieldsOf } from "../fields/places.ts";
 import { type Application, parseApplication } from "../state/application.ts";
+import { findMissingAlerts } from "../state/due-alerts.ts";
 import {
   hashesWithValues,
   type ItemId,
@@ -18,6 +20,7 @@ import {
   tallyName,
   valueName,
 } from "../state/facts.ts";
+import { subscriptionReader, wholeRegister } from "../state/subscriptions.ts";
 import { type ItemKind, keysOf, parcelsOpenedBy } from "../store.ts";
 import { doubtful, type Examiner } from "./examiner.ts";
 
@@ -25,9 +28,9 @@ export interface Lack {
   readonly item: ItemId;
   /**
    * `rows`: the item's own rows do not match the log. `index`: index rows that lead to it are missing. `values`: the
-   * values behind `hashes` are missing.
+   * values behind `hashes` are missing. `alerts`: alerts about the application are neither queued nor sent.
    */
-  readonly of: "rows" | "index" | "values";
+  readonly of: "rows" | "index" | "values" | "alerts";
   readonly hashes?: readonly Hash[];
 }
 
@@ -48,6 +51,25 @@ export async function* findLacking(
   }
   yield* misfits(on, "order", register, await on.store.listOrderNumbers(register));
   yield* misfits(on, "proposals", register, [""]);
+  yield* examineFollowers(on, register, [wholeRegister]);
+}
+
+async function* examineFollowers(on: Examiner, register: string, records: readonly string[]): AsyncGenerator<Lack> {
+  const listed = (yield* misfits(on, "followers", register, records)).flat();
+  const stored = await on.store.rows.find("followed", { register, record: records });
+  yield* misfits(on, "subscription", register, [...listed, ...stored.map(({ follow }) => follow)]);
+}
+
+/** The application's missing alerts. Subscriptions that do not match the log are left out: they are reported anyway. */
+export function findUnqueued(
+  { store, prover, state }: Examiner,
+  application: Application,
+): ReturnType<typeof findMissingAlerts> {
+  return findMissingAlerts(
+    { ...subscriptionReader(prover), store, isSealed: createSealCheck(state.keys) },
+    application,
+    Date.now() / 1000,
+  );
 }
 
 /** Yields the items that do not match the log, and returns the others. */
@@ -64,6 +86,7 @@ async function* misfits<K extends ItemKind>(on: Examiner, kind: K, register: str
 async function* examineRecords(on: Examiner, register: string, numbers: readonly string[]): AsyncGenerator<Lack> {
   const records = yield* misfits(on, "record", register, numbers);
   for (const kind of ["line", "extracts", "erasures"] as const) yield* misfits(on, kind, register, numbers);
+  yield* examineFollowers(on, register, numbers);
   const orders = yield* misfits(on, "orders", register, numbers);
   const stored = orders.length === 0 ? [] : await on.store.listOrderNumbers(register); // those are examined later
   yield* misfits(on, "order", register, orders.flat().filter((number) => !stored.includes(number))); // biome-ignore format: one line
@@ -150,6 +173,7 @@ async function findGaps(on: Examiner, register: string, number: number): Promise
     others.size === 0 || (await on.store.rows.find("also_about", { register, number })).length >= others.size;
   const hashes = state === "refused" ? [] : [...(await findMissingValues(on, supplied, application))];
   return [
+    ...(!isTold || (await findUnqueued(on, application)).length === 0 ? [] : [{ item, of: "alerts" } as const]),
     ...(isTold && isListed ? [] : [{ item, of: "index" } as const]),
     ...(hashes.length === 0 ? [] : [{ item, of: "values", hashes } as const]),
   ];

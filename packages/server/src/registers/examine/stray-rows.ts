@@ -16,17 +16,19 @@ import {
   rulesContentType,
   stepContentType,
 } from "@attestry/core/register";
+import { createSealCheck } from "../../keys/seal.ts";
+import { readEarlierSubscription } from "../derive/earlier-subscriptions.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import { filedFieldsOf, isOutlineField } from "../fields/places.ts";
 import type { Application } from "../state/application.ts";
+import { followedRecordsOf, isQueuedOrSent } from "../state/due-alerts.ts";
 import { parseValueMark, valueName } from "../state/facts.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { newsOf } from "../state/reader.ts";
-import { areSubscriptionsSealed, followsAny, readSubscription, type Subscription } from "../state/subscriptions.ts";
 import { keyOfRow, type TableName } from "../store/raw-rows.ts";
 import type { RegisterTables } from "../store/schema.ts";
 import { type ItemKind, keysOf, type NewsItem } from "../store.ts";
-import { doubtful, type Examiner } from "./examiner.ts";
+import { doubtful, type Examined, type Examiner } from "./examiner.ts";
 
 export type StrayRow = { [T in TableName]: { readonly table: T; readonly row: RegisterTables[T] } }[TableName];
 
@@ -115,23 +117,22 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
   // content is checked when the keyring unwraps it.
   blinding: each(async () => true),
   secrets_key: each(async (_, { id }) => id === 1),
-  follows: ofSubscription(
-    ({ id }) => id,
-    ({ followed }) => followed.length > 0,
+  follows: each(async (on, { id }) => {
+    for (const { register } of await on.store.rows.find("followed", { follow: id }))
+      if ((await recordsFollowed(on, register, id)) !== undefined) return true;
+    return false;
+  }),
+  followed: each(async (on, { register, record, follow }) =>
+    isFollowed(await recordsFollowed(on, register, follow), [record]),
   ),
-  followed: ofSubscription(
-    ({ follow }) => follow,
-    (subscription, { register, record }) => followsAny(subscription, register, [record]),
-  ),
-  deliveries: ofSubscription(
-    ({ follow }) => follow,
-    async (subscription, { news }, on) => {
-      const item = await on.store.readNews(news);
-      const application = item && (await on.application(item.register, item.application));
-      if (item === undefined || application === undefined) return false;
-      return application === doubtful || followsAny(subscription, item.register, ["", ...recordsOf(application.step)]);
-    },
-  ),
+  deliveries: each(async (on, row) => {
+    const item = await on.store.readNews(row.news);
+    const application = item && (await on.application(item.register, item.application));
+    if (item === undefined || application === undefined) return false;
+    if (!(await isQueuedOrSent(row, item, createSealCheck(on.state.keys)))) return false;
+    if (application === doubtful) return true;
+    return isFollowed(await recordsFollowed(on, item.register, row.follow), followedRecordsOf(application));
+  }),
 };
 
 const pageLength = 400;
@@ -210,17 +211,16 @@ function ofApplication<Row extends { register: string; number: number }>(
   });
 }
 
-/** Until the first start of this version, subscriptions have no seals to check. */
-function ofSubscription<Row>(
-  idOf: (row: Row) => string,
-  check: (subscription: Subscription, row: Row, on: Examiner) => boolean | Promise<boolean>,
-): Rule<Row> {
-  return each(async (on, row) => {
-    const subscription = await readSubscription(on.store, on.state, idOf(row));
-    return (
-      subscription !== undefined && ((await check(subscription, row, on)) || !(await areSubscriptionsSealed(on.state)))
-    );
-  });
+/** What a subscription follows according to the log or, until this version's first start, according to its seals. */
+async function recordsFollowed(on: Examiner, register: string, id: string): Promise<Examined<readonly string[]>> {
+  const logged = (await on.items("subscription", register, [id])).get(id);
+  if (logged !== undefined) return logged === doubtful ? logged : logged.followed.map(({ record }) => record);
+  const earlier = await readEarlierSubscription(on, id);
+  return earlier?.register === register ? earlier.records : undefined;
+}
+
+function isFollowed(followed: Examined<readonly string[]>, records: readonly string[]): boolean {
+  return followed === doubtful || records.some((record) => followed?.includes(record));
 }
 
 async function exists(on: Examiner, kind: ItemKind, register: string, id: string): Promise<boolean> {

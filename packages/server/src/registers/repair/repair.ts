@@ -10,7 +10,7 @@ import type { Storage } from "../../db/storage.ts";
 import { deriveRegisters } from "../derive/replay.ts";
 import { startRegisters } from "../derive/start.ts";
 import { createExaminer } from "../examine/examiner.ts";
-import { findLacking } from "../examine/lacking.ts";
+import { findLacking, type Lack } from "../examine/lacking.ts";
 import { findStrayRows } from "../examine/stray-rows.ts";
 import { createSecretsKey, openExistingSecrets } from "../secrets/key.ts";
 import { createBlinding } from "../state/blinding.ts";
@@ -19,8 +19,8 @@ import { openRegisterState } from "../state/open.ts";
 import { createRuleFiles, type LoggedRules } from "../state/rule-files.ts";
 import { openRegisterStore, type RegisterStore } from "../store.ts";
 import { createMender, type Mender, type SaveEvidence } from "./mender.ts";
-import { restoreItem, restoreValues } from "./restore.ts";
-import { restoreSubscriptions } from "./subscriptions.ts";
+import { type Restoring, restoreItem, restoreValues } from "./restore.ts";
+import { restoreAlerts, restoreFollowers } from "./subscriptions.ts";
 import { listLosses, type WriteOff, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersParts {
@@ -40,7 +40,7 @@ export interface RegistersRepair {
   readonly needsBackup: string[];
   /**
    * The lost items that were written off, and (`canWriteOff`) those that could be. They are named like `land/48` for an
-   * application, and `land/proposals` for proposed rules.
+   * application, `land/proposals` for proposed rules, and `land/subscriptions`.
    */
   readonly writtenOff: string[];
   readonly canWriteOff: string[];
@@ -96,7 +96,6 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
       mender.lacks(`entry ${entry} of the log, about ${subject} (${why})`);
     for (const { erasure, body, entry } of derived.erasures)
       await mender.put("erasures", { entry, register: erasure.register, record: erasure.record, body });
-    await restoreSubscriptions(mender, on);
     const lacking = async function* () {
       for (const register of rules.keys()) {
         const pages = Iterator.from(derived.scratch.listRecords(register)).map((page) =>
@@ -109,7 +108,7 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
     // Items come first, since they determine which other rows are stray. The second round restores the rows that stray
     // ones displaced.
     for (const round of ["items", "indexes"]) {
-      for await (const lack of lacking()) await (lack.of === "values" ? restoreValues : restoreItem)(restoring, lack);
+      for await (const lack of lacking()) await restore(restoring, lack);
       if (round === "items") for await (const stray of findStrayRows(on)) await mender.removeStray(on, stray);
     }
     const findLeft = async () => Map.groupBy(await Array.fromAsync(lacking()), ({ item }) => item.register);
@@ -129,6 +128,12 @@ export async function repairRegisters(parts: RepairRegistersParts): Promise<Regi
   });
   await store.purge();
   return { ...mender.result(), writtenOff, canWriteOff };
+}
+
+function restore(parts: Restoring, lack: Lack): Promise<void> {
+  if (lack.of === "values") return restoreValues(parts, lack);
+  if (lack.of === "alerts") return restoreAlerts(parts, lack);
+  return (lack.item.kind === "followers" ? restoreFollowers : restoreItem)(parts, lack);
 }
 
 async function openOlder(storage: Storage | undefined): Promise<RegisterStore | undefined> {

@@ -36,6 +36,7 @@ const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => P
   order: (register, number) => ["orders", { register, number }],
   proposals: (register) => ["proposals", { register }],
   extracts: (register, record) => ["extracts", { register, record }],
+  subscription: (_, id) => ["follows", { id }],
 };
 
 export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise<void> {
@@ -45,6 +46,7 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
   if (of === "rows") await mender.saveRows(...rows);
+  if (item.kind === "subscription") await mender.saveRows("followed", { follow: item.id });
   if (item.kind === "record") await saveWrongIndexRows(mender, value as RecordState);
   const change = { ...item, value } as ItemChange;
   if (change.kind === "record")

@@ -1,20 +1,43 @@
-/** Restores damaged subscriptions to alerts from a backup. */
-import type { Examiner } from "../examine/examiner.ts";
-import { readSubscription } from "../state/subscriptions.ts";
-import type { Mender } from "./mender.ts";
+/** Restores subscriptions to alerts from a backup, queues missing alerts again, and writes off lost subscriptions. */
+import { doubtful, type Examiner } from "../examine/examiner.ts";
+import { findUnqueued, type Lack } from "../examine/lacking.ts";
+import { queueable } from "../state/due-alerts.ts";
+import type { ItemId } from "../state/facts.ts";
+import { type Restoring, restoreItem } from "./restore.ts";
 
-/** Restores only subscriptions that still have a row. One that was ended lost all its rows, and must not come back. */
-export async function restoreSubscriptions({ store, older, put }: Mender, { state }: Examiner): Promise<void> {
-  if (older === undefined) return;
-  for (const id of await older.listFollows()) {
-    const left = [
-      ...(await store.rows.find("follows", { id })),
-      ...(await store.rows.find("followed", { follow: id })),
-      ...(await store.rows.find("deliveries", { follow: id })),
-    ];
-    const copy = left.length === 0 ? undefined : await readSubscription(older, state, id);
-    if (copy === undefined || copy.followed.length === 0) continue;
-    await put("follows", { id, url: copy.url, time: copy.time });
-    for (const row of copy.followed) await put("followed", row);
+/** A record's list of followers is derived from the subscriptions. A deleted one is only in the backup. */
+export async function restoreFollowers(parts: Restoring, { item }: Lack): Promise<void> {
+  const { register, id: record } = item;
+  for (const { follow: id } of (await parts.mender.older?.rows.find("followed", { register, record })) ?? [])
+    if ((await parts.on.items("subscription", register, [id])).get(id) === doubtful)
+      await restoreItem(parts, { item: { kind: "subscription", register, id }, of: "rows" });
+}
+
+export async function restoreAlerts({ on, mender }: Restoring, { item }: Lack): Promise<void> {
+  const application = await on.application(item.register, Number(item.id));
+  if (application === undefined || application === doubtful) return;
+  const alerts = queueable(await findUnqueued(on, application));
+  if (alerts.length === 0) return;
+  await mender.store.queueAlerts(alerts);
+  mender.mended("the queue of alerts");
+}
+
+/** The lists of followers that change when the lost subscriptions are written off, with those that remain. */
+export async function deriveFollowers(
+  on: Examiner,
+  register: string,
+  lacks: readonly Lack[],
+): Promise<{ item: ItemId; value: string[] }[]> {
+  const records = new Set(lacks.flatMap(({ item }) => (item.kind === "followers" ? item.id : [])));
+  for (const { item } of lacks.filter((lack) => lack.item.kind === "subscription"))
+    for (const { record } of await on.store.rows.find("followed", { register, follow: item.id })) records.add(record);
+  const lists = [];
+  for (const id of records) {
+    const stored = (await on.store.rows.find("followed", { register, record: id })).map(({ follow }) => follow);
+    const remaining = [...(await on.items("subscription", register, stored)).values()].flatMap((one) =>
+      one === undefined || one === doubtful ? [] : one.id,
+    );
+    lists.push({ item: { kind: "followers", register, id } as const, value: remaining.sort() });
   }
+  return lists;
 }

@@ -1,6 +1,6 @@
 /**
  * Writes off lost casework that no backup has, so that the affected records accept steps again. Only what has no effect
- * on a record yet can be written off: an application, with its objections, and proposed rules. What a court ordered
+ * on a record yet can be written off: an application with its objections, proposed rules, and subscriptions to alerts. What a court ordered
  * never can.
  */
 import { recordsOf } from "@attestry/core/register";
@@ -12,9 +12,10 @@ import { stateEntry } from "../state/entries.ts";
 import { digestOf, type ItemId, nameOf } from "../state/facts.ts";
 import { parcelsOpenedBy } from "../store.ts";
 import type { Restoring } from "./restore.ts";
+import { deriveFollowers } from "./subscriptions.ts";
 
 export interface WriteOff {
-  /** As `land/48` for an application, and `land/proposals` for proposed rules. */
+  /** As `land/48` for an application, `land/proposals` for proposed rules, and `land/subscriptions`. */
   readonly names: readonly string[];
   /** Called for each item, which is written off only after this resolves. */
   announce(register: string, what: string): Promise<void>;
@@ -30,7 +31,12 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
   for (const { item, of } of lacks) {
     const { kind, id } = item;
     if (kind === "proposals") losses.set(`${register}/proposals`, [item]);
-    if ((kind !== "application" && kind !== "objections") || of === "index" || ordered.includes(Number(id))) continue;
+    if (kind === "subscription" || kind === "followers") {
+      const name = `${register}/subscriptions`;
+      losses.set(name, [...(losses.get(name) ?? []), ...(kind === "subscription" ? [item] : [])]);
+    }
+    if (of === "index" || of === "alerts") continue;
+    if ((kind !== "application" && kind !== "objections") || ordered.includes(Number(id))) continue;
     const application = await on.application(register, Number(id));
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
     // A lost objection ends its application; otherwise deleting an objection would let the application through.
@@ -63,8 +69,9 @@ export async function writeOff(
   const { on, issuer, blinding, logWriter } = parts;
   const losses = await listLosses(on, register, lacks);
   if (losses.size === 0 || !losses.keys().every((name) => names.includes(name))) return [];
-  const ended = [...losses.values()].flat();
-  const lists = await deriveLists(on, register, lacks, ended);
+  // A subscription is reported once for each record that it follows.
+  const ended = [...new Map([...losses.values()].flat().map((item) => [nameOf(item), item])).values()];
+  const lists = [...(await deriveLists(on, register, lacks, ended)), ...(await deriveFollowers(on, register, lacks))];
   const next = [...ended.map((item) => ({ item, value: [] })), ...lists];
   const [facts, known] = [await blinding.open(issuer), await on.prover.facts(next.map(({ item }) => nameOf(item)))];
   const stated = next.map(({ value }, at) => facts.next(known[at] as Fact, digestOf(value)));

@@ -161,7 +161,7 @@ export function addRegisterNews(
     },
     async handler(request) {
       const { params, body } = request;
-      return registers.follow(params.register, body.url, body.record, await viewerOf(registers, request));
+      return registers.follow(params.register, body.url, body.record, await viewerOf(registers, request), request.ip);
     },
   });
 

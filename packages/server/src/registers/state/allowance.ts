@@ -15,7 +15,7 @@ export interface StrangerLimits {
   readonly unlistedBytes: number;
   /** Bytes of a network's newest unlisted applications that are reserved, and never deleted to make room. */
   readonly unlistedBytesOfNetwork: number;
-  /** Bytes that strangers' listed applications may add to a register and its log in a day. */
+  /** Bytes that strangers' listed applications may add to a register and its log in a day; subscriptions likewise. */
   readonly listedBytes: number;
   /** One network's share of those. */
   readonly listedBytesOfNetwork: number;
@@ -70,6 +70,11 @@ export interface Allowance {
   admit(application: Unlisted, changes: number, bytes: number): boolean;
   /** Charges one change to the daily allowance of that IP address's network alone. False when that is used up. */
   spend(address?: string): boolean;
+  /**
+   * Charges a subscription to alerts, whose beginning and end are entries of the log, to the daily allowance of that IP
+   * address's network and to the register's allowance for subscriptions. False when either is used up.
+   */
+  admitSubscription(register: string, address?: string): boolean;
   /** Counts an objection from that IP address. False if its network has objected to the application before. */
   countObjection(application: Unlisted, address: string): boolean;
 }
@@ -99,6 +104,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const daily = (bytes: number): RateLimiter =>
     createRateLimiter({ perSecond: bytes / 86_400, burst: bytes }, () => now() * 1000);
   const [ofRegister, ofNetwork] = [daily(limits.listedBytes), daily(limits.listedBytesOfNetwork)];
+  const ofSubscriptions = daily(limits.listedBytes);
   const objectors = new Set<string>();
   let total = 0;
   /** Bytes that the networks' reserved space protected from the last deletion. */
@@ -152,6 +158,8 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
       return charge(network, cost) && tryTake(ofRegister, application.register, cost);
     },
     spend: (address = "") => charge(siteOf(address), limits.changeBytes),
+    admitSubscription: (register, address = "") =>
+      charge(siteOf(address), limits.changeBytes) && tryTake(ofSubscriptions, register, limits.changeBytes),
     countObjection(application, address) {
       const key = `${keyOf(application)} ${siteOf(address)}`;
       if (objectors.size >= mostObjectors) objectors.delete(objectors.values().next().value as string);

@@ -15,6 +15,7 @@ import type { Draft } from "./draft.ts";
 import type { NewEntry } from "./entries.ts";
 import { describeItem, type ItemId } from "./facts.ts";
 import type { Prover } from "./prover.ts";
+import { draftSuccession } from "./subscriptions.ts";
 import { hashesOf, markValues, newHashes } from "./values.ts";
 
 /** The content type of statements that mark an extract as outdated; they are about its entry's leaf hash. */
@@ -82,7 +83,10 @@ export async function draftSteps(
     const { register, number, body, after, application } = step;
     const before = after.flatMap(({ number: id }) => draft.get({ kind: "record", register, id }) ?? []);
     for (const record of after) entries.push(...draftRecord(draft, record));
-    if (application !== undefined) await draftApplication(draft, application);
+    if (application !== undefined) {
+      await draftApplication(draft, application);
+      await draftSuccession(drafting, after);
+    }
     if (application !== undefined || after.some(hasKeys)) await draftValues(drafting, step, before, given);
     const [subject = "", ...others] = after.map((record) => drafting.subjectOf(register, record.number));
     const also = others.filter((other) => other !== subject);

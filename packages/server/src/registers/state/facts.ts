@@ -14,7 +14,7 @@ export const stateSubject = "register:*";
 /** An additional subject that every rule file's entry has, so that looking it up proves which registers exist. */
 export const registersSubject = "register names";
 
-/** An additional subject that marks the log entry from which on every subscription to alerts has a seal. */
+/** An additional subject that marks the log entry from which on no subscription to alerts counts without a seal or a fact. */
 export const sealedSubscriptionsSubject = "subscriptions sealed";
 
 export interface ItemId<K extends ItemKind = ItemKind> {
@@ -39,6 +39,8 @@ const descriptions: Readonly<Record<ItemKind, (id: string) => string>> = {
   proposals: () => "the proposed rules",
   erasures: (id) => `the erasures of record ${id}`,
   extracts: (id) => `the extracts of record ${id}`,
+  subscription: (id) => `the subscription ${id}`,
+  followers: (id) => (id === "" ? "the subscriptions to all events" : `the subscriptions to record ${id}`),
 };
 
 /** For people: `record 4711 of the register "land"`. */

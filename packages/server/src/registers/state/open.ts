@@ -14,7 +14,7 @@ import { createReader } from "./reader.ts";
 import { openRuleBook, type RuleBook } from "./rule-book.ts";
 import { createRuleFiles, type RuleFiles } from "./rule-files.ts";
 import { type CheckedSecrets, checkSecrets } from "./values.ts";
-import { createWriter, type Reading, type RegisterWriter } from "./writer.ts";
+import { createWriter, type Reading, type RegisterWriter, type WriterParts } from "./writer.ts";
 
 export interface RegisterStateParts {
   readonly store: RegisterStore;
@@ -25,6 +25,7 @@ export interface RegisterStateParts {
   /** The notary as a party, and the origin of the page where passkeys approve. */
   readonly keeper: string;
   readonly page: string | undefined;
+  readonly onApplication?: WriterParts["onApplication"];
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -83,6 +84,7 @@ export async function openRegisterState(parts: RegisterStateParts): Promise<Regi
     rules,
     numbering: createNumbering(),
     marking: createKeyedLock(),
+    onApplication: parts.onApplication,
     now,
   };
 

@@ -22,12 +22,13 @@ import { type HistoryStep, type LoggedErasure, proveErasures, proveSteps } from 
 import { skipMismatch } from "./mismatch.ts";
 import type { Prover } from "./prover.ts";
 import { isSealed, longestUnsigned } from "./seal.ts";
+import { type SubscriptionReader, subscriptionReader } from "./subscriptions.ts";
 
 /**
  * If an item does not match the log, methods that ask for it by id throw UNAVAILABLE_MISMATCH; searches and lists of a
  * whole register leave it out.
  */
-export interface RegisterReader extends Pick<RegisterStore, Searches> {
+export interface RegisterReader extends Pick<RegisterStore, Searches>, SubscriptionReader {
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
@@ -193,6 +194,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     readOrder: (register, number) => one("order", register, number),
     listOrders: async (register, record) => all("order", register, (await one("orders", register, record)) ?? []),
     listProposals: async (register) => (await one("proposals", register, "")) ?? [],
+    ...subscriptionReader(prover),
 
     findRecords: (register, keys, limit) =>
       matching(register, store.findRecords(register, keys, limit), (record) =>

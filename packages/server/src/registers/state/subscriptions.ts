@@ -1,99 +1,111 @@
 /**
- * Subscriptions to alerts are not in the log, since anybody can make one. The notary seals each row of `followed`
- * together with the subscriber's address, and sends only what a sealed row asks for.
+ * Subscriptions to alerts are items like any other: the log has a fact about each, and one about each record's list of
+ * followers. Facts are blinded, so the log shows neither an address nor which record is followed.
  */
-import { encodeUtf8 } from "@attestry/core";
-import { alsoKind } from "@attestry/core/map";
-import type { NotaryIssuer } from "../../access/notary-issuer.ts";
-import { createSealCheck, type SealedContent } from "../../keys/seal.ts";
-import type { OwnState } from "../../log/map/own-state.ts";
-import type { RegisterTables } from "../store/schema.ts";
-import type { Follow, RegisterStore } from "../store.ts";
-import { blindingSubject } from "./blinding.ts";
-import { sealedSubscriptionsSubject, stateContentType } from "./facts.ts";
+import type { RecordState } from "@attestry/core/register";
+import type { Fact, Proved } from "../../log/map/own-state.ts";
+import { byRecord } from "../store/subscriptions.ts";
+import type { Follow, Subscription } from "../store.ts";
+import type { Draft } from "./draft.ts";
+import { parseTally, tallyName } from "./facts.ts";
+import type { Prover } from "./prover.ts";
 
-type Followed = RegisterTables["followed"];
-type Target = Pick<Followed, "register" | "record">;
+/** The record number under which somebody follows a whole register. */
+export const wholeRegister = "";
 
-export interface Subscription extends Follow {
-  /** The rows with a valid seal. */
-  readonly followed: readonly Followed[];
+/** A subscription, new or not, and the records that it is to follow in addition. */
+export interface Following {
+  readonly follow: Follow;
+  readonly records: readonly string[];
 }
 
-export function subscriptionContent({ id, url, time }: Follow, { register, record }: Target): SealedContent {
-  return ["subscription", id, url, time, register, record];
+/** If an item does not match the log, the first two methods throw UNAVAILABLE_MISMATCH, and the others leave it out. */
+export interface SubscriptionReader {
+  /** Undefined if it has ended. */
+  readSubscription(register: string, id: string): Promise<Proved<Subscription> | undefined>;
+  /** All that follow the record. */
+  listSubscriptions(register: string, record: string): Promise<Proved<Subscription>[]>;
+  /** The ids of the subscriptions that follow any of these records. */
+  listFollowers(register: string, records: readonly string[]): Promise<string[]>;
+  readSubscriptions(register: string, ids: readonly string[]): Promise<Proved<Subscription>[]>;
 }
 
-/** Undefined if it has ended. */
-export async function readSubscription(
-  store: RegisterStore,
-  { keys }: OwnState,
-  id: string,
-): Promise<Subscription | undefined> {
-  // The rows are read before the subscription, so that one that ends between the two reads does not look damaged.
-  const rows = await store.rows.find("followed", { follow: id });
-  const follow = await store.readFollow(id);
-  if (follow === undefined) return undefined;
-  const isSealed = createSealCheck(keys);
-  const valid = await Promise.all(rows.map((row) => isSealed(subscriptionContent(follow, row), row.seal)));
-  return { ...follow, followed: rows.filter((_, at) => valid[at]) };
+export function subscriptionReader({ items, fitting }: Prover): SubscriptionReader {
+  return {
+    readSubscription: async (register, id) => (await items("subscription", register, [id]))[0]?.value,
+    async listSubscriptions(register, record) {
+      const [followers] = await items("followers", register, [record]);
+      return (await items("subscription", register, followers?.value ?? [])).flatMap(({ value }) => value ?? []);
+    },
+    listFollowers: async (register, records) => [...new Set((await fitting("followers", register, records)).flat())],
+    readSubscriptions: (register, ids) => fitting("subscription", register, ids),
+  };
 }
 
-export function followsAny({ followed }: Subscription, register: string, records: readonly string[]): boolean {
-  return followed.some((row) => row.register === register && records.includes(row.record));
+interface Drafting {
+  readonly draft: Draft;
+  readonly prover: Prover;
 }
 
-interface Sealing {
-  readonly store: RegisterStore;
-  readonly issuer: NotaryIssuer;
+export function followsAny({ followed }: Subscription, records: readonly string[]): boolean {
+  return followed.some(({ record }) => records.includes(record));
 }
 
-async function sealed({ issuer }: Sealing, follow: Follow, { register, record }: Target): Promise<Followed> {
-  const seal = await issuer.seal(subscriptionContent(follow, { register, record }));
-  return { register, record, follow: follow.id, seal };
-}
-
-/** Subscribes everybody who follows one of the records `from` to their successor records `to`. */
-export async function passOnFollows(
-  parts: Sealing,
+/** The transaction must lock the records, so that `afterNumber` separates their earlier applications from later ones. */
+export async function draftFollowing(
+  { draft, prover }: Drafting,
   register: string,
-  from: readonly string[],
-  to: readonly string[],
+  all: readonly Following[],
 ): Promise<void> {
-  if (to.length === 0) return;
-  const { store, issuer } = parts;
-  const rows: Followed[] = [];
-  for (const id of new Set((await store.rows.find("followed", { register, record: from })).map((row) => row.follow))) {
-    const subscription = await readSubscription(store, issuer.state, id);
-    if (subscription === undefined || !followsAny(subscription, register, from)) continue;
-    for (const record of to) rows.push(await sealed(parts, subscription, { register, record }));
+  const afterNumber = parseTally((await prover.facts([tallyName(register)]))[0] as Fact).lastNumber;
+  await draft.load("subscription", register, all.map(({ follow }) => follow.id)); // biome-ignore format: one line
+  for (const { follow, records } of all) {
+    const { id, url, time } = follow;
+    const item = { kind: "subscription", register, id } as const;
+    const before = draft.get(item)?.followed ?? [];
+    const added = records.filter((record) => !before.some((one) => one.record === record));
+    const followed = [...before, ...added.map((record) => ({ record, afterNumber }))].sort(byRecord);
+    draft.set(item, { id, url, time, followed });
   }
-  if (rows.length > 0) await store.putFollowed(rows);
+  const pairs = all.flatMap(({ follow, records }) => records.map((record) => ({ record, id: follow.id })));
+  for (const [record, own] of Map.groupBy(pairs, (pair) => pair.record))
+    await changeFollowers(draft, register, record, (ids) => [...new Set([...ids, ...own.map(({ id }) => id)])].sort());
 }
 
-/** Whether the log says that every subscription has a seal. Earlier versions stored them without. */
-export async function areSubscriptionsSealed(state: OwnState): Promise<boolean> {
-  return (await state.indexesOf(alsoKind, sealedSubscriptionsSubject)).length > 0;
+export async function draftEnding(draft: Draft, register: string, id: string): Promise<void> {
+  const item = { kind: "subscription", register, id } as const;
+  await draft.load(item.kind, register, [id]);
+  for (const { record } of draft.get(item)?.followed ?? [])
+    await changeFollowers(draft, register, record, (ids) => ids.filter((other) => other !== id));
+  draft.set(item, undefined);
 }
 
 /**
- * A one-time upgrade: seals the subscriptions of an earlier version. Call it under the write lock.
- * @param hasRegisters Without a register, the log cannot show that this is the first start, so unsealed subscriptions
- *   are removed instead.
+ * The followers of a title that is split or merged also follow its successors. This is part of the step's entry, since
+ * an entry of its own would show that the title has followers.
+ * @param after the records as they are after a step, its own first
  */
-export async function adoptSubscriptions(parts: Sealing, hasRegisters: boolean): Promise<void> {
-  const { store, issuer } = parts;
-  if (await areSubscriptionsSealed(issuer.state)) return;
-  for (const id of await store.listFollows()) {
-    const follow = await store.readFollow(id);
-    const rows = (await store.rows.find("followed", { follow: id })).filter(({ seal }) => seal === "");
-    if (follow === undefined || rows.length === 0) continue;
-    if (hasRegisters) await store.putFollowed(await Promise.all(rows.map((row) => sealed(parts, follow, row))));
-    else await store.removeFollow(id);
-  }
-  // If there is no blinding secret yet, no entry is needed here: the secret's entry will have the same subject.
-  if ((await issuer.state.indexesOf(stateContentType, blindingSubject)).length === 0) return;
-  await store.durably(async () => {});
-  const subject = sealedSubscriptionsSubject;
-  await issuer.register(encodeUtf8(subject), { contentType: stateContentType, subject, also: [subject] });
+export async function draftSuccession(drafting: Drafting, after: readonly RecordState[]): Promise<void> {
+  const { draft } = drafting;
+  const [own, ...others] = after;
+  const records = others.filter(({ version }) => version === 1).map(({ number }) => number);
+  if (own === undefined || records.length === 0) return;
+  const { register } = own;
+  const earlier = after.map(({ number }) => number).filter((number) => !records.includes(number));
+  await draft.load("followers", register, earlier);
+  const ids = [...new Set(earlier.flatMap((id) => draft.get({ kind: "followers", register, id }) ?? []))];
+  await draft.load("subscription", register, ids);
+  const follows = ids.flatMap((id) => draft.get({ kind: "subscription", register, id }) ?? []);
+  await draftFollowing(drafting, register, follows.map((follow) => ({ follow, records }))); // biome-ignore format: one line
+}
+
+async function changeFollowers(
+  draft: Draft,
+  register: string,
+  id: string,
+  next: (ids: readonly string[]) => string[],
+): Promise<void> {
+  const item = { kind: "followers", register, id } as const;
+  await draft.load(item.kind, register, [id]);
+  draft.set(item, next(draft.get(item) ?? []));
 }

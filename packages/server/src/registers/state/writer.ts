@@ -38,7 +38,7 @@ import type { Prover, ReadSet } from "./prover.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook, RuleFile, RuleWriter } from "./rule-book.ts";
 import { sealApplication } from "./seal.ts";
-import { passOnFollows } from "./subscriptions.ts";
+import { draftEnding, draftFollowing, type Following } from "./subscriptions.ts";
 import { hashesOf, markValues } from "./values.ts";
 
 /** All methods throw as `RegisterLogWriter.write`, and UNAVAILABLE_MISMATCH for an item that they would have to change. */
@@ -78,8 +78,10 @@ export interface RegisterWriter {
    * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
    */
   addExtract(extract: Extract): Promise<void>;
-  /** Subscribes the followers of titles to their successors. */
-  passOnFollows(register: string, from: readonly string[], to: readonly string[]): Promise<void>;
+  /** Begins subscriptions to alerts, or lets them follow further records. The transaction must lock those records. */
+  addFollowing(register: string, all: readonly Following[]): Promise<void>;
+  /** Ends the subscription, unless it has ended. The transaction must lock all registers. */
+  endSubscription(register: string, id: string): Promise<void>;
 }
 
 /** What all transactions of a notary share. */
@@ -92,6 +94,8 @@ export interface WriterParts {
   readonly numbering: Numbering;
   /** Locks by hash of a name or value, since steps on different records may supply the same one. */
   readonly marking: KeyedLock<string>;
+  /** Called after each change of an application has been logged and stored. */
+  readonly onApplication: ((register: string, number: number) => void) | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -112,8 +116,11 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
     secrets?: readonly Secret[],
   ): Promise<number | undefined> {
     const draft = createDraft(prover, seen, await blinding.open(issuer));
-    const index = await logWriter.write(await make(draft), secrets);
+    const entries = await make(draft);
+    const index = await logWriter.write(entries, secrets);
     draft.commit();
+    for (const { register, application, isPlain } of entries)
+      if (application !== undefined && !isPlain) parts.onApplication?.(register, application);
     return index;
   }
 
@@ -252,6 +259,7 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         update(draft, item, (all = []) => [...others(all), extract].sort((a, b) => a.entry - b.entry)),
       );
     },
-    passOnFollows: (...records) => passOnFollows(parts, ...records),
+    addFollowing: (register, all) => writeState(register, (draft) => draftFollowing({ draft, prover }, register, all)),
+    endSubscription: (register, id) => writeState(register, (draft) => draftEnding(draft, register, id)),
   };
 }

@@ -11,6 +11,7 @@ import { listOrderNumbers, readOrder } from "./orders.ts";
 import { listProposals } from "./proposals.ts";
 import { readRecords } from "./records.ts";
 import { listErasures } from "./steps.ts";
+import { readFollowers, readSubscriptions, writeSubscription } from "./subscriptions.ts";
 import { type Application, type ItemChange, type ItemKind, type ItemValues, parcelsOpenedBy } from "./values.ts";
 
 interface ItemRows<Value> {
@@ -51,6 +52,8 @@ const rows: { readonly [K in ItemKind]: ItemRows<ItemValues[K]> } = {
   proposals: { read: oneByOne(listProposals), write: (on, register, _id, all) => writeProposals(on, register, all) },
   erasures: { read: oneByOne(async (...key) => (await listErasures(...key)).map(({ body }) => body)) },
   extracts: { read: oneByOne(listOpenExtracts), write: writeOpenExtracts },
+  subscription: { read: readSubscriptions, write: writeSubscription },
+  followers: { read: readFollowers },
 };
 
 export async function readItems<K extends ItemKind>(

@@ -207,10 +207,20 @@ async function addProofs({ addColumn, createTable }: Migrator): Promise<void> {
   await createTable("blinding", { columns: { secret: "digest" }, key: ["secret"] });
 }
 
+/** Adds what shows which alerts a subscription must get, and which were sent (`state/due-alerts.ts`). */
+async function addSentAlerts({ addColumn, createIndex }: Migrator): Promise<void> {
+  await addColumn("followed", "after_number", "integer", 0);
+  await addColumn("deliveries", "sent_at", "integer", 0);
+  await addColumn("deliveries", "seal", "long", "");
+  await createIndex("deliveries", ["sent_at", "follow", "id"]);
+  await createIndex("deliveries", ["news"]);
+}
+
 export const migrations: readonly Migration[] = [
   { up: createTables },
   { up: makeAlike, isOptionalForReaders: true },
   { up: addReasonCodes, isOptionalForReaders: true },
   { up: addProofs, isOptionalForReaders: true },
   { up: ({ addColumn }) => addColumn("followed", "seal", "long", ""), isOptionalForReaders: true },
+  { up: addSentAlerts, isOptionalForReaders: true },
 ];

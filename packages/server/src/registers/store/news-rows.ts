@@ -1,7 +1,7 @@
 /** Writes an application's event in the same transaction as its state, so that a crash loses none. */
 import { insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
-import type { Application, NewsItem } from "./values.ts";
+import type { Application, Delivery, NewsItem } from "./values.ts";
 
 /**
  * Stores each state of an application once, and queues it for the subscribers. A refusal is stored only if the
@@ -25,10 +25,17 @@ export async function addNews(
   const records = ["", record, ...(await also.where("number", "=", number).execute()).map((one) => one.record)];
   const followed = db.selectFrom("followed").select("follow").where("register", "=", register);
   const follows = new Set((await followed.where("record", "in", records).execute()).map(({ follow }) => follow));
-  if (follows.size === 0) return;
+  await addDeliveries(on, [...follows].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
+}
+
+export async function addDeliveries(
+  on: RegisterSql,
+  alerts: readonly Pick<Delivery, "follow" | "news">[],
+): Promise<void> {
+  if (alerts.length === 0) return;
   const first = await nextId(on, "deliveries");
-  const deliveries = [...follows].map((follow, at) => ({ id: first + at, follow, news: id, due: 0, attempts: 0 }));
-  await insertRows(on, "deliveries", deliveries);
+  const queued = { due: 0, attempts: 0, sent_at: 0, seal: "" };
+  await insertRows(on, "deliveries", alerts.map((alert, at) => ({ id: first + at, ...alert, ...queued }))); // biome-ignore format: one line
 }
 
 /** Changes run one after the other, so no other change takes the same id. */

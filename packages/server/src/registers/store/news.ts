@@ -2,8 +2,9 @@
 import { take as first } from "../../db/sql/dialect.ts";
 import { putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
+import { addDeliveries } from "./news-rows.ts";
 import type { RegisterTables } from "./schema.ts";
-import type { Delivery, Follow, NewsItem } from "./values.ts";
+import type { Delivery, NewsItem } from "./values.ts";
 
 export interface NewsFilter {
   readonly record?: string | undefined;
@@ -39,27 +40,9 @@ export async function readNews({ db }: RegisterSql, id: number): Promise<NewsIte
   return (await db.selectFrom("news").selectAll().where("id", "=", id).executeTakeFirst()) as NewsItem | undefined;
 }
 
-/** @param record omitted: the whole register */
-export function addFollow(
-  { writeAnytime }: StoreContext,
-  { id, url, time }: Follow,
-  register: string,
-  record = "",
-  seal = "",
-): Promise<void> {
-  return writeAnytime(async ({ db }) => {
-    await db.insertInto("follows").values({ id, url, time }).execute();
-    await db.insertInto("followed").values({ register, record, follow: id, seal }).execute();
-  });
-}
-
-/** Inserts or replaces what existing subscriptions follow. */
+/** Inserts or replaces rows of what subscriptions follow. */
 export function putFollowed({ write }: StoreContext, rows: readonly RegisterTables["followed"][]): Promise<void> {
   return write((on) => putRows(on, "followed", ["register", "record", "follow"], rows));
-}
-
-export function readFollow({ db }: RegisterSql, id: string): Promise<Follow | undefined> {
-  return db.selectFrom("follows").selectAll().where("id", "=", id).executeTakeFirst();
 }
 
 /** The ids of all subscriptions. */
@@ -67,10 +50,10 @@ export async function listFollows({ db }: RegisterSql): Promise<string[]> {
   return (await db.selectFrom("follows").select("id").execute()).map(({ id }) => id);
 }
 
-/** The subscriptions that follow a record. @param record empty: the whole register */
-export async function listFollowers({ db }: RegisterSql, register: string, record: string): Promise<Follow[]> {
-  const ids = db.selectFrom("followed").select("follow").where("register", "=", register).where("record", "=", record);
-  return db.selectFrom("follows").selectAll().where("id", "in", ids).execute();
+/** The ids of the subscriptions that an earlier version sealed. */
+export async function listSealedFollows({ db }: RegisterSql): Promise<string[]> {
+  const query = db.selectFrom("followed").select("follow").distinct().where("seal", "<>", "");
+  return (await query.execute()).map(({ follow }) => follow);
 }
 
 export async function countFollows({ db }: RegisterSql): Promise<number> {
@@ -78,18 +61,22 @@ export async function countFollows({ db }: RegisterSql): Promise<number> {
   return (await query.executeTakeFirstOrThrow()).count;
 }
 
-/** Also removes its undelivered events. */
-export function removeFollow({ writeAnytime }: StoreContext, id: string): Promise<void> {
-  return writeAnytime(async ({ db }) => {
-    await db.deleteFrom("follows").where("id", "=", id).execute();
-    await db.deleteFrom("followed").where("follow", "=", id).execute();
-    await db.deleteFrom("deliveries").where("follow", "=", id).execute();
-  });
+/** Call it under the write lock. */
+export function queueAlerts(
+  { write }: StoreContext,
+  alerts: readonly Pick<Delivery, "follow" | "news">[],
+): Promise<void> {
+  return write((on) => addDeliveries(on, alerts));
 }
 
-/** The oldest undelivered event of each subscriber, if it is due. Subscribers without a backlog come first. */
-export function listDue(on: RegisterSql, now: number, limit: number): Promise<Delivery[]> {
-  const due = oldestOfEach(on).selectAll().where("due", "<=", now);
+/**
+ * The oldest undelivered event of each subscriber, if it is due. Subscribers without a backlog come first.
+ * @param longestPause Seconds. A time that lies further ahead was not written by the notary, and counts as due.
+ */
+export function listDue(on: RegisterSql, now: number, limit: number, longestPause: number): Promise<Delivery[]> {
+  const due = oldestOfEach(on)
+    .select(["id", "follow", "news", "due", "attempts"])
+    .where((is) => is.or([is("due", "<=", now), is("due", ">", now + longestPause)]));
   return first(on.dialect, due.orderBy("due").orderBy("id"), limit).execute();
 }
 
@@ -102,7 +89,7 @@ export async function nextDue(on: RegisterSql): Promise<number | undefined> {
 /** One at a time for each subscriber, so that events arrive in order. */
 function oldestOfEach({ db }: RegisterSql) {
   const ids = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
-  return db.selectFrom("deliveries").where("id", "in", ids.groupBy("follow"));
+  return db.selectFrom("deliveries").where("id", "in", ids.where("sent_at", "=", 0).groupBy("follow"));
 }
 
 /** Claims the delivery until that time. Returns false if it is already claimed. */
@@ -113,27 +100,54 @@ export function take({ writeAnytime }: StoreContext, { id, due }: Delivery, unti
   });
 }
 
-export function delay({ writeAnytime }: StoreContext, delivery: number, until: number): Promise<void> {
+export function delay({ writeAnytime }: StoreContext, delivery: Delivery, until: number): Promise<void> {
   return writeAnytime(async ({ db }) => {
     const update = db.updateTable("deliveries").set((row) => ({ due: until, attempts: row("attempts", "+", 1) }));
-    await update.where("id", "=", delivery).execute();
+    await update.where((is) => is.and(identityOf(delivery))).execute();
   });
 }
 
+/** If the subscription has ended meanwhile, the id alone may belong to another delivery by now. */
+const identityOf = ({ id, follow, news }: Delivery) => ({ id, follow, news });
+
 /**
- * Removes a completed delivery. The subscriber's next event then waits behind those of other subscribers, so that slow
- * subscribers cannot hold up the rest.
+ * Takes a delivery out of the queue. The subscriber's next event then waits behind those of other subscribers, so that
+ * slow subscribers cannot hold up the rest.
+ * @param seal The notary's seal that it was sent now. Without one the row is deleted.
  */
-export function delivered({ writeAnytime }: StoreContext, { id, follow }: Delivery, now: number): Promise<void> {
+export function delivered(
+  { writeAnytime }: StoreContext,
+  delivery: Delivery,
+  now: number,
+  seal?: string,
+): Promise<void> {
   return writeAnytime(async ({ db }) => {
-    await db.deleteFrom("deliveries").where("id", "=", id).execute();
+    const own = identityOf(delivery);
+    if (seal === undefined)
+      await db
+        .deleteFrom("deliveries")
+        .where((is) => is.and(own))
+        .execute();
+    else
+      await db
+        .updateTable("deliveries")
+        .set({ sent_at: now, seal })
+        .where((is) => is.and(own))
+        .execute();
     const next = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
     await db
       .updateTable("deliveries")
       .set({ due: now })
-      .where("id", "in", next.where("follow", "=", follow))
+      .where("id", "in", next.where("sent_at", "=", 0).where("follow", "=", own.follow))
       .where("due", "=", 0)
       .execute();
+  });
+}
+
+/** Deletes the rows of the alerts that were sent before that time. */
+export function dropSent({ writeAnytime }: StoreContext, before: number): Promise<void> {
+  return writeAnytime(async ({ db }) => {
+    await db.deleteFrom("deliveries").where("sent_at", ">", 0).where("sent_at", "<", before).execute();
   });
 }
 

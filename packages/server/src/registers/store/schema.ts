@@ -81,9 +81,18 @@ export interface RegisterTables {
     time: number;
   };
   follows: { id: string; url: string; time: number };
-  /** `record` is empty if somebody follows a whole register. */
-  followed: { register: string; record: string; follow: string; seal: string };
-  deliveries: { id: number; follow: string; news: number; due: number; attempts: number };
+  /** `record` is empty if somebody follows a whole register. Only rows of earlier versions have a seal. */
+  followed: { register: string; record: string; follow: string; after_number: number; seal: string };
+  /** While an alert is queued, `sent_at` is 0 and `seal` is empty. */
+  deliveries: {
+    id: number;
+    follow: string;
+    news: number;
+    due: number;
+    attempts: number;
+    sent_at: number;
+    seal: string;
+  };
   places: { register: string; digest: Uint8Array; record: string };
   likenesses: { register: string; record: string; digest: Uint8Array };
 }

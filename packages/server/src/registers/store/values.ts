@@ -184,6 +184,15 @@ export interface Follow {
   readonly time: number;
 }
 
+/** A subscription with what it follows. */
+export interface Subscription extends Follow {
+  /**
+   * Sorted by record, which is empty for the whole register. `afterNumber` was the register's highest application
+   * number when the subscription began to follow that record.
+   */
+  readonly followed: readonly { readonly record: string; readonly afterNumber: number }[];
+}
+
 /** An event that has not been delivered to a subscriber yet. */
 export interface Delivery {
   readonly id: number;
@@ -218,6 +227,10 @@ export interface ItemValues {
   erasures: readonly Uint8Array[];
   /** By record: those that are not outdated, oldest first. */
   extracts: readonly Extract[];
+  /** By its id; undefined once it has ended. */
+  subscription: Subscription | undefined;
+  /** By record, or with an empty id for the whole register: the ids of the subscriptions that follow it; sorted. */
+  followers: readonly string[];
 }
 
 export type ItemKind = keyof ItemValues;

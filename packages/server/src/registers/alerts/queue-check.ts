@@ -1,0 +1,71 @@
+/** Compares the queue of alerts with proved state, raises an alarm for what it lacks, and queues that again. */
+import { createSealCheck } from "../../keys/seal.ts";
+import type { ReadContext, RegisterContext } from "../state/context.ts";
+import { alertsCheckedFor, findMissingAlerts, queueable } from "../state/due-alerts.ts";
+import { describeItem } from "../state/facts.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+import type { RegisterStore } from "../store.ts";
+
+export interface QueueCheck {
+  /** Notes an application that this notary has just changed. */
+  note(register: string, number: number): void;
+  /** Checks the noted applications; a minute after the start and then daily, all that had an event recently. */
+  run(): Promise<void>;
+}
+
+/** Seconds from the start to the first check of all recent applications, and between two such checks. */
+export const firstCheckAfter = 60;
+const checkInterval = 24 * 3600;
+const pageLength = 200;
+
+export function createQueueCheck(context: RegisterContext, store: RegisterStore, signal: AbortSignal): QueueCheck {
+  const { issuer, now } = context;
+  const isSealed = createSealCheck(issuer.state.keys);
+  const noted = new Map<string, readonly [register: string, number: number]>();
+  let nextCheckOfAll = now() + firstCheckAfter;
+
+  const note: QueueCheck["note"] = (register, number) => void noted.set(`${register}/${number}`, [register, number]);
+
+  async function findMissing({ reader }: ReadContext, register: string, number: number) {
+    const application = await reader.readApplication(register, number).catch(skipMismatch(undefined));
+    return application === undefined ? [] : findMissingAlerts({ ...reader, store, isSealed }, application, now());
+  }
+
+  async function check(register: string, number: number): Promise<void> {
+    if ((await findMissing(context, register, number)).length === 0) return;
+    // Looks again while nothing changes: a subscription may have ended between two reads.
+    await context.transact(async (tx) => {
+      const missing = await findMissing(tx, register, number);
+      if (missing.length === 0) return;
+      const what = `the alerts about ${describeItem({ kind: "application", register, id: String(number) })}`;
+      issuer.state.log.mismatches.report("registers", what);
+      await store.queueAlerts(queueable(missing));
+    });
+  }
+
+  /** An event whose row was deleted is missed here. The audit names it, since it goes through all numbers. */
+  async function noteRecent(register: string): Promise<void> {
+    for (let before: number | undefined; ; ) {
+      const page = await store.listNews(register, { before }, pageLength);
+      const recent = page.filter(({ time }) => time > now() - alertsCheckedFor);
+      for (const { application } of recent) note(register, application);
+      if (recent.length === 0 || page.length < pageLength) return;
+      before = page.at(-1)?.id;
+    }
+  }
+
+  return {
+    note,
+    async run() {
+      if (now() >= nextCheckOfAll) {
+        for (const register of context.rules.registers) await noteRecent(register);
+        nextCheckOfAll = now() + checkInterval;
+      }
+      for (const [key, [register, number]] of noted) {
+        if (signal.aborted) return;
+        noted.delete(key);
+        await check(register, number);
+      }
+    },
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * Takes over the subscriptions of earlier versions, which were not in the log. The first versions stored plain rows, and
+ * later ones sealed them. Plain rows are sealed once; sealed rows then get their facts, and lose the seal.
+ */
+import { encodeUtf8 } from "@attestry/core";
+import { alsoKind } from "@attestry/core/map";
+import type { NotaryIssuer } from "../../access/notary-issuer.ts";
+import { createSealCheck, type SealedContent } from "../../keys/seal.ts";
+import type { OwnState } from "../../log/map/own-state.ts";
+import { blindingSubject } from "../state/blinding.ts";
+import { nameOf, sealedSubscriptionsSubject, stateContentType } from "../state/facts.ts";
+import type { Prover } from "../state/prover.ts";
+import type { Following } from "../state/subscriptions.ts";
+import type { RegisterWriter } from "../state/writer.ts";
+import type { RegisterTables } from "../store/schema.ts";
+import type { Follow, RegisterStore } from "../store.ts";
+
+type Followed = RegisterTables["followed"];
+
+interface Sources {
+  readonly store: RegisterStore;
+  readonly state: OwnState;
+  readonly prover: Pick<Prover, "facts">;
+}
+
+/** Subscriptions that get their facts in one write. */
+const pageLength = 400;
+
+function sealedContent({ id, url, time }: Follow, { register, record }: Followed): SealedContent {
+  return ["subscription", id, url, time, register, record];
+}
+
+/** Whether the log says that no plain rows of the first versions are left. */
+async function areSealed(state: OwnState): Promise<boolean> {
+  return (await state.indexesOf(alsoKind, sealedSubscriptionsSubject)).length > 0;
+}
+
+/**
+ * Call it under the write lock, before the registers are adopted.
+ * @param hasRegisters Without a register, the log cannot show that this is the first start, so plain rows are removed
+ *   instead.
+ */
+export async function sealSubscriptions(
+  { store, issuer }: { readonly store: RegisterStore; readonly issuer: NotaryIssuer },
+  hasRegisters: boolean,
+): Promise<void> {
+  if (await areSealed(issuer.state)) return;
+  for (const id of await store.listFollows()) {
+    const [follow] = await store.rows.find("follows", { id });
+    const rows = (await store.rows.find("followed", { follow: id })).filter(({ seal }) => seal === "");
+    if (follow === undefined || rows.length === 0) continue;
+    const sealed = async (row: Followed) => ({ ...row, seal: await issuer.seal(sealedContent(follow, row)) });
+    if (hasRegisters) await store.putFollowed(await Promise.all(rows.map(sealed)));
+    else await store.putItems([{ kind: "subscription", register: "", id, value: undefined }]);
+  }
+  // If there is no blinding secret yet, no entry is needed here: the secret's entry will have the same subject.
+  if ((await issuer.state.indexesOf(stateContentType, blindingSubject)).length === 0) return;
+  await store.durably(async () => {});
+  const subject = sealedSubscriptionsSubject;
+  await issuer.register(encodeUtf8(subject), { contentType: stateContentType, subject, also: [subject] });
+}
+
+/** The subscription with the rows that an earlier version wrote. Undefined if it has none, or is in the log by now. */
+export async function readEarlierSubscription(
+  { store, state, prover }: Sources,
+  id: string,
+): Promise<(Following & { readonly register: string }) | undefined> {
+  const [follow] = await store.rows.find("follows", { id });
+  if (follow === undefined) return undefined;
+  const [isSealed, needsSeal] = [createSealCheck(state.keys), await areSealed(state)];
+  const rows: Followed[] = [];
+  for (const row of await store.rows.find("followed", { follow: id }))
+    if (!needsSeal || (await isSealed(sealedContent(follow, row), row.seal))) rows.push(row);
+  const register = rows[0]?.register;
+  if (register === undefined) return undefined;
+  const [fact] = await prover.facts([nameOf({ kind: "subscription", register, id })]);
+  return fact?.version === 0 ? { follow, register, records: rows.map(({ record }) => record) } : undefined;
+}
+
+/** Call it in a transaction that locks all registers, after they are adopted. */
+export async function logSubscriptions(sources: Sources, tx: Pick<RegisterWriter, "addFollowing">): Promise<void> {
+  const ids = await sources.store.listSealedFollows();
+  for (let at = 0; at < ids.length; at += pageLength) {
+    const page = [];
+    for (const id of ids.slice(at, at + pageLength)) page.push(await readEarlierSubscription(sources, id));
+    const found = page.filter((one) => one !== undefined);
+    for (const [register, own] of Map.groupBy(found, (one) => one.register)) await tx.addFollowing(register, own);
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * Which alerts must exist follows from proved state: one for each event of an application, to each subscription that
+ * followed one of its records before the application was lodged. Such an alert is either queued, or has the notary's
+ * seal that it was sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
+ */
+import { recordsOf } from "@attestry/core/register";
+import type { IsSealed, SealedContent } from "../../keys/seal.ts";
+import type { RegisterTables } from "../store/schema.ts";
+import type { Delivery, NewsItem, RegisterStore } from "../store.ts";
+import type { Application } from "./application.ts";
+import { newsOf } from "./reader.ts";
+import { type SubscriptionReader, wholeRegister } from "./subscriptions.ts";
+
+/** Seconds after an event during which its alerts must exist. The rows of sent alerts are kept twice as long. */
+export const alertsCheckedFor: number = 7 * 24 * 3600;
+
+type Alert = Pick<Delivery, "follow" | "news">;
+
+export interface AlertSources extends SubscriptionReader {
+  readonly store: Pick<RegisterStore, "rows">;
+  readonly isSealed: IsSealed;
+}
+
+type AlertEvent = Pick<NewsItem, "register" | "application"> & { readonly state: string };
+
+/** What the seal of a sent alert covers. It names the event itself, because the ids of events are not proved. */
+export function sentContent(follow: string, { register, application, state }: AlertEvent, time: number): SealedContent {
+  return ["alert sent", follow, register, application, state, time];
+}
+
+/** Whether the row is a queued alert, or one that the notary has sealed as sent. */
+export async function isQueuedOrSent(
+  { follow, sent_at = 0, seal = "" }: RegisterTables["deliveries"], // earlier versions lack the two columns
+  event: AlertEvent,
+  isSealed: IsSealed,
+): Promise<boolean> {
+  return sent_at === 0 ? seal === "" : isSealed(sentContent(follow, event, sent_at), seal);
+}
+
+/** The records whose followers are told of an application. */
+export function followedRecordsOf({ step }: Application): string[] {
+  return [wholeRegister, ...recordsOf(step)];
+}
+
+/**
+ * The alerts about an application that are neither queued nor sent. `news` is undefined if the event's own row is
+ * missing too.
+ * @param now seconds of Unix time
+ */
+export async function findMissingAlerts(
+  { store, isSealed, listFollowers, readSubscriptions }: AlertSources,
+  application: Application,
+  now: number,
+): Promise<{ readonly follow: string; readonly news: number | undefined }[]> {
+  const { register, number } = application;
+  const events = (["waiting", "registered", "refused"] as const)
+    .flatMap((state) => newsOf({ id: 0, state }, application) ?? [])
+    .filter(({ time }) => time > now - alertsCheckedFor);
+  const records = followedRecordsOf(application);
+  const followers = events.length === 0 ? [] : await listFollowers(register, records);
+  if (followers.length === 0) return [];
+  const missing = [];
+  for (const event of events) {
+    const [row] = await store.rows.find("news", { register, application: number, state: event.state });
+    const served = new Set<string>();
+    for (const delivery of row === undefined ? [] : await store.rows.find("deliveries", { news: row.id }))
+      if (await isQueuedOrSent(delivery, event, isSealed)) served.add(delivery.follow);
+    for (const { id, followed } of await readSubscriptions(register, followers.filter((id) => !served.has(id)))) // biome-ignore format: one line
+      if (followed.some(({ record, afterNumber }) => records.includes(record) && number > afterNumber))
+        missing.push({ follow: id, news: row?.id });
+  }
+  return missing;
+}
+
+/** Those that can be queued, because their event has a row. */
+export function queueable(missing: Awaited<ReturnType<typeof findMissingAlerts>>): Alert[] {
+  return missing.flatMap(({ follow, news }) => (news === undefined ? [] : { follow, news }));
+}
