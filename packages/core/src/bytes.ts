@@ -43,7 +43,8 @@ export function encodeHex(bytes: Uint8Array): string {
 
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
-  if (!/^(?:[0-9a-f]{2})*$/.test(text)) throw new AttestryError(code, "The text is not lower-case hexadecimal.");
+  if (text.length % 2 === 1 || /[^0-9a-f]/.test(text))
+    throw new AttestryError(code, "The text is not lower-case hexadecimal.");
   if (hasNativeCodecs) return Uint8Array.fromHex(text);
   return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 }

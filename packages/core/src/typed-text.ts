@@ -5,6 +5,7 @@
  * invisible characters at its ends.
  */
 export function tidyText(text: string): string {
+  if (/^[ -~]*$/.test(text)) return text.trim();
   return text
     .normalize("NFC")
     .replace(/\p{Zs}/gu, " ")

@@ -90,13 +90,20 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const keys = await readKeys();
   let state = createOwnState(notary.state, keys, publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
-  const sign = (event: Uint8Array, about: EventKind): Promise<Uint8Array> =>
-    signStatement({ issuer: name, issuedAt: now(), digest: sha256(event), ...about }, signer);
+  /** The arrays that `sign` returned. The same bytes read back from a database are another array. */
+  const signedHere = new WeakSet<Uint8Array>();
+
+  async function sign(event: Uint8Array, about: EventKind): Promise<Uint8Array> {
+    const statement = await signStatement({ issuer: name, issuedAt: now(), digest: sha256(event), ...about }, signer);
+    signedHere.add(statement);
+    return statement;
+  }
 
   async function submitAll(statements: readonly Uint8Array[]): Promise<readonly Outcome[]> {
     // a revoked key stays revoked, and the log refuses it
     if (notary.issuers.findKey(keyThumbprint(publicKey)) === undefined) await notary.issuers.addKey(publicKey, name);
-    return (await notary.register(statements)).outcomes;
+    const isSignedHere = statements.every((statement) => signedHere.has(statement));
+    return (await notary.register(statements, { isSignedHere })).outcomes;
   }
 
   async function submit(statement: Uint8Array): Promise<RegisteredEvent> {

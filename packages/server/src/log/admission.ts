@@ -15,7 +15,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import type { Issuers } from "./issuers/issuers.ts";
-import type { CheckedStatement } from "./signatures/check.ts";
+import { type CheckedStatement, checkOwnStatement } from "./signatures/check.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/pool.ts";
 import type { AdmittedEntry } from "./store/log-store.ts";
 
@@ -33,13 +33,21 @@ export interface AdmissionOptions {
 /** An entry, or the reason for refusing the statement. */
 export type Admitted = AdmittedEntry | { readonly error: unknown };
 
+export interface Origin {
+  /**
+   * Whether this process has signed them all and has held them in memory since. Their signatures are then not checked,
+   * so it is never true of bytes from a request or a database.
+   */
+  readonly isSignedHere?: boolean;
+}
+
 export interface Admission {
   /**
    * Checks statements and turns them into entries. Each may be refused for its own reason: MALFORMED_*,
    * POLICY_TOO_LARGE, POLICY_CLAIMS, POLICY_ISSUER_UNKNOWN, POLICY_ISSUER_REVOKED, VERIFY_ISSUER, VERIFY_ALGORITHM,
    * VERIFY_SIGNATURE, VERIFY_CERTIFICATE, VERIFY_KEY_MISMATCH, or an unexpected error.
    */
-  admit(statements: readonly Uint8Array[]): Promise<Admitted[]>;
+  admit(statements: readonly Uint8Array[], origin?: Origin): Promise<Admitted[]>;
 }
 
 export function createAdmission(options: AdmissionOptions): Admission {
@@ -84,8 +92,8 @@ export function createAdmission(options: AdmissionOptions): Admission {
   }
 
   return {
-    async admit(statements: readonly Uint8Array[]): Promise<Admitted[]> {
-      const checked = await checks.check(statements);
+    async admit(statements: readonly Uint8Array[], { isSignedHere }: Origin = {}): Promise<Admitted[]> {
+      const checked = isSignedHere ? statements.map(checkOwnStatement) : await checks.check(statements);
       const admitted: Admitted[] = [];
       for (let at = 0; at < checked.length; at++) {
         const one = checked[at] as CheckOutcome;

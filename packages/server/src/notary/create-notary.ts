@@ -218,10 +218,10 @@ async function compose(
       const cosigned = witnesses?.client.cosigned;
       return cosigned?.size === sequencer.head.size ? cosigned.note : sequencer.head.note;
     },
-    async register(statements: readonly Uint8Array[]): Promise<Registered> {
+    async register(statements, origin): Promise<Registered> {
       await anchoring.awaitAsked();
       const started = performance.now();
-      const registered = await register(statements);
+      const registered = await register(statements, origin);
       latency.observe(performance.now() - started);
       return registered;
     },

@@ -1,4 +1,5 @@
 /** The notary without HTTP, as the rest of the server uses it. */
+
 import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress } from "@attestry/core";
 import type { HistorySpan } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
@@ -8,6 +9,7 @@ import type { LedgerConfig } from "../anchoring/ledger-config.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
 import type { Letterhead } from "../documents/opening.ts";
+import type { Origin } from "../log/admission.ts";
 import type { LedgerDoubts } from "../log/currency.ts";
 import type { HeadRun } from "../log/head-run.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
@@ -129,7 +131,7 @@ export interface Notary
    * Registers signed statements. When it resolves, each is durable in the log or refused for its own reason.
    * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*: then none has a result, and sending all again is safe
    */
-  register(statements: readonly Uint8Array[]): Promise<Registered>;
+  register(statements: readonly Uint8Array[], origin?: Origin): Promise<Registered>;
   /**
    * Resolves once the ledgers have been asked for their newest head of the log, at most a few seconds after the start.
    */

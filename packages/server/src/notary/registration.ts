@@ -1,7 +1,7 @@
 /** Registers the statements of a request: admits each by itself, sequences them together, and answers with one head. */
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
-import type { Admission, Admitted } from "../log/admission.ts";
+import type { Admission, Admitted, Origin } from "../log/admission.ts";
 import type { Sequenced, Sequencer } from "../log/sequencer.ts";
 import type { AdmittedEntry, CurrentHead } from "../log/store/log-store.ts";
 import type { Metrics } from "../metrics/metrics.ts";
@@ -31,7 +31,7 @@ export interface RegistrationParts {
 
 export function createRegistration(
   parts: RegistrationParts,
-): (statements: readonly Uint8Array[]) => Promise<Registered> {
+): (statements: readonly Uint8Array[], origin?: Origin) => Promise<Registered> {
   const { admission, sequencer, metrics, logger, witnesses, witnessWait } = parts;
   for (const outcome of ["new", "known"]) metrics.registrations.inc({ outcome }, 0); // so that the time series starts at zero
 
@@ -58,9 +58,9 @@ export function createRegistration(
     return (await witnesses.awaitCosigned(newest.size, witnessWait)) ?? newest;
   }
 
-  return async (statements) => {
+  return async (statements, origin) => {
     const start = performance.now();
-    const admitting = admission.admit(statements);
+    const admitting = admission.admit(statements, origin);
     const sequenced = await sequencer.submit(admitting.then(entriesOf));
     const admitted = await admitting;
     countRefusals(admitted);

@@ -1,6 +1,7 @@
 /** Writes many rows with few statements, in forms that all three databases accept. Call them within a transaction. */
 import type { ExpressionBuilder, Kysely, OnConflictBuilder } from "kysely";
 import type { Dialect } from "./dialect.ts";
+import { ManyRows } from "./many-rows.ts";
 import type { AnyTables, Sql } from "./schema.ts";
 
 type Row = Record<string, unknown>;
@@ -84,10 +85,17 @@ type OnConflict = (
 ) => ReturnType<OnConflictBuilder<AnyTables, string>["doNothing" | "doUpdateSet"]>;
 
 async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onConflict?: OnConflict): Promise<void> {
-  for (const some of inPieces(on.dialect, rows, Object.keys(rows[0] ?? {}).length)) {
+  const columns = Object.keys(rows[0] ?? {});
+  const queryOf = (some: readonly Row[]) => {
     const query = loose(on).insertInto(table).values(some);
-    await (onConflict === undefined ? query : query.onConflict(onConflict)).execute();
-  }
+    return onConflict === undefined ? query : query.onConflict(onConflict);
+  };
+  if (on.dialect.name === "sqlite" && on.db.isTransaction && rows.length > 1) {
+    // Row by row is faster there: to undo a statement of several rows, SQLite copies each page that it changes.
+    const forOne = queryOf([Object.fromEntries(columns.map((column) => [column, 0]))]).compile();
+    const values = new ManyRows(rows.map((row) => columns.map((column) => row[column] ?? null)));
+    await on.db.executeQuery({ ...forOne, parameters: [values] });
+  } else for (const some of inPieces(on.dialect, rows, columns.length)) await queryOf(some).execute();
 }
 
 const loose = <DB>({ db }: Sql<DB>): Kysely<AnyTables> => db as unknown as Kysely<AnyTables>;

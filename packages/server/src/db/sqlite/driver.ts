@@ -1,6 +1,7 @@
 /** A Kysely driver over one connection of `node:sqlite`. Kysely lends it to one statement or transaction at a time. */
 import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
+import { ManyRows } from "../sql/many-rows.ts";
 import type { Transactions } from "./write-group.ts";
 
 /** Statements that stay prepared. */
@@ -8,6 +9,9 @@ const mostPrepared = 256;
 
 /** `node:sqlite` binds null for an empty array that has no memory behind it. */
 const empty = new Uint8Array(new ArrayBuffer(1), 0, 0);
+
+const toValues = (parameters: readonly unknown[]): SQLInputValue[] =>
+  parameters.map((one) => (one instanceof Uint8Array && one.length === 0 ? empty : (one as SQLInputValue)));
 
 /** @param translate converts SQLite's errors to ours */
 export function createSqliteDriver(
@@ -35,9 +39,13 @@ export function createSqliteDriver(
       found = { statement, hasRows: statement.columns().length > 0 };
       prepared.set(sql, found);
     }
-    const values = parameters.map((one) => (one instanceof Uint8Array && one.length === 0 ? empty : one));
-    if (found.hasRows) return { rows: found.statement.all(...(values as SQLInputValue[])) as R[] };
-    const { changes, lastInsertRowid } = found.statement.run(...(values as SQLInputValue[]));
+    const [first] = parameters;
+    if (first instanceof ManyRows) {
+      for (const row of first.rows) found.statement.run(...toValues(row));
+      return { rows: [] };
+    }
+    if (found.hasRows) return { rows: found.statement.all(...toValues(parameters)) as R[] };
+    const { changes, lastInsertRowid } = found.statement.run(...toValues(parameters));
     return { rows: [], numAffectedRows: BigInt(changes), insertId: BigInt(lastInsertRowid) };
   }
 

@@ -36,6 +36,8 @@ export function singleTransactions(database: DatabaseSync): Transactions {
 export function groupedTransactions(database: DatabaseSync, translate: (error: unknown) => unknown): Transactions {
   let group: PromiseWithResolvers<void> | undefined;
   let isWriting = false;
+  /** Whether the open transaction is its group's first. It needs no savepoint, which copies each page that changes. */
+  let isFirst = false;
   /** Whether the group's commit became due while a transaction was open. */
   let isDue = false;
   let losses = 0;
@@ -69,22 +71,26 @@ export function groupedTransactions(database: DatabaseSync, translate: (error: u
   return {
     begin() {
       if (group !== undefined && !database.isTransaction) flush(); // it was rolled back: this reports the loss
-      if (group === undefined) {
+      isFirst = group === undefined;
+      if (isFirst) {
         database.exec("BEGIN IMMEDIATE");
         group = Promise.withResolvers();
         group.promise.catch(() => {}); // `durably` reports the failure through `losses`
         setImmediate(flush);
-      }
-      database.exec("SAVEPOINT one");
+      } else database.exec("SAVEPOINT one");
       isWriting = true;
     },
     commit() {
-      database.exec("RELEASE one");
+      if (!isFirst) database.exec("RELEASE one");
       end();
     },
     rollBack(cause) {
       try {
-        if (database.isTransaction) database.exec("ROLLBACK TO one; RELEASE one");
+        if (isFirst && database.isTransaction) {
+          database.exec("ROLLBACK");
+          group?.resolve();
+          group = undefined;
+        } else if (database.isTransaction) database.exec("ROLLBACK TO one; RELEASE one");
         else lose(cause); // SQLite has rolled back the whole group, as it does when the disk is full
       } finally {
         end();

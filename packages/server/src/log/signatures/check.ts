@@ -61,6 +61,12 @@ export async function checkStatement(bytes: Uint8Array, known: KnownKeys): Promi
   return toChecked(statement, await checkSignature(statement, known));
 }
 
+/** For a statement that this process has just signed, so that its signature needs no check. */
+export function checkOwnStatement(bytes: Uint8Array): Checked {
+  const parsed = parseOrRefuse(bytes);
+  return "error" in parsed ? parsed : toChecked(parsed, true);
+}
+
 /**
  * Checks many statements, and returns refusals instead of throwing them. Each step is done for all statements before
  * the next one starts, so that its code and tables stay in the processor's cache.

@@ -180,6 +180,7 @@ const plainLetters: Readonly<Record<string, string>> = {
 
 /** "Łukasz O’Neill-Weiß" is "lukaszoneillweiss". */
 function lettersOf(name: string): string {
+  if (/^[ -~]*$/.test(name)) return name.toLowerCase().replace(/[^a-z0-9]+/g, "");
   const letters = plainName(name).replace(/[^\p{L}\p{N}]+/gu, "");
   return [...letters].map((letter) => plainLetters[letter] ?? letter).join("");
 }
