@@ -1,4 +1,5 @@
 /** `attestry register import`: an office's table becomes records of a register. */
+import { setFlagsFromString } from "node:v8";
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
@@ -24,6 +25,8 @@ import { count, createProgress } from "../terminal/progress.ts";
 import { printRecords } from "./preview.ts";
 import { openDatabase } from "./sqlite.ts";
 
+const largeFile = 2 ** 20;
+
 export interface ImportOptions {
   readonly dryRun?: boolean;
   readonly mapping?: string;
@@ -47,6 +50,8 @@ export async function importTable(
   output: Output,
 ): Promise<ExitCode> {
   const bytes = readBytes(path);
+  // By default the heap grows to several times its live data, which for a county's parcels is hundreds of megabytes.
+  if (bytes.length > largeFile) setFlagsFromString("--heap-growing-percent=15");
   const named = options.mapping === undefined ? undefined : parseMapping(readText(options.mapping), options.mapping);
   if (options.on !== undefined && options.parcels === undefined)
     throw new AttestryError("USAGE", "--on joins two files. Name the second one with --parcels.");

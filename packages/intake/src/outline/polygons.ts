@@ -57,7 +57,8 @@ function checkPolygon(polygon: unknown): Polygon {
   const isRing = (ring: readonly Point[]): boolean =>
     ring.length > 3 &&
     ring.every(([x, y]) => Number.isFinite(x) && Number.isFinite(y)) &&
-    String(ring[0]) === String(ring.at(-1));
+    ring[0]?.[0] === ring.at(-1)?.[0] &&
+    ring[0]?.[1] === ring.at(-1)?.[1];
   if (rings.length === 0 || !rings.every(isRing)) throw new RangeError("not a polygon");
   return rings;
 }

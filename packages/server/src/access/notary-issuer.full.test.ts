@@ -26,6 +26,15 @@ test("an event's hash is in the log under the notary's own key, and its proof ve
   assert.equal((await verify({ proof, digest: sha256(event), trust: trustIn(server.notary) })).verdict, "verified");
 });
 
+test("a statement that was read back from storage has its signature checked, even beside one just signed", async (t) => {
+  const issuer = await openIn(await startTestServer(t));
+  const [own, stored] = [await issuer.sign(Uint8Array.of(1), about), await issuer.sign(Uint8Array.of(2), about)];
+  const forged = stored.map((byte, at) => (at === stored.length - 1 ? byte ^ 1 : byte));
+  const outcomes = await issuer.submitAll([own, forged, stored.slice()]);
+  const results = outcomes.map((one) => ("error" in one ? (one.error as { code: string }).code : "registered"));
+  assert.deepEqual(results, ["registered", "VERIFY_SIGNATURE", "registered"]);
+});
+
 test("the first event enrolls the key, and simultaneous ones enroll it once", async (t) => {
   const server = await startTestServer(t);
   const issuer = await openIn(server);

@@ -48,4 +48,7 @@ test("a write is visible to others once it is durable, and a failed write leaves
     }),
   );
   assert.deepEqual(seen(), [1, 3, 5, 6]);
+
+  await durably(() => Promise.all([assert.rejects(put(7, 1), { code: "CONFLICT_EXISTS" }), put(8)]));
+  assert.deepEqual(seen(), [1, 3, 5, 6, 8], "the first write of a group fails alone too");
 });
