@@ -65,7 +65,9 @@ def verdict(signature, trust):
 def check(roots, *files):
     settings = {"trust_roots": [load_cert_from_pemder(root) for root in roots.split(",")], "allow_fetching": False}
     for file in files:
-        reader = PdfFileReader(io.BytesIO(Path(file).read_bytes()), strict=True)
+        pdf = Path(file).read_bytes()
+        # In strict mode pyHanko validates no signature in a file with a hybrid cross-reference table, whoever signed it.
+        reader = PdfFileReader(io.BytesIO(pdf), strict=b"/XRefStm" not in pdf)
         if "/DSS" in reader.root:  # every certificate needs revocation data, and only the file's own is at hand
             trust = DocumentSecurityStore.read_dss(reader).as_validation_context({**settings, "revocation_mode": "require"})
         else:
