@@ -12,8 +12,14 @@ import type { AnchorFinding, TrustedLedger } from "./ledger.ts";
 
 type Kind = LedgerKind<AnchoredCheckpoint, TrustedLedger>;
 
-/** By the `kind` of trust files and proofs. "corda-2" is a later form of Corda's proofs. */
-const kinds: Readonly<Record<TrustedLedger["kind"] | "corda-2", Kind>> = { corda, "corda-2": corda, evm, fabric };
+/** By the `kind` of trust files and proofs. Those that end in "-2" are later forms of proofs. */
+const kinds: Readonly<Record<TrustedLedger["kind"] | "corda-2" | "fabric-2", Kind>> = {
+  corda,
+  "corda-2": corda,
+  evm,
+  fabric,
+  "fabric-2": fabric,
+};
 
 /**
  * Returns the anchor's kind if this version does not know it; otherwise undefined. A later version may be able to check

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
-import { checkFabricAnchor, sha256 } from "@attestry/core";
+import { checkAnchor, sha256 } from "@attestry/core";
 import { encodeFabricAnchor, type FabricBlock, fabricBlockHash, parseFabricBlock } from "@attestry/core/fabric";
 import { common, decode } from "@attestry/ledger/fabric-messages";
 import type { Issued } from "../../../core/test-kit/certificates.ts";
@@ -12,11 +12,12 @@ import { openConfigurations } from "../../../ledger/src/fabric/configurations.ts
 import { lacksFabric } from "../../../ledger/test-kit/fabric/setting.ts";
 import { Channel } from "../../test-kit/fabric/channel.ts";
 import { makeMember } from "../plan.ts";
-import { openAdministrator, signUpdate, updateEnvelope } from "./administrator.ts";
-import { type Change, changesFor, changesWithout } from "./changes.ts";
+import { type Administrator, openAdministrator, signUpdate, updateEnvelope } from "./administrator.ts";
+import { type Change, changesFor, changesWithout, consentersOf } from "./changes.ts";
 import { type Group, readTree } from "./configuration.ts";
-import { makeFirstBlock } from "./first-block.ts";
-import { createMember, type FabricCard, openCard, readKey, renewCertificates } from "./members.ts";
+import { type Consenter, makeFirstBlock } from "./first-block.ts";
+import { createMember, type FabricCard, openCard, readKey, renewCertificates, replaceNodeKeys } from "./members.ts";
+import { quorumOf } from "./quorum.ts";
 
 /** A member with its real keys, as core's test kit signs with them. */
 async function signerOf(
@@ -39,50 +40,89 @@ async function signerOf(
   };
 }
 
-test("after fifty changes of a channel of four members, a proof has at most 150 kB", {
-  skip: lacksFabric,
-}, async (t) => {
-  const folder = temporaryFolder(t);
+interface History {
+  readonly folder: string;
+  readonly names: readonly string[];
+  create(name: string): Promise<FabricCard>;
+  /** Makes the channel match the card. @param most How many of the necessary changes are made. */
+  accept(card: FabricCard, most?: number): Promise<void>;
+  remove(name: string): Promise<void>;
+}
+
+/** Each function is one round of changes. The second is the worst case: a proof can skip no configuration. */
+const histories: Readonly<Record<string, (history: History, round: number) => Promise<void>>> = {
+  async "guests come and go, and certificates are renewed"({ folder, names, create, accept, remove }, round) {
+    await accept(await create(`guest${round}`));
+    await remove(`guest${round}`);
+    for (const name of names) await accept(await renewCertificates(folder, name));
+  },
+  async "every change gives an orderer a new key"({ folder, names, accept }, round) {
+    const name = names[round % 4] ?? assert.fail();
+    await accept(await replaceNodeKeys(folder, name, `${name}-1`), 1);
+  },
+};
+
+/** The channel's configuration blocks after fifty changes or a few more, and who signs after the last. */
+async function makeChanges(folder: string, makeRound: (history: History, round: number) => Promise<void>) {
   const names = ["county", "court", "clerk", "recorder"];
   const create = (member: string) => createMember(folder, makeMember({ member, nodes: 1 }));
   const founders = await Promise.all(names.map(create));
-  const administrators = await Promise.all(founders.map((card) => openAdministrator(folder, card)));
   const channel = new Channel(makeFirstBlock("records", founders));
-  const change = (changesOf: (tree: Group) => Change[]): void => {
-    for (const { update } of changesOf(readTree(channel.blocks.at(-1) ?? assert.fail()))) {
-      const signatures = administrators.map((one) => signUpdate(one, update));
-      const envelope = updateEnvelope(administrators[0] ?? assert.fail(), "records", update, signatures);
+  /** By their orderers' certificates. The keys are read before their files are replaced. */
+  const signers = new Map<string, TestMember>();
+  const administrators = new Map<string, Administrator>();
+  const learn = async (card: FabricCard): Promise<void> => {
+    signers.set(card.nodes[0]?.orderer ?? "", await signerOf(folder, card));
+    administrators.set(card.organisation, await openAdministrator(folder, card));
+  };
+  for (const card of founders) await learn(card);
+  const tree = (): Group => readTree(channel.blocks.at(-1) ?? assert.fail());
+  /** Only a quorum signs, with the newest keys among it, so that a proof can skip as little as possible. */
+  const sign = async (block: FabricBlock, orderers: readonly Consenter[], configuration: number) => {
+    const age = ({ certificate }: Consenter): number => [...signers.keys()].indexOf(certificate);
+    const quorum = orderers.toSorted((a, b) => age(b) - age(a)).slice(0, quorumOf(orderers.length));
+    const members: TestMember[] = [];
+    for (const { id, certificate } of quorum) members[id - 1] = signers.get(certificate) ?? assert.fail();
+    return signBlock(block, { members, consensus: "BFT" }, configuration, Object.keys(members).map(Number));
+  };
+  const newest = (): FabricBlock => parseFabricBlock(channel.blocks.at(-1) ?? assert.fail(), "MALFORMED_ANCHOR");
+  const blocks = [await sign(newest(), consentersOf(tree()), 0)];
+  const send = async (changes: readonly Change[]): Promise<void> => {
+    for (const { update, voters } of changes) {
+      const before = consentersOf(tree());
+      const voting = voters.map((voter) => administrators.get(voter) ?? assert.fail());
+      const signatures = voting.map((one) => signUpdate(one, update));
+      const envelope = updateEnvelope(voting[0] ?? assert.fail(), "records", update, signatures);
       channel.update(decode(common.Payload, decode(common.Envelope, envelope).getPayload_asU8()).getData_asU8());
+      blocks.push(await sign(newest(), before, blocks.length));
     }
   };
-  // In each round a guest joins and leaves, and every founder renews its certificates.
-  for (let round = 1; channel.blocks.length <= 50; round++) {
-    const guest = await create(`guest${round}`);
-    change((tree) => changesFor("records", tree, guest));
-    change((tree) => changesWithout("records", tree, guest));
-    for (const name of names) {
-      const renewed = await renewCertificates(folder, name);
-      change((tree) => changesFor("records", tree, renewed));
-    }
-  }
+  const accept = async (card: FabricCard, most?: number): Promise<void> => {
+    await learn(card);
+    await send(changesFor("records", tree(), card).slice(0, most));
+  };
+  const remove = async (name: string) => send(changesWithout("records", tree(), await openCard(folder, name)));
+  for (let round = 1; blocks.length <= 50; round++) await makeRound({ folder, names, create, accept, remove }, round);
+  const orderers = consentersOf(tree());
+  const members = orderers.map(({ certificate }) => signers.get(certificate) ?? assert.fail());
+  return { blocks, members, signLast: (block: FabricBlock) => sign(block, orderers, blocks.length - 1) };
+}
 
-  const members = await Promise.all(names.map(async (name) => signerOf(folder, await openCard(folder, name))));
-  const sign = (block: FabricBlock, configuration: number) =>
-    signBlock(block, { members, consensus: "BFT" }, configuration);
-  const blocks = await Promise.all(
-    channel.blocks.map((bytes, at) => sign(parseFabricBlock(bytes, "MALFORMED_ANCHOR"), at)),
-  );
-  const last = blocks.length - 1;
-  const peer = { peer: "peer", readBlock: async (number: number) => blocks[number] ?? assert.fail() };
-  const configurations = await openConfigurations(peer, 0)(last);
-  const fabric = await testFabric();
-  const checkpoint = { origin: "example.org/log", size: 7, rootHash: sha256(Uint8Array.of(1)) };
-  const call = { sender: members[0] ?? assert.fail(), endorsers: members };
-  const made = await fabric.anchor(checkpoint, Math.floor(Date.now() / 1000), call);
-  const anchor = { ...made, configurations, block: await sign({ ...made.block, number: last + 1 }, last) };
-  const trusted = { ...fabric.trusted, configurations: blocks.slice(0, 1).map(fabricBlockHash) };
-  assert.equal((await checkFabricAnchor(anchor, checkpoint, [trusted])).finality, "sealed");
-  const { length } = encodeFabricAnchor(anchor);
-  t.diagnostic(`${length} bytes after ${last} changes`);
-  assert.ok(length <= 150_000, `${length} bytes`);
-});
+for (const [what, makeRound] of Object.entries(histories)) {
+  test(`a proof has at most 150 kB after fifty changes in which ${what}`, { skip: lacksFabric }, async (t) => {
+    const { blocks, members, signLast } = await makeChanges(temporaryFolder(t), makeRound);
+    const last = blocks.length - 1;
+    const peer = { peer: "peer", readBlock: async (number: number) => blocks[number] ?? assert.fail() };
+    const configurations = await openConfigurations(peer, 0)(last);
+    const fabric = await testFabric();
+    const checkpoint = { origin: "example.org/log", size: 7, rootHash: sha256(Uint8Array.of(1)) };
+    const call = { sender: members[0] ?? assert.fail(), endorsers: members };
+    const made = await fabric.anchor(checkpoint, Math.floor(Date.now() / 1000), call);
+    const block = await signLast({ ...made.block, number: last + 1 });
+    const proof = encodeFabricAnchor({ ...made, configurations, block });
+    const trusted = { ...fabric.trusted, configurations: blocks.slice(0, 1).map(fabricBlockHash) };
+    assert.equal((await checkAnchor(proof, checkpoint, [trusted])).finality, "sealed");
+    t.diagnostic(`${proof.length} bytes with ${configurations.length} configurations after ${last} changes`);
+    assert.ok(proof.length <= 150_000, `${proof.length} bytes`);
+  });
+}

@@ -12,9 +12,11 @@ import {
 } from "../../../test-kit/fabric.ts";
 import { revocationList } from "../../../test-kit/intel-platform.ts";
 import { assertUnsupported, disableWebCrypto } from "../../../test-kit/outcome.ts";
+import { type CborValue, decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
 import { parseCertificate } from "../../x509/certificate.ts";
+import { checkAnchor } from "../anchor.ts";
 import type { AnchorFinding } from "../ledger.ts";
 import { encodeFabricAnchor, type FabricAnchor, parseFabricAnchor } from "./anchor.ts";
 import { type FabricBlock, fabricBlockHash } from "./block.ts";
@@ -191,6 +193,36 @@ test("a member that joined later counts if the previous orderers signed the conf
       "VERIFY_ANCHOR_CONFIGURATION",
       "VERIFY_ANCHOR_HEADER",
     );
+});
+
+test("a large anchor is packed, and its pieces may copy only earlier bytes, up to a limit", async () => {
+  const count = Math.ceil(150_000 / (first.transactions[0]?.length ?? 1));
+  const numbers = Array.from({ length: count }, (_, at) => at + 1);
+  const later = await Promise.all(numbers.map((at) => signBlock(configurationBlock(options, at), options, at)));
+  const block = await signBlock({ ...anchor.block, number: count + 1 }, options, count);
+  const bytes = encodeFabricAnchor({ ...anchor, configurations: [first, ...later], block });
+  assert.ok(bytes.length < 30_000, `${bytes.length} bytes`);
+  assert.equal((await checkAnchor(bytes, checkpoint, [trusted])).finality, "sealed");
+  const read = (proof: Uint8Array) => decodeCbor(proof) as Map<string, CborValue>;
+  assert.deepEqual(
+    [bytes, encodeFabricAnchor(anchor)].map((one) => read(one).get("kind")),
+    ["fabric-2", "fabric"],
+  );
+
+  const none = new Uint8Array();
+  const parse = (pieces: CborValue, kind = "fabric-2") => {
+    const changed = read(bytes)
+      .set("kind", kind)
+      .set("configurations", [[0, none, [pieces], none, []]]);
+    return parseFabricAnchor(encodeCbor(changed)).configurations[0]?.transactions[0];
+  };
+  const start = Uint8Array.of(1, 2, 3);
+  assert.deepEqual(parse([start, [1, 2], [0, 5]]), Uint8Array.of(1, 2, 3, 2, 3, 1, 2, 3, 2, 3));
+  const doubling = (times: number) => [start, ...Array.from({ length: times }, (_, at) => [0, 3 * 2 ** at])];
+  assert.equal(parse(doubling(22))?.length, 12 * 2 ** 20);
+  for (const pieces of [[start, [1, 3]], [start, [-1, 1]], [start, [0, 0]], [start, [0, 1, 1]], ["text"], start, doubling(23)]) // biome-ignore format: one line
+    assert.throws(() => parse(pieces), { code: "MALFORMED_ANCHOR" });
+  assert.throws(() => parse([start], "fabric"), { code: "MALFORMED_ANCHOR" });
 });
 
 test("with Raft the single signing orderer is reported, and each later configuration must be trusted too", async () => {

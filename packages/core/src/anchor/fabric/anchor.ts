@@ -5,6 +5,7 @@
 import { asArray, asBytes, asInteger, asMap, asText, type CborValue, decodeCbor, encodeCbor } from "../../cose/cbor.ts";
 import { AttestryError } from "../../errors.ts";
 import type { FabricBlock } from "./block.ts";
+import { createUnpacker, pack } from "./packing.ts";
 
 export interface FabricAnchor {
   readonly kind: "fabric";
@@ -29,6 +30,9 @@ const code = "MALFORMED_ANCHOR";
 /** The size limit of an anchor, so that a proof file with several anchors stays below the limit for proof files. */
 const maxFabricAnchorLength: number = 1024 * 1024;
 
+/** A larger anchor is packed. The others keep the form that every version reads. */
+const maxPlainLength = 150_000;
+
 const members = [
   "kind",
   "channel",
@@ -41,27 +45,33 @@ const members = [
   "transaction",
 ];
 
-/** Deterministic CBOR: a map with a text key for each member. @throws MALFORMED_ANCHOR for what `parseFabricAnchor` refuses */
+/**
+ * Deterministic CBOR: a map with a text key for each member. Above 150 kB its configurations are packed, and its `kind`
+ * is "fabric-2".
+ * @throws MALFORMED_ANCHOR for what `parseFabricAnchor` refuses
+ */
 export function encodeFabricAnchor(anchor: FabricAnchor): Uint8Array {
-  const values: CborValue[] = [
-    anchor.kind,
-    anchor.channel,
-    anchor.chaincode,
-    anchor.origin,
-    anchor.size,
-    anchor.rootHash,
-    anchor.configurations.map(blockToCbor),
-    blockToCbor(anchor.block),
-    anchor.transaction,
-  ];
-  const bytes = encodeCbor(new Map(members.map((member, at) => [member, values[at] ?? null])));
+  const { configurations } = anchor;
+  const plain = configurations.map((block) => blockToCbor(block));
+  let bytes = encodeAs(anchor, anchor.kind, plain);
+  if (bytes.length > maxPlainLength) {
+    const pieces = pack(configurations.flatMap(({ transactions }) => transactions));
+    const packed = configurations.map((block) => blockToCbor(block, pieces.splice(0, block.transactions.length)));
+    bytes = encodeAs(anchor, "fabric-2", packed);
+  }
   parseFabricAnchor(bytes);
   return bytes;
 }
 
-function blockToCbor({ number, previousHash, transactions, metadata, signatures }: FabricBlock): CborValue {
-  const signed = signatures.map(({ header, signature }) => [header, signature]);
-  return [number, previousHash, [...transactions], metadata, signed];
+function encodeAs(anchor: FabricAnchor, kind: string, configurations: CborValue[]): Uint8Array {
+  const { channel, chaincode, origin, size, rootHash, block, transaction } = anchor;
+  const values = [kind, channel, chaincode, origin, size, rootHash, configurations, blockToCbor(block), transaction];
+  return encodeCbor(new Map(members.map((member, at) => [member, values[at] ?? null])));
+}
+
+function blockToCbor(block: FabricBlock, transactions: CborValue[] = [...block.transactions]): CborValue {
+  const signed = block.signatures.map(({ header, signature }) => [header, signature]);
+  return [block.number, block.previousHash, transactions, block.metadata, signed];
 }
 
 /** Reads an anchor proof strictly; does not verify it. @throws MALFORMED_ANCHOR */
@@ -69,12 +79,15 @@ export function parseFabricAnchor(bytes: Uint8Array): FabricAnchor {
   if (bytes.length > maxFabricAnchorLength)
     throw new AttestryError(code, `The anchor has more than ${maxFabricAnchorLength} bytes.`);
   const map = asMap(decodeCbor(bytes, { code }), "The anchor", code);
-  if (map.get("kind") !== "fabric") throw new AttestryError(code, "The anchor is not from a Fabric channel.");
+  const kind = map.get("kind");
+  if (kind !== "fabric" && kind !== "fabric-2")
+    throw new AttestryError(code, "The anchor is not from a Fabric channel.");
   if (map.size !== members.length || !members.every((member) => map.has(member))) {
     throw new AttestryError(code, `The members of an anchor are ${members.join(", ")}.`);
   }
   const configurations = asArray(map.get("configurations"), "The configurations", code);
   if (configurations.length === 0) throw new AttestryError(code, "The anchor has no configuration of its channel.");
+  const readTransaction = kind === "fabric" ? asTransaction : createUnpacker();
   return {
     kind: "fabric",
     channel: asText(map.get("channel"), "The channel", code),
@@ -82,13 +95,15 @@ export function parseFabricAnchor(bytes: Uint8Array): FabricAnchor {
     origin: asText(map.get("origin"), "The origin", code),
     size: asInteger(map.get("size"), "The tree size", code, 1),
     rootHash: asBytes(map.get("root-hash"), "The root hash", code, 32),
-    configurations: configurations.map((block) => asBlock(block, "A configuration block")),
+    configurations: configurations.map((block) => asBlock(block, "A configuration block", readTransaction)),
     block: asBlock(map.get("block"), "The block"),
     transaction: asInteger(map.get("transaction"), "The transaction's number", code, 0),
   };
 }
 
-function asBlock(value: CborValue | undefined, what: string): FabricBlock {
+const asTransaction = (value: CborValue): Uint8Array => asBytes(value, "A transaction", code);
+
+function asBlock(value: CborValue | undefined, what: string, readTransaction = asTransaction): FabricBlock {
   const [number, previousHash, transactions, metadata, signatures, ...more] = asArray(value, what, code);
   if (more.length > 0) throw new AttestryError(code, `${what} has more than five parts.`);
   const hash = asBytes(previousHash, `${what}'s previous hash`, code);
@@ -97,9 +112,7 @@ function asBlock(value: CborValue | undefined, what: string): FabricBlock {
   return {
     number: asInteger(number, `${what}'s number`, code, 0),
     previousHash: hash,
-    transactions: asArray(transactions, `${what}'s transactions`, code).map((one) =>
-      asBytes(one, "A transaction", code),
-    ),
+    transactions: asArray(transactions, `${what}'s transactions`, code).map(readTransaction),
     metadata: asBytes(metadata, `${what}'s metadata`, code),
     signatures: asArray(signatures, `${what}'s signatures`, code).map((pair) => {
       const [header, signature, ...rest] = asArray(pair, "A signature", code);
