@@ -1,11 +1,15 @@
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import { writeFileSync } from "node:fs";
+import { Socket } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
 import { issue, noon, pem } from "../../core/test-kit/certificates.ts";
 import type { Database } from "../../server/src/db/shared/database.ts";
+import { sharedTables } from "../../server/src/db/shared/tables.ts";
 import { openDatabase } from "../../server/src/db/sqlserver/database.ts";
+import { registersSchema } from "../../server/src/registers/store/schema.ts";
 import { temporaryFolder } from "../test-kit/emulators.ts";
 import { type Asked, type Reply, startTdsServer, type TdsOptions, type TdsServer } from "../test-kit/tds.ts";
 import { hasSdk } from "./sdk.ts";
@@ -297,4 +301,42 @@ test("if a statement causes two errors, the number of the first is reported", sk
   const database = await open(t, await start(t, { answer: () => ({ error: { number: 262 }, followedBy: 2759 }) }));
   const error = await database.query("CREATE SCHEMA attestry").catch((failure) => failure);
   assert.equal(error.data.sqlError, 262);
+});
+
+test("a register's read and write are tried again after a deadlock, and its read after a failover", skip, async (t) => {
+  const errors: number[] = [];
+  const server = await start(t, {
+    answer({ text }) {
+      const number = text.includes("register_record") ? errors.shift() : undefined;
+      return number === undefined ? {} : { error: { number } };
+    },
+  });
+  const { db, transaction } = sharedTables(await open(t, server), registersSchema);
+  errors.push(1205, 40197);
+  await db.selectFrom("records").select("record").execute();
+  errors.push(1205);
+  await transaction((within) => within.db.deleteFrom("records").execute());
+  assert.deepEqual(errors, []);
+});
+
+// Only one address of an availability group answers. By default tedious waits for each in turn (lib/connector.js).
+test("all addresses of a server's name are tried at once", skip, async (t) => {
+  const { port } = await start(t);
+  const address = { address: "127.0.0.1", family: 4 };
+  t.mock.method(dns, "lookup", (_name: string, _options: object, done: (error: null, found: object[]) => void) =>
+    done(null, [address, address]),
+  );
+  const dialled = t.mock.method(Socket.prototype, "connect");
+  const timeouts = { connect: 15_000, request: 15_000 };
+  const login = { user: "notary", password: "pass word" };
+  const connection = await connectSqlServer({
+    host: "localhost",
+    port,
+    database: "attestry",
+    login,
+    tls: false,
+    timeouts,
+  });
+  t.after(() => connection.close());
+  assert.equal(dialled.mock.callCount(), 2);
 });

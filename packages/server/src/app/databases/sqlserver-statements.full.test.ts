@@ -88,3 +88,10 @@ function parse(python: string, texts: readonly string[]): string[] {
     execFileSync(python, ["-c", program], { input: JSON.stringify(texts), encoding: "utf8" }),
   ) as string[];
 }
+
+// learn.microsoft.com/sql/t-sql/statements/create-schema-transact-sql, "Implicit schema and user creation": error 2760.
+test("the schema names its owner, since a member of an Entra group has no user that could own it", () => {
+  const creating = statements.filter(({ text }) => /create schema/i.test(text));
+  assert.ok(creating.length > 0);
+  for (const { text } of creating) assert.match(text, /AUTHORIZATION dbo/);
+});
