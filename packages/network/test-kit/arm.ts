@@ -98,3 +98,18 @@ export function openSchemas(): ArmSchemas {
     },
   };
 }
+
+/**
+ * The pairs of a PostgreSQL server's child resources that Azure would deploy at the same time. The server refuses the
+ * second with `ServerIsBusy` (github.com/Azure/bicep-registry-modules/issues/4289, API version 2025-08-01 too:
+ * github.com/Azure/azure-postgresql/issues/134).
+ */
+export function findBusyServer(resources: readonly Schema[]): string[][] {
+  const children = resources.filter(({ type }) => type.startsWith("Microsoft.DBforPostgreSQL/flexibleServers/"));
+  const awaits = (one: Schema, other: Schema): boolean => one.dependsOn.join().includes(`'${other.type}'`);
+  return children.flatMap((one, at) =>
+    children
+      .slice(0, at)
+      .flatMap((other) => (awaits(one, other) || awaits(other, one) ? [] : [[other.type, one.type]])),
+  );
+}

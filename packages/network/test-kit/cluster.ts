@@ -13,6 +13,8 @@ export interface Cluster {
   readonly balancers: readonly { readonly ports: Record<number, string[]>; readonly keepsSource: boolean }[];
   /** The program whose pod this name resolves to in the cluster's DNS. */
   podOf(name: string): string | undefined;
+  /** The kinds of place, such as zones, in which the scheduler keeps a program apart from another. */
+  keepsApart(program: string, other: string): string[];
   /** Whether `kubectl rollout restart` replaces a pod that is not ready. */
   restartsUnready(program: string): boolean;
 }
@@ -44,6 +46,14 @@ export function applyManifest(text: string): Cluster {
       // concepts/services-networking/dns-pod-service: only a headless service resolves to its pods.
       const spec = find("Service", name)?.spec;
       return spec?.clusterIP === "None" && spec.selector ? selected(spec)[0]?.metadata.name : undefined;
+    },
+    // concepts/scheduling-eviction/assign-pod-node, "Inter-pod affinity and anti-affinity"
+    keepsApart(program, other) {
+      const { podAntiAffinity } = find("StatefulSet", program).spec.template.spec.affinity ?? {};
+      const terms: Schema[] = podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+      return terms.flatMap(({ podAffinityTerm: { topologyKey, labelSelector } }) =>
+        selected({ selector: labelSelector.matchLabels }).includes(find("StatefulSet", other)) ? [topologyKey] : [],
+      );
     },
     // concepts/workloads/controllers/statefulset, "Forced rollback"
     restartsUnready: (program) => find("StatefulSet", program).spec.podManagementPolicy === "Parallel",

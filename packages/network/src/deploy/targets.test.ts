@@ -12,7 +12,7 @@ import { writePlan } from "../folder.ts";
 import { createNetwork, openFolder } from "../network.ts";
 import { shareMember, withNodes, withoutMember } from "../plan.ts";
 import { makePlan, parsePlan } from "../read-plan.ts";
-import { yaml } from "./machines.ts";
+import { printHosts, yaml } from "./machines.ts";
 
 const home = mkdtempSync(join(tmpdir(), "attestry-targets-"));
 after(() => rmSync(home, { recursive: true, force: true }));
@@ -79,6 +79,13 @@ test("install.sh refuses a Java that is too old for Besu before it changes anyth
     run("sh", "-c", `fail() { echo "$*"; }; java() { echo 'openjdk version "${version}" 2026-01-20' >&2; }\n${check}`);
   assert.match(withJava("17.0.18"), /needs Java 25 or later, and finds 17/);
   assert.equal(withJava("25.0.2"), "");
+});
+
+// glibc's getent.c, `hosts_keys`: `hosts` prints only the IPv6 address of a name that has both.
+test("a host with two kinds of address is dialled by IPv4, which the firewall admits", () => {
+  const getent = `getent() { [ "$1" = ahostsv4 ] && printf '192.0.2.1 %s\\n' "STREAM $2" DGRAM RAW || echo "2001:db8::1 $2"; }`;
+  const hosts = run("sh", "-c", `${getent}\n${printHosts([{ name: "county-1", host: "county.invalid" }])}`);
+  assert.equal(hosts, "192.0.2.1 county-1\n");
 });
 
 test("a plan without hosts is a trial in one cluster, which opens nothing to the outside", async () => {

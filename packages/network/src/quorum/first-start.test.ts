@@ -68,6 +68,10 @@ test("a member gets a manifest for each region, whose nodes admit their neighbou
   assert.ok(virginia && texas);
   assert.deepEqual([virginia.programs, texas.programs], [["county-1", "county-3"], ["county-2"]]);
   assert.deepEqual(texas.balancers, [{ ports: { 30303: ["county-2"] }, keepsSource: true }]);
+  assert.deepEqual(virginia.keepsApart("county-1", "county-3"), [
+    "topology.kubernetes.io/zone",
+    "kubernetes.io/hostname",
+  ]);
   assert.ok(texas.restartsUnready("county-2"));
   const { admits } = startBesu((name) => virginia.file("county-1", name));
   assert.ok(admits.map(virginia.podOf).includes("county-3"), "inside a cluster connections come from the pod");

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
+import { findBusyServer, noSchemas, openSchemas, type Resource, type Schema } from "../../../test-kit/arm.ts";
 import { describeBesu } from "../../quorum/deployment.ts";
 import { makePlan } from "../../read-plan.ts";
 import { azureFiles } from "./azure.ts";
@@ -103,6 +103,21 @@ test("a node's machine may read its own key, and no other node's", () => {
       [`[resourceId('Microsoft.KeyVault/vaults/secrets', parameters('vaultName'), '${node}')]`],
     );
   }
+});
+
+test("every security group lets the operator's address reach SSH, for the tunnel to a node", () => {
+  const groups = deployed.filter(({ type }: Schema) => type.endsWith("networkSecurityGroups"));
+  assert.equal(groups.length, 4);
+  for (const { properties } of groups) {
+    const rule = properties.securityRules.find((one: Schema) => one.properties.destinationPortRange === "22");
+    assert.match(rule.properties.sourceAddressPrefix, /, parameters\('operatorAddress'\)\)\]$/);
+    assert.equal(rule.properties.access, "[if(empty(parameters('operatorAddress')), 'Deny', 'Allow')]");
+  }
+});
+
+test("PostgreSQL's server is given one change at a time", () => {
+  assert.deepEqual(findBusyServer(deployed), []);
+  assert.equal(findBusyServer(deployed.map((one: Schema) => ({ ...one, dependsOn: [] }))).length, 1);
 });
 
 test("the deployment fills in every placeholder in the notary's script", () => {

@@ -125,7 +125,11 @@ export function databaseResources(region: string): object[] {
       type: "Microsoft.DBforPostgreSQL/flexibleServers/firewallRules",
       ...postgres,
       name: `[format('{0}/notary', ${name})]`,
-      dependsOn: [`[${postgresId}]`, `[${addressId("notary")}]`],
+      // After the database: the server refuses a change while it is busy with another.
+      dependsOn: [
+        `[resourceId('Microsoft.DBforPostgreSQL/flexibleServers/databases', ${name}, 'attestry')]`,
+        `[${addressId("notary")}]`,
+      ],
       properties: rule,
     },
   ];
