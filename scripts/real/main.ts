@@ -21,7 +21,7 @@ interface Subject {
 async function withDocker(addOn?: AddOnName, library = ""): Promise<string[]> {
   const facts = await checkDocker();
   if (addOn !== undefined && findAddOn(addOn, library) === undefined)
-    execFileSync(join(root, "packages/cli/bin/attestry"), ["install", addOn], { stdio: "inherit" });
+    execFileSync(join(root, "packages/cli/bin/attestry"), ["install", addOn, "--libraries-only"], { stdio: "inherit" });
   return facts;
 }
 

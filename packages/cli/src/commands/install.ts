@@ -2,10 +2,10 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import { type AddOnName, addOns } from "@attestry/server/add-ons";
 import { Argument, type Command } from "commander";
-import { action } from "../command.ts";
+import { action, type Context } from "../command.ts";
 import { examples } from "../help.ts";
 import { install, isProgram, programs } from "../network/programs.ts";
 
@@ -17,10 +17,12 @@ export function configure(command: Command): void {
   command
     .description(
       "Installs optional libraries from npm's registry, beside this program. Install them again after each update " +
-        `of Attestry.\n\n${list(addOns)}\n\nOr downloads a ledger's programs from their makers, into your cache.\n\n${list(programs)}`,
+        `of Attestry.\n\n${list(addOns)}\n\nOr downloads a ledger's programs from their makers, into your cache.\n\n${list(programs)}` +
+        "\n\nfabric installs both: the libraries, and then fabric-nodes.",
     )
     .addArgument(new Argument("<name>", "what to install").choices([...Object.keys(addOns), ...Object.keys(programs)]))
     .option("--from <place>", "for a ledger's programs: a folder or a mirror's address that has the makers' files")
+    .option("--libraries-only", "for fabric: leave out the programs, which only a trial network needs")
     .option("--json", "print one JSON object")
     .addHelpText(
       "after",
@@ -29,17 +31,41 @@ export function configure(command: Command): void {
         ["attestry install geth", "before attestry network up"],
       ),
     );
-  action<{ readonly from?: string }>(command, async (context, { from }, name) => {
+  action<Options>(command, async (context, { from, librariesOnly = false }, given) => {
+    const name = given === "fabric" && from !== undefined && !librariesOnly ? "fabric-nodes" : given;
     if (from !== undefined && !isProgram(name))
       throw new AttestryError(
         "USAGE",
         "--from is for a ledger's programs. Libraries come from npm's own registry setting.",
       );
+    if (librariesOnly && isProgram(name))
+      throw new AttestryError("USAGE", `${name} has no libraries. Leave out --libraries-only.`);
     const folder = isProgram(name) ? await install(context, name, from) : installLibraries(name as AddOnName);
-    context.output.value({ installed: name, folder });
-    context.output.line(`${name} is installed.`);
+    const nodes = name === "fabric" && !librariesOnly ? await addFabricNodes(context) : undefined;
+    context.output.value({ installed: name, folder, nodes });
+    context.output.line(nodes === null ? "Fabric's libraries are installed." : `${name} is installed.`);
     return 0;
   });
+}
+
+interface Options {
+  readonly from?: string;
+  readonly librariesOnly?: boolean;
+}
+
+/**
+ * A notary needs only the libraries, and its machine may reach nothing but a registry. So the command fails only if the
+ * programs are not the expected ones.
+ * @returns their folder; null if they cannot be installed here
+ */
+async function addFabricNodes(context: Context): Promise<string | null> {
+  try {
+    return await install(context, "fabric-nodes", undefined);
+  } catch (error) {
+    if (!isAttestryError(error) || error.code === "VERIFY_DIGEST") throw error;
+    context.output.note(`Fabric's programs, which only a trial network needs, are not installed. ${error.message}`);
+    return null;
+  }
 }
 
 /** @returns the folder that the add-on's libraries were installed in */

@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
+import { openDeadEnd } from "../../../ledger/test-kit/dead-end.ts";
 import { checkPlatform, geth, java25 } from "../../../network/src/install/releases.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
@@ -29,7 +30,7 @@ test("network up names the command that installs its program, and then uses that
   const java = java25(checkPlatform());
   archive(basename(java.url), "release", "not Temurin");
   const refused = await run(["install", "besu", "--from", home], options);
-  assert.match(refused.stderr, /does not match the SHA-256 that Attestry has for it/);
+  assert.match(refused.stderr, /does not match the SHA-256 that Attestry has for it \(from .*, not from its maker\)/);
   assert.deepEqual([refused.code, readdirSync(programs)], [1, []]);
 
   mkdirSync(join(programs, java.name));
@@ -40,6 +41,24 @@ test("network up names the command that installs its program, and then uses that
 
   await run(["network", "new", "f", "--kind", "fabric", "--members", "county"], options);
   assert.match((await run(["network", "up", "f"], options)).stderr, /run attestry install fabric-nodes/);
+
+  // npm is replaced, and the proxy keeps every request on this machine.
+  writeFileSync(join(home, "npm-cli.js"), "console.error('npm ' + process.argv[2]);");
+  const closed = {
+    npm_execpath: join(home, "npm-cli.js"),
+    https_proxy: `http://${await openDeadEnd()}`,
+    no_proxy: "localhost",
+  };
+  const fabric = (...more: string[]) =>
+    run(["install", "fabric", ...more], { home, env: { ...options.env, ...closed } });
+  const withoutNetwork = await fabric();
+  assert.match(
+    withoutNetwork.stderr,
+    /npm ci.*programs, which only a trial .*hyperledger-fabric-.* cannot be downloaded/s,
+  );
+  assert.deepEqual([withoutNetwork.code, withoutNetwork.stdout], [0, "Fabric's libraries are installed.\n"]);
+  assert.equal((await fabric("--libraries-only")).stderr, "npm ci\n");
+  assert.match((await fabric("--from", home)).stderr, /^attestry: There is no .*hyperledger-fabric-/);
   mkdirSync(join(programs, "fabric-3.1.5"));
   assert.match((await run(["network", "up", "f"], options)).stderr, /fabric-3\.1\.5 has no bin\/orderer/);
 

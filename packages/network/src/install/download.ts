@@ -60,9 +60,11 @@ export async function download(
   options.tell?.(`${file} matches ${expected.basis}.`);
 }
 
-async function findChecksum({ checksum }: Release, source: string, isMirror: boolean): Promise<Expected> {
-  if (typeof checksum === "string")
-    return { algorithm: "sha256", digest: checksum, basis: "the SHA-256 that Attestry has for it" };
+async function findChecksum({ checksum, checksumFrom }: Release, source: string, isMirror: boolean): Promise<Expected> {
+  if (typeof checksum === "string") {
+    const origin = checksumFrom === undefined ? "" : ` (from ${checksumFrom}, not from its maker)`;
+    return { algorithm: "sha256", digest: checksum, basis: `the SHA-256 that Attestry has for it${origin}` };
+  }
   if (isMirror) return readChecksum(`${source}.sha256`, "the SHA-256 beside it (Attestry has none of its own for it)");
   if ("suffix" in checksum)
     return readChecksum(

@@ -19,7 +19,7 @@ import {
   thisPlatform,
 } from "./releases.ts";
 
-/** Fabric's programs are `fabric-nodes`, because `attestry install fabric` installs the notary's driver. */
+/** `fabric-nodes` is Fabric's programs alone; `attestry install fabric` also installs the notary's driver. */
 export type ProgramName = "geth" | "besu" | "fabric-nodes" | "corda";
 
 const installers: Readonly<Record<ProgramName, (options: DownloadOptions) => Promise<string>>> = {

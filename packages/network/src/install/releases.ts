@@ -1,7 +1,7 @@
 /**
- * The makers' own releases of the programs that trials run, with their SHA-256 where one is known. Temurin's checksums
- * are from the build records of Docker's official image `eclipse-temurin` (macOS: from several projects that pin it),
- * and Fabric's, since it publishes none, from a Homebrew formula.
+ * The makers' own releases of the programs that trials run, with their SHA-256 where one is known. Java 11's
+ * checksums are from its maker's Dockerfiles (github.com/adoptium/containers), and Corda's are those of the files on
+ * Maven Central. For the others see `checksumFrom`.
  */
 import { AttestryError } from "@attestry/core";
 
@@ -14,6 +14,8 @@ export interface Release {
    * header of the download.
    */
   readonly checksum: string | { readonly suffix: string } | { readonly header: "content-md5" };
+  /** Where the SHA-256 in `checksum` was taken from, if not from the maker. Worded to follow "from". */
+  readonly checksumFrom?: string;
 }
 
 /** Fabric before 3.1.4 has a deadlock in BFT ordering, or a broken image. */
@@ -64,6 +66,7 @@ export const fabric = (platform: Platform): Release => ({
   name: `fabric-${versions.fabric}`,
   url: fabricUrl(platform, versions.fabric),
   checksum: fabricChecksums[platform],
+  checksumFrom: "a Homebrew formula",
 });
 
 function temurin(
@@ -83,12 +86,16 @@ function temurin(
 }
 
 /** For Besu. */
-export const java25 = (platform: Platform): Release =>
-  temurin("jre", ["25.0.4.1", 1], platform, {
+export const java25 = (platform: Platform): Release => ({
+  ...temurin("jre", ["25.0.4.1", 1], platform, {
     "linux-x64": "1731a34baadec5479258ea0202e4d5d865d2efeee60cb0c7d7eb056fe96ca219",
     "linux-arm64": "34828cbb93ed31c281c84ecb31ddab655d11a802f263c1fc019d42e9e0230fed",
     "darwin-arm64": "5b02bcc908da092e7e00b9772d4f9bbb87f44a60b7c90f7cf5a91a1d98f37e1b",
-  });
+  }),
+  checksumFrom: platform.startsWith("linux")
+    ? "the build records of Docker's image eclipse-temurin"
+    : "several projects that pin it",
+});
 
 /** For Corda, with the compiler for the CorDapp. */
 export const java11 = (platform: Platform): Release =>
