@@ -26,5 +26,5 @@ export { createNetwork, openFolder, openMember, startNetwork, stopNetwork } from
 export { nodesOf, type Plan, planFields } from "./plan.ts";
 export { makePlan, type PlanOptions, parsePlan } from "./read-plan.ts";
 export { assessPlan, type Resilience } from "./resilience.ts";
-export { type NodeStatus, readStatus } from "./status.ts";
+export { type NodeStatus, readStatus, type StatusOptions } from "./status.ts";
 export { restartNodes, type Upgrade, upgradeNext } from "./upgrade.ts";

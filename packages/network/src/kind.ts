@@ -36,6 +36,18 @@ export interface NetworkKind extends Membership {
   findAnchoringProblem?(network: NetworkFolder, node: MemberNode, url: string): Promise<string | undefined>;
 
   /**
+   * Sends a test anchor through this healthy node, and resolves when it is final.
+   * @param patienceMs Default: ample time for this kind of network.
+   * @returns False if this folder sends no anchors through that node.
+   * @throws an `AttestryError` that says why the anchor is not final
+   */
+  sendTestAnchor(
+    network: NetworkFolder,
+    node: MemberNode & Pick<Observation, "url">,
+    patienceMs?: number,
+  ): Promise<boolean>;
+
+  /**
    * What the notary of a member needs to anchor on the network.
    * @param member Default: the first member whose keys are in the folder.
    * @throws USAGE, UNAVAILABLE_LEDGER

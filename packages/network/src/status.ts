@@ -1,7 +1,8 @@
 /** A network's status: each node's height, connections and disk use, and a description of any problem. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { listNodeFolders, nodeOfFolder, pathsOf } from "./folder.ts";
+import { isAttestryError } from "@attestry/core";
+import { listNodeFolders, type NetworkFolder, nodeOfFolder, pathsOf } from "./folder.ts";
 import type { Observation } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { openFolder } from "./network.ts";
@@ -23,17 +24,51 @@ export interface NodeStatus {
   readonly problem: string | null;
 }
 
+export interface StatusOptions {
+  /** Sends a test anchor for each member that this folder acts for. It stays on the ledger. Default: false */
+  readonly sendsAnchors?: boolean | undefined;
+  /** How long it may take to become final. Default: ample time for the kind of network. */
+  readonly patienceMs?: number | undefined;
+}
+
 /** A node is healthy if it follows the chain, and its member's anchors become final. @throws NOT_FOUND, USAGE_FILE */
-export async function readStatus(path: string): Promise<NodeStatus[]> {
+export async function readStatus(path: string, options: StatusOptions = {}): Promise<NodeStatus[]> {
   const network = await openFolder(path);
   const { findAnchoringProblem } = kindFor(network.plan);
-  return Promise.all(
+  const nodes = await Promise.all(
     (await readNodes(path)).map(async (node) => {
       if (!node.healthy || node.url === null) return node;
-      const problem = await findAnchoringProblem?.(network, findPlanned(network.plan, node.name), node.url);
-      return problem === undefined ? node : { ...node, healthy: false, problem };
+      return withProblem(node, await findAnchoringProblem?.(network, findPlanned(network.plan, node.name), node.url));
     }),
   );
+  if (options.sendsAnchors !== true) return nodes;
+  const healthy = nodes.filter((node) => node.healthy);
+  const tests = [...Map.groupBy(healthy, ({ member }) => member)].map(
+    async ([member, own]) => [member, await testAnchoring(network, own, options.patienceMs)] as const,
+  );
+  const problems = new Map(await Promise.all(tests));
+  return nodes.map((node) => (node.healthy ? withProblem(node, problems.get(node.member)) : node));
+}
+
+const withProblem = (node: NodeStatus, problem: string | undefined): NodeStatus =>
+  problem === undefined ? node : { ...node, healthy: false, problem };
+
+/** Sends one anchor, through the first of a member's nodes that takes it from here. @returns why it is not final */
+async function testAnchoring(
+  network: NetworkFolder,
+  nodes: readonly NodeStatus[],
+  patienceMs: number | undefined,
+): Promise<string | undefined> {
+  const { plan } = network;
+  for (const { name, url } of nodes) {
+    try {
+      if (await kindFor(plan).sendTestAnchor(network, { ...findPlanned(plan, name), url }, patienceMs)) break;
+    } catch (error) {
+      if (!isAttestryError(error)) throw error;
+      return `A test anchor through ${name} did not become final. ${error.message}`;
+    }
+  }
+  return undefined;
 }
 
 /**

@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Anvil, startAnvil } from "@attestry/ledger";
 import { openRpc } from "@attestry/ledger/rpc";
-import { type Hex, toRlp } from "viem";
+import { type Hex, keccak256, toRlp } from "viem";
 import { defaultLimits } from "./besu.ts";
 
 export type Program = "besu" | "goquorum";
@@ -21,6 +21,8 @@ export interface QbftChain {
   readonly limits: { logRange: number };
   /** Accounts with a transaction that stays pending, as happens to unfunded accounts on Besu 26.4.0 to 26.7.0. */
   readonly leavesOut: Set<string>;
+  /** With `dropsTransactions` a node accepts transactions, and neither keeps nor passes them on. */
+  readonly faults: { dropsTransactions: boolean };
   /** Methods whose result is replaced, as a proxy in front of a node might do. */
   readonly replaced: Map<string, unknown>;
   /** Methods that were called, in order. */
@@ -47,6 +49,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
   const connected = new Set<string>();
   const limits = { logRange: defaultLimits.logRange };
   const leavesOut = new Set<string>();
+  const faults = { dropsTransactions: false };
   const called: string[] = [];
   const replaced = new Map<string, unknown>();
   const proposals = new Map<string, Record<string, boolean>>();
@@ -116,6 +119,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
       return { error: { code: -32005, message: "Requested range exceeds maximum RPC range limit" } };
     if (method === "eth_getTransactionCount" && params[1] === "pending" && leavesOut.has(String(params[0])))
       return { result: "0xffff" };
+    if (method === "eth_sendRawTransaction" && faults.dropsTransactions) return { result: keccak256(params[0] as Hex) };
     if (method === "net_peerCount") return { result: `0x${(validators.length - 1).toString(16)}` };
     if (method === "eth_getBlockByNumber" && params[0] === "latest") await rpc.call("evm_mine", []); // QBFT makes empty blocks
     if (/^(qbft|istanbul|perm)_/.test(method)) return { error: { code: -32601, message: "Method not found" } };
@@ -151,6 +155,7 @@ export async function startQbft(program: Program, first: readonly string[]): Pro
     connected,
     limits,
     leavesOut,
+    faults,
     replaced,
     called,
     restart: (validator) => void proposals.delete(validator),

@@ -23,7 +23,12 @@ export function configure(command: Command): void {
   );
   addNew(command);
   action(onFolder(command, "up", "Starts the stopped nodes and waits until they produce blocks."), up);
-  action(onFolder(command, "status", "Shows each node: height, connections, disk, and problems."), status);
+  const showing = onFolder(
+    command,
+    "status",
+    "Shows each node: height, connections, disk, and problems. Sends a test anchor, and waits until it is final.",
+  ).option("--no-anchor", "send no test anchor: quicker, and nothing is added to the ledger");
+  action(showing, status);
   action(onFolder(command, "down", "Stops the nodes. Data is kept."), down);
 
   addMembership(command);
@@ -66,9 +71,9 @@ async function up(context: Context, _options: object, dir: unknown): Promise<Exi
   return 0;
 }
 
-async function status({ output }: Context, _options: object, dir: unknown): Promise<ExitCode> {
+async function status({ output }: Context, { anchor }: { readonly anchor?: boolean }, dir: unknown): Promise<ExitCode> {
   const { readStatus } = await load();
-  const nodes = await readStatus(resolve(dir as string));
+  const nodes = await readStatus(resolve(dir as string), { sendsAnchors: anchor !== false });
   output.value({ nodes });
   for (const node of nodes) output.line(describe(node));
   return nodes.every(({ healthy }) => healthy) ? 0 : 1;

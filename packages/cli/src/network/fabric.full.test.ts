@@ -66,7 +66,9 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     [...(await channel()).configuration.consenters.values()].map((one) => one.organisation);
   const counts = ({ votes = [] }: Vote): string[] => votes.map(({ on, given, needed }) => `${on}: ${given}/${needed}`);
   const problems = async (folder: string) =>
-    (await readStatus(at(folder))).flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
+    (await readStatus(at(folder), { sendsAnchors: true })).flatMap(({ name, problem }) =>
+      problem ? `${name}: ${problem}` : [],
+    );
   const allWell = (folder: string) =>
     eventually(
       () => problems(folder),
@@ -170,6 +172,11 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     const folder = await openFolder(at("health"));
     const problem = await findAnchoringProblem(folder, findPlanned(folder.plan, "health-1"));
     assert.match(problem ?? "", /its chaincode does not answer/, "on real machines only the peer can tell");
+    await stopProcess(at("court/nodes/court-1-chaincode"));
+    const { code, values } = await runJson(["network", "status", "county"], { home, env });
+    assert.equal(code, 1);
+    assert.match(values[0].nodes[0].problem, /^A test anchor through county-1 did not become final/);
+    await startNetwork(at("court"));
     await stopProcess(at("health/nodes/health-1-peer"));
     assert.match((await problems("health")).join(), /health-1: Its peer does not run\. Start it/);
     await eventually(

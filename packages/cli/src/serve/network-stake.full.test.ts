@@ -66,7 +66,7 @@ test("an anchor is final when the beacon chain has finalized it, and stays when 
   assert.ok(Number(data.message.body.execution_payload.block_number) >= anchor.block);
 
   process.kill(beacon.pid, "SIGKILL");
-  const { values } = await runJson(["network", "status", "n"], { home });
+  const { values } = await runJson(["network", "status", "n", "--no-anchor"], { home });
   assert.match(values[0].nodes[1].problem, /^Its beacon node does not run/);
 
   await network("down", "n");

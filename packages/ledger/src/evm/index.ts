@@ -23,4 +23,5 @@ export { createEvmLedger, type EvmLedgerOptions } from "./evm-ledger.ts";
 export type { Finality } from "./finality.ts";
 export type { Role } from "./refusal.ts";
 export { deployRegister, type EvmRegisterOptions, openRegisterLedger } from "./register/evm-register.ts";
+export { createTrialCall } from "./trial-call.ts";
 export { type Vote, voteTogether } from "./vote.ts";

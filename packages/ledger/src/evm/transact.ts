@@ -15,7 +15,7 @@ export interface Receipt {
 }
 
 /** The result of a transaction; undefined while it is pending. @throws POLICY_LEDGER when it was executed and failed */
-async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Receipt | undefined> {
+export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Receipt | undefined> {
   for (const hash of sent.hashes) {
     const answer = await rpc.call("eth_getTransactionReceipt", [hash]);
     if (answer === null) continue;

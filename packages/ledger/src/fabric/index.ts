@@ -3,3 +3,4 @@ export { type Channel, type ChannelOptions, openChannel, readFirstHash } from ".
 export { createFabricLedger, type FabricLedgerDriver, type FabricLedgerOptions } from "./fabric-ledger.ts";
 export type { FabricLibraries } from "./libraries.ts";
 export { type WrittenChaincode, writeChaincode } from "./package.ts";
+export { signAnchorCall } from "./submit.ts";

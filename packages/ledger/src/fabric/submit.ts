@@ -1,5 +1,5 @@
 /** Anchors a checkpoint on a channel: reads the state first, then sends what is missing. */
-import { encodeHex, encodeUtf8, type PublicKey } from "@attestry/core";
+import { encodeHex, encodeUtf8, type PublicKey, type Signer } from "@attestry/core";
 import type { AnchorTarget, Submission } from "../ledger.ts";
 import type { Channel } from "./channel.ts";
 import { findAnchor } from "./position.ts";
@@ -34,17 +34,23 @@ export async function submitAnchor(
   const before = parseJournal(journal);
   const isPending = before?.transaction === transactionOf(caller, target, attempt);
   if (isPending && Date.now() - before.sentAt < patience) return;
-  const { origin, size, rootHash } = target;
-  const root = encodeHex(rootHash);
-  const message = `attestry/fabric-anchor/v1\n${caller.channel}\n${origin}\n${size}\n${root}\n`;
-  const signature = encodeHex(await signForLedger.sign(encodeUtf8(message)));
-  const args = ["anchor", origin, String(size), root, encodeHex(logKey.bytes), signature];
-  const call = proposeCall(caller, target, attempt, args);
+  const call = proposeCall(caller, target, attempt, await signAnchorCall(caller.channel, target, signForLedger));
   const write = (sentAt: number): Promise<void> =>
     save(JSON.stringify({ transaction: call.transaction, sentAt } satisfies Journal));
   await write(0);
   await channel.send(call);
   await write(Date.now());
+}
+
+/** The chaincode's function that stores a checkpoint, and its arguments, with the log's signature. */
+export async function signAnchorCall(
+  channel: string,
+  { origin, size, rootHash }: AnchorTarget,
+  log: Signer,
+): Promise<[name: string, ...string[]]> {
+  const root = encodeHex(rootHash);
+  const signature = await log.sign(encodeUtf8(`attestry/fabric-anchor/v1\n${channel}\n${origin}\n${size}\n${root}\n`));
+  return ["anchor", origin, String(size), root, encodeHex(log.publicKey.bytes), encodeHex(signature)];
 }
 
 /** The first attempt that is not in a block yet; undefined when one took effect. */

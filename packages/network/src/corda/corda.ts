@@ -19,6 +19,7 @@ import { observe } from "./observe.ts";
 import { type LocalNode, localNodes } from "./prepare.ts";
 import { findPrograms } from "./programs.ts";
 import { startCorda } from "./start.ts";
+import { sendTestAnchor } from "./test-anchor.ts";
 
 export const corda: NetworkKind = {
   settings: {},
@@ -33,6 +34,7 @@ export const corda: NetworkKind = {
   checkVersion: checkCordaVersion,
   start: startCorda,
   observe,
+  sendTestAnchor,
   async openMember(network, member): Promise<LedgerAccess> {
     const node = findNode(await localNodes(network), member);
     await checkRunning(network, node);

@@ -1,18 +1,24 @@
 /** Members joining and leaving, without nodes. For real nodes see scripts/corda.full.test.ts. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { acceptMember, joinNetwork, removeMember, renewMember, replaceNode, writeInvitation } from "../membership.ts";
 import { createNetwork, openFolder } from "../network.ts";
-import { makeMember } from "../plan.ts";
+import { findPlanned, makeMember, withNodes } from "../plan.ts";
 import { makePlan } from "../read-plan.ts";
 import { writeRequest } from "../requests.ts";
 import { readStatus } from "../status.ts";
+import { readToken } from "./bridge.ts";
 import { type Card, readCards } from "./cards.ts";
 import { parseCertificate } from "./certificates.ts";
 import { makeKeys, replaceKeys } from "./keys.ts";
+import { sendTestAnchor } from "./test-anchor.ts";
 
 const cardsIn = async (path: string): Promise<Card[]> => readCards(await openFolder(path));
 
@@ -90,6 +96,33 @@ test("status warns of certificates that end soon", async (t) => {
   const { founders } = await setUp(t);
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600 * 86_400_000 });
   assert.match(String((await readStatus(founders))[0]?.problem), /valid until .* attestry network renew/);
+});
+
+test("on real machines status is healthy only after a test anchor through the bridge in the plan", async (t) => {
+  const { founders } = await setUp(t);
+  const token = await readToken(await openFolder(founders), "county");
+  const sent: { readonly key: string; readonly size: number; readonly root: string }[] = [];
+  let notarises = false;
+  const bridge = createServer(async (request, response) => {
+    if (request.headers.authorization !== `Bearer ${token}`) return void response.writeHead(401).end("{}");
+    if (request.method === "POST") sent.push((await json(request)) as (typeof sent)[number]);
+    const party = { name: "county", key: "key" };
+    const newest = notarises ? sent.at(-1) : undefined;
+    response.end(JSON.stringify({ notary: party, members: [party], quorum: 1, time: 1, transactions: [], newest }));
+  }).listen(0, "127.0.0.1");
+  t.after(() => bridge.close());
+  await once(bridge, "listening");
+  const send = async (rpc?: string, patienceMs?: number): Promise<boolean> => {
+    const { plan } = await openFolder(founders);
+    const placed = withNodes(plan, (node) => ({ ...node, host: `${node.name}.invalid`, rpc: node.name === "county-1" ? rpc : undefined })); // biome-ignore format: one line
+    return sendTestAnchor({ path: founders, plan: placed }, findPlanned(placed, "county-1"), patienceMs);
+  };
+  await assert.rejects(send(), { code: "USAGE_FILE", message: /where this machine reaches its bridge/ });
+  const url = `http://127.0.0.1:${(bridge.address() as AddressInfo).port}`;
+  await assert.rejects(send(url, 50), { code: "UNAVAILABLE_LEDGER", message: /Check that Corda's notary/ });
+  notarises = true;
+  assert.equal(await send(url), true);
+  assert.deepEqual([sent.length, sent[1]?.key], [2, sent[0]?.key], "an earlier anchor of the same log does not count");
 });
 
 test("a network with test keys can still be read, but accepts no new members", async (t) => {

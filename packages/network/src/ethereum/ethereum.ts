@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
 import { type EvmAccess, openAccess } from "../evm/access.ts";
-import { findAnchoringProblem } from "../evm/anchoring.ts";
+import { findAnchoringProblem, testAnchorSender } from "../evm/anchoring.ts";
 import { type EvmNetwork, evmPathsOf, type MemberCard, openCards, ownNodes } from "../evm/cards.ts";
 import { findContract } from "../evm/contract.ts";
 import { createMemberKeys } from "../evm/keys.ts";
@@ -34,6 +34,7 @@ export const ethereum: NetworkKind = {
   start,
   observe,
   findAnchoringProblem,
+  sendTestAnchor: testAnchorSender((plan) => ({ finality: nodesOf(plan).length, blocks: 2 * nodesOf(plan).length })),
   openMember: open,
   async invite(folder) {
     const { network, contract } = await open(folder);

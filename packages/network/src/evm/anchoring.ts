@@ -1,10 +1,12 @@
 /** Whether a member's anchors get into blocks. A chain may produce only empty ones, or lack the contract. */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
-import { connect, isWriter } from "@attestry/ledger/evm";
+import { connect, createTrialCall, type Finality, isWriter, openAccountFile } from "@attestry/ledger/evm";
 import type { Rpc } from "@attestry/ledger/rpc";
 import { type NetworkFolder, pathsOf, readJson } from "../folder.ts";
-import type { MemberNode } from "../plan.ts";
+import type { NetworkKind } from "../kind.ts";
+import type { MemberNode, Plan } from "../plan.ts";
+import { awaitFinal } from "../test-anchor.ts";
 import { waitFor } from "../wait.ts";
 import { evmPathsOf, type MemberCard, settingsOf } from "./cards.ts";
 
@@ -44,3 +46,22 @@ async function includesTransactions(rpc: Rpc, account: string, patienceMs: numbe
   if ((await count("pending")) <= included) return true;
   return waitFor(async () => (await count("latest")) > included, patienceMs);
 }
+
+/**
+ * `NetworkKind.sendTestAnchor`. The contract stores anchors only for logs that the members have voted in, so the test is
+ * a transaction of the member's account to that contract.
+ * @param ruleOf When a block is final, and how many blocks that can take.
+ */
+export const testAnchorSender =
+  (ruleOf: (plan: Plan) => { readonly finality: Finality; readonly blocks: number }): NetworkKind["sendTestAnchor"] =>
+  async ({ path, plan }, { member, url }, patienceMs) => {
+    if (url === null) return false;
+    const { finality, blocks } = ruleOf(plan);
+    const { chainId, blockPeriod } = settingsOf(plan);
+    const { contract } = await readJson<{ contract: string }>(evmPathsOf(path).contract);
+    const account = await openAccountFile(evmPathsOf(path).account(member));
+    const isFinal = createTrialCall({ ...(await connect({ url, chainId, contract })), finality }, account);
+    const ample = 1000 * (60 + 2 * blocks * blockPeriod);
+    await awaitFinal(isFinal, patienceMs ?? ample, "Check the validators' versions and logs.");
+    return true;
+  };

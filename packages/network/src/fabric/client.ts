@@ -90,15 +90,17 @@ export async function ask({ peer, administrator }: Client, channel: string, call
 
 /**
  * Resolves when the call has taken effect on the channel (`gateway/gateway.proto`).
- * @param endorsers The organizations that endorse it.
+ * @param endorsers The organizations that endorse it; none to let the peer choose.
+ * @param timeoutMs For each of its three steps.
  */
 export async function transact(
   { peer, administrator, channel }: Client,
   call: Call,
   endorsers: readonly string[],
+  timeoutMs?: number,
 ): Promise<void> {
   const { id, proposal } = propose(administrator, channel, call);
-  const send = (method: string, message: Uint8Array) => callGrpc(peer, `gateway.Gateway/${method}`, message);
+  const send = (method: string, message: Uint8Array) => callGrpc(peer, `gateway.Gateway/${method}`, message, timeoutMs);
   const about = { transactionId: id, channelId: channel };
   const endorsed = await send(
     "Endorse",

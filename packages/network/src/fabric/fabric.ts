@@ -45,6 +45,7 @@ export const fabric: NetworkKind = {
   },
   start: async (...args) => (await running()).start(...args),
   observe: async (...args) => (await running()).observe(...args),
+  sendTestAnchor: async (folder, node, patienceMs) => (await running()).sendTestAnchor(folder, node, patienceMs),
   findAnchoringProblem: async (folder, node) => (await running()).findAnchoringProblem(folder, node),
   openMember: async (...args) => (await running()).openMember(...args),
   invite: async (...args) => (await membership()).invite(...args),

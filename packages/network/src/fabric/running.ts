@@ -1,12 +1,15 @@
 /** A running Fabric network, local or on dedicated machines: startup, node status, and what a notary needs. */
+import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { signAnchorCall } from "@attestry/ledger/fabric";
 import { type NetworkFolder, pathsOf } from "../folder.ts";
 import type { ChannelAccess, Observation, StartedNetwork } from "../kind.ts";
 import { type MemberNode, runsElsewhere } from "../plan.ts";
 import { runningProcess } from "../process.ts";
+import { testAnchor, testSigner } from "../test-anchor.ts";
 import { waitFor } from "../wait.ts";
 import { nameOf } from "./addresses.ts";
 import { expiryOf } from "./certificates.ts";
@@ -23,6 +26,7 @@ import {
   readHeight,
   readOrderer,
   readPeers,
+  transact,
 } from "./client.ts";
 import { readTree } from "./configuration.ts";
 import { type FabricNetwork, type FabricNode, findNode, latestFile, openFabric, readBlock } from "./folder.ts";
@@ -114,6 +118,19 @@ export async function findAnchoringProblem(folder: NetworkFolder, { name }: Memb
     if (isAttestryError(error)) return error.message;
     throw error;
   }
+}
+
+/** `NetworkKind.sendTestAnchor`. The peer chooses the endorsers, as it does for a notary. */
+export async function sendTestAnchor(
+  folder: NetworkFolder,
+  { name }: MemberNode,
+  patienceMs?: number,
+): Promise<boolean> {
+  const client = (await findClients(await openFabric(folder))).find(({ node }) => node.name === name);
+  if (client === undefined) return false;
+  const call = await signAnchorCall(client.channel, testAnchor(1), testSigner(randomUUID()));
+  await transact(client, [chaincodeName, ...call], [], patienceMs);
+  return true;
 }
 
 async function observeOwn({ path, isTrial }: FabricNetwork, client: Client): Promise<Omit<Observation, "url">> {

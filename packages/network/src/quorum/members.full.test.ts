@@ -147,6 +147,15 @@ test("a long chain within Besu's default limits", { timeout: 180_000 }, async (t
     assert.deepEqual(await access.registerLog(log), { registered: false, proposal });
   });
 
+  await t.test("status is healthy only if its test anchor becomes final", async () => {
+    const tested = async (patienceMs?: number) => (await readStatus(at("court"), { sendsAnchors: true, patienceMs }))[1]?.problem; // biome-ignore format: one line
+    assert.equal(await tested(), null);
+    chain.faults.dropsTransactions = true;
+    assert.equal(await problem(), null, "nothing else shows this fault");
+    assert.match((await tested(1)) ?? "", /^A test anchor through court-1 did not become final/);
+    chain.faults.dropsTransactions = false;
+  });
+
   await t.test("status is not healthy while blocks leave transactions out, or without a contract", async () => {
     assert.equal(await problem(), null);
     chain.leavesOut.add((await readJson<MemberCard>(pathsOf(at("county")).card("county"))).account);

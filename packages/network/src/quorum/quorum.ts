@@ -1,7 +1,7 @@
 /** The kind `quorum`: nodes of Besu that agree by QBFT. */
 
 import { targetsOf } from "../deploy/targets.ts";
-import { findAnchoringProblem } from "../evm/anchoring.ts";
+import { findAnchoringProblem, testAnchorSender } from "../evm/anchoring.ts";
 import { checkFixed, evmPathsOf, openCards } from "../evm/cards.ts";
 import { createMemberKeys } from "../evm/keys.ts";
 import { join, replace, requests } from "../evm/membership.ts";
@@ -30,6 +30,7 @@ export const quorum: NetworkKind = {
   observe,
   findAnchoringProblem: async (network, node, url) =>
     (await findAnchoringProblem(network, node, url, emptyBlockPeriod)) ?? findLapsedVote(network, url),
+  sendTestAnchor: testAnchorSender(() => ({ finality: 0, blocks: 1 })),
   openMember,
   invite,
   join,

@@ -17,6 +17,8 @@ interface World {
   channel: Channel;
   /** The running peers. */
   readonly peers: Set<Node>;
+  /** For each running peer, resolves if its chaincode runs. */
+  readonly chaincodes: WeakMap<Node, () => Promise<unknown>>;
 }
 
 interface Node extends Signer {
@@ -25,7 +27,7 @@ interface Node extends Signer {
 }
 
 export async function standInForFabric(home: string): Promise<void> {
-  const world = { peers: new Set() } as World; // the first orderer that joins brings the channel
+  const world = { peers: new Set(), chaincodes: new WeakMap() } as World; // the first orderer that joins brings the channel
   for (const folder of ["config", "builders/ccaas"]) mkdirSync(join(home, folder), { recursive: true });
   for (const file of ["core.yaml", "orderer.yaml"]) writeFileSync(join(home, "config", file), "");
   await standIn(join(home, "bin/orderer"), " Version: v3.1.5", serveOrderer(world));
@@ -173,7 +175,8 @@ const servePeer =
     const endorsed = new Map<string, Message>();
     server.addService(serviceOf(gateway.GatewayService), {
       evaluate: unary((request) => new gateway.EvaluateResponse().setResult(respond(request.getProposedTransaction()))),
-      endorse: unary((request) => {
+      endorse: unary(async (request) => {
+        if (request.getEndorsingOrganizationsList().length === 0) await checkEndorsers(world);
         endorsed.set(request.getTransactionId(), request);
         const header = peer.Proposal.deserializeBinary(
           request.getProposedTransaction().getProposalBytes_asU8(),
@@ -198,12 +201,21 @@ const servePeer =
     server.addService(serviceOf(discovery.DiscoveryService), { discover: unary((signed) => discover(world, signed)) });
     const others = [listen(get("CHAINCODELISTENADDRESS")), listen(settings["CORE_OPERATIONS_LISTENADDRESS"])];
     world.peers.add(node);
+    world.chaincodes.set(node, reachChaincode);
     return () => {
       world.peers.delete(node);
       server.forceShutdown();
       for (const one of others) one.close();
     };
   };
+
+/** Fabric 3.1.5, `Endorse` in `internal/pkg/gateway/endorse.go`: the peers that answer must satisfy the channel's policy. */
+async function checkEndorsers({ channel, peers, chaincodes }: World): Promise<void> {
+  const able = [...peers].filter((one) => hasJoined(one) && channel.approvals.has(one.organisation));
+  const answers = await Promise.allSettled(able.map((one) => chaincodes.get(one)?.()));
+  const endorsing = new Set(able.flatMap((one, at) => (answers[at]?.status === "fulfilled" ? one.organisation : [])));
+  assert.ok(2 * endorsing.size > channel.organisations().length, "failed to collect enough transaction endorsements");
+}
 
 function discover({ channel, peers }: World, signed: Message): Message {
   const { discovery, gossip, msp } = protos();
@@ -233,7 +245,7 @@ function discover({ channel, peers }: World, signed: Message): Message {
   return new discovery.Response().setResultsList([new discovery.QueryResult().setMembers(members)]);
 }
 
-/** The peer's own chaincodes. */
+/** The peer's own chaincodes. Of an anchor's call only the way is checked here; the driver's tests run its chaincode. */
 function execute(channel: Channel, node: Node, signed: Message, endorsers: readonly string[]): Uint8Array {
   const { peer, common } = protos();
   const { lifecycle } = peer;
@@ -271,6 +283,7 @@ function execute(channel: Channel, node: Node, signed: Message, endorsers: reado
     "cscc GetConfigBlock": () => (channel.isMember(signer) ? channel.blocks.at(-1) : assert.fail("access denied")),
     "qscc GetChainInfo": () => new common.BlockchainInfo().setHeight(channel.blocks.length).serializeBinary(),
     "qscc GetBlockByNumber": () => channel.blocks[Number(text(number))],
+    "attestry-anchors anchor": () => assert.ok(channel.isCommitted),
     "_lifecycle QueryInstalledChaincodes": () =>
       existsSync(installed) && result.addInstalledChaincodes().setPackageId(readFileSync(installed, "utf8")),
     "_lifecycle InstallChaincode"() {

@@ -1,7 +1,7 @@
 /** The kind `ethereum` with `consensus: stake`: geth and Lodestar, whose beacon chain finalizes the blocks. For trials on one machine. */
 import { AttestryError } from "@attestry/core";
 import { openAccess } from "../../evm/access.ts";
-import { findAnchoringProblem } from "../../evm/anchoring.ts";
+import { findAnchoringProblem, testAnchorSender } from "../../evm/anchoring.ts";
 import { evmPathsOf, openCards } from "../../evm/cards.ts";
 import { createMemberKeys } from "../../evm/keys.ts";
 import { observeProcess } from "../../evm/observe.ts";
@@ -32,6 +32,7 @@ export const stake: NetworkKind = {
   start: async (folder) => start(await openCards(folder)),
   observe,
   findAnchoringProblem,
+  sendTestAnchor: testAnchorSender(() => ({ finality: "finalized", blocks: mostOpenBlocks })),
   openMember: async (folder, member) => openAccess(await openCards(folder), member),
   invite: refuse,
   join: refuse,

@@ -1,0 +1,25 @@
+/** Tries the way of an anchor, for whoever has no log: the contract stores anchors only for logs that it knows. */
+
+import type { EvmAccount } from "./account.ts";
+import { encodeCall } from "./contract.ts";
+import { type Connection, readFinalBlock } from "./finality.ts";
+import { type SentTransaction, sendTransaction } from "./send.ts";
+import { readReceipt } from "./transact.ts";
+
+/**
+ * Returns a function that sends the contract a transaction that changes nothing, keeps it pending as an anchor is kept,
+ * and tells whether it is final. Call it until it is.
+ * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER from that function
+ */
+export function createTrialCall(connection: Connection, account: EvmAccount): () => Promise<boolean> {
+  const { rpc, contract: to, finality } = connection;
+  const data = async () => encodeCall("getMembers", []);
+  let previous: SentTransaction | undefined;
+  const save = async (sent: SentTransaction): Promise<void> => {
+    previous = sent;
+  };
+  return async () => {
+    const receipt = await readReceipt(rpc, await sendTransaction({ ...connection, account, to, data, previous, save }));
+    return receipt !== undefined && receipt.block <= ((await readFinalBlock(rpc, finality)) ?? -1);
+  };
+}

@@ -1,0 +1,61 @@
+/** Sends a test anchor through a member's bridge. */
+import { readFile } from "node:fs/promises";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { type BridgeOptions, connectCorda } from "@attestry/ledger/corda";
+import { type NetworkFolder, pathsOf } from "../folder.ts";
+import { type MemberNode, nodesOf } from "../plan.ts";
+import { runningProcess } from "../process.ts";
+import { awaitFinal, testAnchor, testOrigin, testSigner } from "../test-anchor.ts";
+import { bridgeFolder, readToken } from "./bridge.ts";
+import { isHere, secretFile } from "./keys.ts";
+import { localNodes } from "./prepare.ts";
+
+/** The bridge drops a request while it is busy, for example with another log's first anchor. */
+const resendMs = 5000;
+
+/** `NetworkKind.sendTestAnchor`. A node's first flow can take minutes on a busy machine. */
+export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, patienceMs = 180_000): Promise<boolean> {
+  const bridge = await findBridge(network, node);
+  if (bridge === undefined) return false;
+  // Always the same log, since the bridge reports a log as failing until one of its anchors succeeds.
+  const signer = testSigner(bridge.token);
+  const { ledger } = await connectCorda({ ...bridge, logKey: signer.publicKey });
+  const readSize = async (): Promise<number> => (await ledger.readNewest?.(testOrigin))?.size ?? 0;
+  // A node that has lost its disk does not know the log's newest size, but the time is larger.
+  const target = testAnchor(Math.max((await readSize()) + 1, Math.floor(Date.now() / 1000)));
+  let sentAt = Number.NEGATIVE_INFINITY;
+  const isFinal = async (): Promise<boolean> => {
+    if ((await readSize()) >= target.size) return true;
+    if (performance.now() - sentAt < resendMs) return false;
+    sentAt = performance.now();
+    // The bridge reports the previous attempt's failure here, and begins a new attempt all the same.
+    await ledger.submitAnchor(target, { signForLedger: signer, save: async () => {} }).catch((error: unknown) => {
+      if (!isAttestryError(error)) throw error;
+    });
+    return false;
+  };
+  await awaitFinal(isFinal, patienceMs, "Check that Corda's notary and more than half of the nodes run.");
+  return true;
+}
+
+/** Undefined if this folder sends no anchors through the node. @throws USAGE_FILE */
+async function findBridge(
+  network: NetworkFolder,
+  { name, member, host, rpc }: MemberNode,
+): Promise<BridgeOptions | undefined> {
+  const { path, plan } = network;
+  if (!isHere(path, member)) return undefined;
+  if (host === undefined && rpc === undefined) {
+    const local = (await localNodes(network)).find((one) => one.name === name);
+    // In a trial, a member has a bridge only once its notary has needed one.
+    const running = local && (await runningProcess(bridgeFolder(local)));
+    return running && { url: running.url, token: await readToken(network, member) };
+  }
+  if (rpc !== undefined) {
+    const [, tlsRoots] = (await readFile(secretFile(path, member, "access"), "utf8")).split(/(-----BEGIN .*)/s);
+    return { url: rpc, token: await readToken(network, member), tlsRoots };
+  }
+  if (nodesOf(plan).some((one) => one.rpc !== undefined)) return undefined;
+  const cure = `Add to this node in ${pathsOf(path).plan} where this machine reaches its bridge, such as rpc: https://localhost:10203.`;
+  throw new AttestryError("USAGE_FILE", `It could not be sent. ${cure}`);
+}

@@ -1,0 +1,41 @@
+/** The anchor that `status` sends: a checkpoint of a log that exists for this one purpose. */
+import { createECDH, createPrivateKey, hkdfSync, sign } from "node:crypto";
+import { AttestryError, encodeBase64Url, encodeUtf8, publicKey, type Signer, sha256 } from "@attestry/core";
+import type { AnchorTarget } from "@attestry/ledger";
+import { waitFor } from "./wait.ts";
+
+/** The domain `invalid` is reserved (RFC 2606), so no real log has this name. */
+export const testOrigin = "status.invalid/test";
+
+export const testAnchor = (size: number): AnchorTarget => ({
+  origin: testOrigin,
+  size,
+  rootHash: sha256(encodeUtf8(`${size}`)),
+});
+
+/** The test log's key, derived from a secret. Ledgers store anchors by key, so each secret has a log of its own. */
+export function testSigner(secret: string): Signer {
+  const scalar = new Uint8Array(hkdfSync("sha256", secret, "", testOrigin, 32));
+  const curve = createECDH("prime256v1");
+  curve.setPrivateKey(scalar);
+  const point = new Uint8Array(curve.getPublicKey());
+  const [d, x, y] = [
+    encodeBase64Url(scalar),
+    encodeBase64Url(point.subarray(1, 33)),
+    encodeBase64Url(point.subarray(33)),
+  ];
+  const key = createPrivateKey({ key: { kty: "EC", crv: "P-256", d, x, y }, format: "jwk" });
+  return {
+    publicKey: publicKey("ES256", point),
+    sign: async (data) => new Uint8Array(sign("sha256", data, { key, dsaEncoding: "ieee-p1363" })),
+  };
+}
+
+/**
+ * @param cure A sentence for the operator.
+ * @throws UNAVAILABLE_LEDGER unless the anchor is final in time
+ */
+export async function awaitFinal(isFinal: () => Promise<boolean>, patienceMs: number, cure: string): Promise<void> {
+  if (await waitFor(isFinal, patienceMs)) return;
+  throw new AttestryError("UNAVAILABLE_LEDGER", `It waited ${Math.ceil(patienceMs / 1000)} s. ${cure}`);
+}
