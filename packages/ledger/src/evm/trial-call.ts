@@ -1,7 +1,8 @@
 /** Tries the way of an anchor, for whoever has no log: the contract stores anchors only for logs that it knows. */
 
+import { encodeFunctionData } from "viem";
+import { abi } from "./abi.ts";
 import type { EvmAccount } from "./account.ts";
-import { encodeCall } from "./contract.ts";
 import { type Connection, readFinalBlock } from "./finality.ts";
 import { type SentTransaction, sendTransaction } from "./send.ts";
 import { readReceipt } from "./transact.ts";
@@ -13,7 +14,7 @@ import { readReceipt } from "./transact.ts";
  */
 export function createTrialCall(connection: Connection, account: EvmAccount): () => Promise<boolean> {
   const { rpc, contract: to, finality } = connection;
-  const data = async () => encodeCall("getMembers", []);
+  const data = async () => encodeFunctionData({ abi, functionName: "getMembers" });
   let previous: SentTransaction | undefined;
   const save = async (sent: SentTransaction): Promise<void> => {
     previous = sent;

@@ -69,7 +69,7 @@ export function pack(items: readonly Uint8Array[]): Piece[][] {
 
 /** Returns a function that is given each item's pieces in turn, and returns the item. It throws MALFORMED_ANCHOR. */
 export function createUnpacker(): (pieces: CborValue) => Uint8Array {
-  let all = new Uint8Array(1 << 16);
+  let all: Uint8Array = new Uint8Array(1 << 16);
   let end = 0;
   const readCopy = (piece: CborValue): Uint8Array => {
     const [first, second, ...more] = asArray(piece, "A piece of a configuration", code);
