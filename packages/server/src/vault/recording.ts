@@ -21,7 +21,7 @@ import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { CustodyRow } from "./catalogue/catalogue.ts";
 import { isOwnEvent } from "./state/pending.ts";
 import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
-import { type Ciphertext, stateEvent } from "./state/stated.ts";
+import { type Ciphertext, stateEvent, stateLabel } from "./state/stated.ts";
 import type { Actor } from "./vault.ts";
 
 export interface Recorder {
@@ -84,6 +84,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
     const { objectId, sequence, subject } = event;
     const bytes = encodeCustodyEvent(event);
     const facts = stateEvent(issuer.state, objectId, sequence, ciphertext);
+    if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(stateLabel(objectId));
     const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };
     try {

@@ -31,3 +31,22 @@ test("repair derives edited rows again, keeps them as evidence, and takes a lost
   for (const { id } of [held, other]) assert.deepEqual((await again.object(id)).holds, ["case 7"]);
   assert.deepEqual(await collect((await again.read(other.id, access)).content), sampleContent(100, 2));
 });
+
+test("a deleted file name is refused until the repair gives it up, and a backup still restores it", async (t) => {
+  const vault = await openTestVault(t);
+  const [file, content] = [{ name: "deed.pdf" }, sampleContent(100, 1)];
+  const { id } = await vault.begin({ who: access.who, size: content.length });
+  await vault.addLabel(id, { file });
+  await vault.append(id, 0, [content]);
+  await vault.commit(id, await vault.statementOf(content), access);
+  const [path, backup] = [join(vault.folder, "vault.db"), temporaryFolder(t)];
+  edit(path, `VACUUM INTO '${join(backup, "vault.db")}'`);
+  edit(path, "DELETE FROM vault_label");
+  await assert.rejects(vault.label(id), { code: "UNAVAILABLE_MISMATCH" });
+  const { issuer, keys } = vault;
+  const parts = { storage: storageOf(dataFolder(vault.folder)), issuer, keys, saveEvidence: () => {} };
+  await repairVault(parts);
+  assert.deepEqual(await vault.label(id), {});
+  await repairVault({ ...parts, older: storageOf(dataFolder(backup)) });
+  assert.deepEqual(await vault.label(id), { file });
+});

@@ -17,8 +17,7 @@ import { fromBytes, fromFacts, toBytes, toUpload } from "./catalogue/rows.ts";
 import { type CatalogueTables, type CustodyTable, catalogueSchema, type ObjectTable } from "./catalogue/schema.ts";
 import { sqlCatalogue } from "./catalogue/sql-catalogue.ts";
 import { type KeyWrapper, wrapperIdOf } from "./keys/key-wrapper.ts";
-import { isLabelWhole } from "./labels.ts";
-import { pages } from "./pages.ts";
+import { repairLabels } from "./repair-labels.ts";
 import { createHistories, type ObjectHistory, unlessDamaged } from "./state/history.ts";
 import { isOwnEvent } from "./state/pending.ts";
 import { isCurrent } from "./state/reader.ts";
@@ -54,7 +53,8 @@ export async function repairVault(parts: VaultRepairParts): Promise<Repaired> {
   const derived = await derive(repair, copies);
   await repairObjects(repair, copies, derived);
   await repairEvents(repair, derived);
-  await repairUnlogged(repair, tables, derived);
+  await repairUploads(repair, tables, derived);
+  await repairLabels(repair, copies.map(sqlCatalogue), derived.objects);
   await tables.purge();
   return { mended: [...new Set(repair.mended)], needsBackup: repair.needsBackup };
 }
@@ -200,9 +200,9 @@ async function repairEvents(repair: Repair, { objects, events, unknown }: Derive
   }
 }
 
-/** Removes the uploads and labels that the notary did not write. */
-async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: Derived): Promise<void> {
-  const { db, issuer, keys, saveEvidence, mended, needsBackup } = repair;
+/** Removes the uploads that the notary did not write. */
+async function repairUploads(repair: Repair, tables: Catalogue, { objects }: Derived): Promise<void> {
+  const { db, issuer, keys, saveEvidence, mended } = repair;
   const catalogue = sqlCatalogue(tables);
   for (const row of await db.selectFrom("vault_upload").selectAll().execute()) {
     const isIntact = async (): Promise<boolean> => isUploadWhole(toUpload(row), issuer.isSealed, keys);
@@ -210,18 +210,5 @@ async function repairUnlogged(repair: Repair, tables: Catalogue, { objects }: De
     await saveEvidence("vault_upload", { ...row });
     await catalogue.removeUpload(row.id);
     mended.push(`the upload ${row.id}, which is removed`);
-  }
-  const isWhole = needsBackup.length === 0;
-  const read = async (after: string | undefined) => (await catalogue.listLabelled(after, 500)).map((id) => ({ id }));
-  for await (const { id } of pages(read)) {
-    const key = (await catalogue.readUpload(id)) ?? (await catalogue.readObject(id).catch(unlessDamaged));
-    const isErased = objects.get(id)?.facts.state === "erased";
-    if (!isErased && (key === undefined ? !isWhole : keys === undefined)) continue;
-    for (const row of await db.selectFrom("vault_label").selectAll().where("object_id", "=", id).execute()) {
-      if (!isErased && key && keys && (await isLabelWhole(keys, key, [toBytes(row.sealed)]))) continue;
-      await saveEvidence("vault_label", row);
-      await db.deleteFrom("vault_label").where("object_id", "=", id).where("part", "=", row.part).execute();
-      mended.push(`the label of ${id}, which is removed`);
-    }
   }
 }

@@ -1,5 +1,4 @@
 import { type Edit, labelOf } from "./edits.ts";
-import type { Scene } from "./scene.ts";
 
 /**
  * The labels of edits that the audit cannot detect, because it has nothing to compare the rows with. Such edits still
@@ -20,19 +19,9 @@ const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
     /^change credentials\.(added|revoked)_at$/,
     "it may be a minute off; the time that counts and is shown is the log's",
   ],
-  [/ vault_label\.part$/, "it only keeps a part from being set twice; the encrypted part has its own name"],
-  [/^delete (sessions|invitations|vault_upload|vault_label|cosigned)$/, "nothing records that it was there"],
+  [/^delete (sessions|invitations)$/, "that is a sign-out, or a code that has expired"],
+  [/^delete (vault_upload|cosigned)$/, "the client uploads again, and the witness cosigns again"],
 ];
 
 /** Whether the audit must report the edit. */
 export const isChecked = (edit: Edit): boolean => !unchecked.some(([label]) => label.test(labelOf(edit)));
-
-/**
- * Keeps the edit "delete secrets" away from the name stored under the imported owner's key. The log does not record
- * that this name exists, so its deletion could not be detected.
- */
-export function sparingImportedKey({ registers }: Scene, edit: Edit): Edit {
-  if (labelOf(edit) !== "delete secrets") return edit;
-  const digest = Buffer.from(registers.owner.party, "hex");
-  return { ...edit, ways: edit.ways.filter(({ removed }) => !digest.equals(removed[0]?.["digest"] as Buffer)) };
-}

@@ -25,7 +25,7 @@ import {
 import { findTablesRead } from "../../../test-kit/insider/reads.ts";
 import { makeScene, type Place, type Scene } from "../../../test-kit/insider/scene.ts";
 import { openAllTables, type Row, type Table, type Tables } from "../../../test-kit/insider/tables.ts";
-import { isChecked, sparingImportedKey } from "../../../test-kit/insider/unchecked.ts";
+import { isChecked } from "../../../test-kit/insider/unchecked.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
 import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { auditData } from "../audit/data-folder.ts";
@@ -116,7 +116,7 @@ async function tryEdits(t: TestContext, scene: Scene, copyDatabase: () => Promis
   for (const table of all) {
     const [present = [], earlier = []] = [rows.get(table.name), scene.earlier.get(table.name)];
     assert.ok(present.length + earlier.length > 0, `the scene needs a row in ${table.name}`);
-    const possible = listEdits(table, present, earlier, seed).map((edit) => sparingImportedKey(scene, edit));
+    const possible = listEdits(table, present, earlier, seed);
     edits.push(...(await choose(table, pattern ? possible : possible.filter(({ kind }) => kind !== "garble"))));
   }
   await original[Symbol.asyncDispose]();

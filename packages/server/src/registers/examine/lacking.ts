@@ -3,7 +3,7 @@
  * indexes.
  */
 import { decodeHex } from "@attestry/core";
-import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
+import { type Hash, nameFieldOf, type RecordState, recordsOf } from "@attestry/core/register";
 import { createSealCheck } from "../../keys/seal.ts";
 import type { Fact } from "../../log/map/own-state.ts";
 import { likenessOf } from "../fields/likeness.ts";
@@ -18,11 +18,13 @@ import {
   parseValueMark,
   partiesWithKeys,
   tallyName,
+  type ValueMark,
   valueName,
 } from "../state/facts.ts";
 import { subscriptionReader, wholeRegister } from "../state/subscriptions.ts";
 import { type ItemKind, keysOf, parcelsOpenedBy } from "../store.ts";
 import { doubtful, type Examiner } from "./examiner.ts";
+import { listImported } from "./imported.ts";
 
 export interface Lack {
   readonly item: ItemId;
@@ -111,7 +113,16 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
   for (let at = 0; at < sought.length; at += pageLength)
     note("place", await rows.find("places", { register, digest: sought.slice(at, at + pageLength) }));
   const missing = await findMissingValues(on, records.flatMap(hashesWithValues));
-  for (const party of await findMissingNames(on, records.flatMap(partiesWithKeys))) missing.add(party);
+  const unnamed = await findAbsent(on, records.flatMap(partiesWithKeys));
+  for (const [party, mark] of unnamed) if (mark === "stored") missing.add(party);
+  const lostImports = new Map<RecordState, Set<Hash>>();
+  for (const one of records) {
+    const lacksName = (party: Hash): boolean =>
+      unnamed.has(party) && one.fields.some(({ name }) => name === nameFieldOf(party));
+    // An unchanged record has all its imported values itself, so its step need not be read.
+    if (one.version > 1 || partiesWithKeys(one).some(lacksName))
+      lostImports.set(one, await findMissingValues(on, await listImported(on, one)));
+  }
   return records.flatMap((one): Lack[] => {
     const item = { kind: "record", register, id: one.number } as const;
     const keys = [
@@ -119,7 +130,8 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
       ...likenessOf(one).map(({ digest }) => `likeness ${digest}`),
       ...soughtFieldsOf(one).map(({ digest }) => `place ${digest}`),
     ];
-    const hashes = [...hashesWithValues(one), ...partiesWithKeys(one)].filter((hash) => missing.has(hash));
+    const current = [...hashesWithValues(one), ...partiesWithKeys(one)].filter((hash) => missing.has(hash));
+    const hashes = [...new Set([...current, ...(lostImports.get(one) ?? [])])];
     return [
       ...(keys.every((key) => indexed.has(`${one.number} ${key}`)) ? [] : [{ item, of: "index" } as const]),
       ...(hashes.length === 0 ? [] : [{ item, of: "values", hashes } as const]),
@@ -127,22 +139,21 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
   });
 }
 
-async function findMissingValues(
+async function findMissingValues(on: Examiner, hashes: readonly Hash[], of?: Application): Promise<Set<Hash>> {
+  const absent = [...(await findAbsent(on, hashes, of))];
+  return new Set(absent.flatMap(([hash, mark]) => (mark === "usual" || mark === "stored" ? hash : [])));
+}
+
+/** The hashes that have no stored value, with what the log says of each. */
+async function findAbsent(
   { store, prover }: Examiner,
   hashes: readonly Hash[],
   of?: Application,
-): Promise<Set<Hash>> {
+): Promise<Map<Hash, ValueMark>> {
   const stored = await store.readSecrets(hashes, of);
-  const absent = hashes.filter((hash) => !stored.has(hash));
+  const absent = [...new Set(hashes)].filter((hash) => !stored.has(hash));
   const marks = (await prover.facts(absent.map(valueName))).map(parseValueMark);
-  return new Set(absent.filter((_, at) => marks[at] === "usual" || marks[at] === "stored"));
-}
-
-async function findMissingNames({ store, prover }: Examiner, parties: readonly Hash[]): Promise<Hash[]> {
-  const stored = await store.readSecrets(parties);
-  const absent = [...new Set(parties)].filter((party) => !stored.has(party));
-  const marks = (await prover.facts(absent.map(valueName))).map(parseValueMark);
-  return absent.filter((_, at) => marks[at] === "stored");
+  return new Map(absent.map((hash, at) => [hash, marks[at] as ValueMark]));
 }
 
 async function* examineApplications(on: Examiner, register: string, ids: readonly string[]): AsyncGenerator<Lack> {

@@ -57,7 +57,7 @@ export interface RefusedRecord {
 }
 
 /** The step that opens an imported record. */
-const takeOver = "take-over";
+export const takeOver = "take-over";
 
 /** How many records are decided before yielding to the event loop: about twenty milliseconds of work. */
 const atOnce = 100;

@@ -171,7 +171,7 @@ test("lost applications can be written off, but not a court's, and a lost object
   assert.equal((await actions.text()).match(/casework-written-off/g)?.length, 2);
 });
 
-test("an unsigned application cannot be given an earlier number, and none is given twice", async (t) => {
+test("an edited unsigned application is refused, and deleting applications does not free their numbers", async (t) => {
   const { server, anybody, apply, approve, ownTitle } = await startRegister(t);
   const [owner, buyer] = [person(), person()];
   await ownTitle("1", owner);

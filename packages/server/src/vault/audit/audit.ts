@@ -10,7 +10,7 @@ import { checkContent, createDamageList, nameDamage } from "./content.ts";
 import { reasonOf, type VaultAudit, type VaultAuditOptions } from "./context.ts";
 import { findMissingEvents } from "./events.ts";
 import { checkRow } from "./rows.ts";
-import { checkUnlogged } from "./unlogged.ts";
+import { checkFileName, checkUnlogged } from "./unlogged.ts";
 
 export interface VaultAuditSummary {
   readonly objects: number;
@@ -23,7 +23,7 @@ export interface VaultAuditSummary {
 }
 
 const general = [
-  "The stored segments of uploads without a statement are not checked, and an upload or label that was deleted is not missed.",
+  "The stored segments of uploads without a statement are not checked, and an upload or preview that was deleted is not missed.",
 ];
 const noKeys =
   "No content was decrypted, since the keys were not given; changed segments are not detected without them.";
@@ -59,6 +59,7 @@ async function* steps(audit: VaultAudit): AsyncGenerator<void> {
   for await (const id of objectIds(audit.catalogue)) {
     const object = await checkRow(audit, id);
     if (object !== undefined) await checkContent(audit, object, damage);
+    if (object?.row !== undefined) await checkFileName(audit, object.row);
     audit.done.objects += 1;
     audit.onProgress?.(audit.done.objects);
     yield;

@@ -1,8 +1,10 @@
 /** Audits the rows that have no entry in the log: uploads, labels, and pending custody events. */
 import { thumbprintUri } from "@attestry/core";
-import { isLabelWhole } from "../labels.ts";
+import type { StoredObject } from "../catalogue/catalogue.ts";
+import { examineLabel } from "../labels.ts";
 import { pages } from "../pages.ts";
 import { isOwnEvent } from "../state/pending.ts";
+import { isLabelStated } from "../state/stated.ts";
 import { isUploadWhole } from "../state/uploads.ts";
 import { reasonOf, type VaultAudit } from "./context.ts";
 
@@ -50,12 +52,28 @@ async function* checkLabels({ catalogue, keys, found }: VaultAudit): AsyncGenera
     } else if (key !== undefined && parts.length > 0 && isLongErased(key)) {
       const message = `The label of object ${id} is there, although the object was erased.`;
       found.push({ record: "label", problem: "extra", at, message });
-    } else if (key !== undefined && keys !== undefined && !(await isLabelWhole(keys, key, parts))) {
+    } else if (key !== undefined && keys !== undefined && (await examineLabel(keys, key, parts)) === "damaged") {
       const message = `The label of object ${id} was changed, or is another object's.`;
       found.push({ record: "label", problem: "changed", at, message });
     }
     yield;
   }
+}
+
+/** Reports an object that was stored with a file name, and has none now. */
+export async function checkFileName({ catalogue, keys, log, found }: VaultAudit, row: StoredObject): Promise<void> {
+  const { id, state, storedIndex } = row;
+  if (state !== "whole" || !isLabelStated(id, (await log.entry(storedIndex))?.facts)) return;
+  const parts = await catalogue.readLabel(id, "file");
+  const label = keys && (await examineLabel(keys, row, parts));
+  if (parts.length > 0 && (typeof label !== "object" || "file" in label)) return;
+  if ((await catalogue.readObject(id))?.state !== "whole") return; // it was erased meanwhile
+  found.push({
+    record: "label",
+    problem: "missing",
+    at: { object: id },
+    message: `The label of object ${id} is missing.`,
+  });
 }
 
 /** A label is removed just after its object's erasure. */

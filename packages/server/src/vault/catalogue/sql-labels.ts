@@ -38,12 +38,13 @@ export function sqlLabels(
         .values({ object_id: id, part, sealed: fromBytes(sealed) })
         .execute();
     },
-    async readLabel(id) {
+    async readLabel(id, part) {
       if (!(await hasTable())) return [];
       const rows = await db
         .selectFrom("vault_label")
         .select("sealed")
         .where("object_id", "=", id)
+        .$if(part !== undefined, (query) => query.where("part", "=", part as string))
         .orderBy("part")
         .execute();
       return rows.map(({ sealed }) => toBytes(sealed));

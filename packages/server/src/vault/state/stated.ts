@@ -3,9 +3,9 @@
  * record number from its id without trusting a row, and ensure that only one event counts for each sequence number.
  * Events of the first releases have none.
  */
-import { sha256 } from "@attestry/core";
+import { equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
-import type { Fact, OwnState } from "../../log/map/own-state.ts";
+import { type Fact, nextFact, type OwnState } from "../../log/map/own-state.ts";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 
 /** Where an object's ciphertext is, and which one it is. */
@@ -25,6 +25,17 @@ export function stateEvent(own: OwnState, id: string, sequence: number, cipherte
   const position = next({ name: objectName(id), version: sequence }, new Uint8Array(32));
   if (ciphertext === undefined) return [position];
   return [position, next({ name: storageName(ciphertext.storageId), version: 0 }, sha256(ciphertext.header))];
+}
+
+/** The fact by which an object's first event says that the object has a file name in its label. It has no value. */
+export function stateLabel(id: string): StatedFact {
+  return nextFact(new Uint8Array(), { name: `vault label ${id}`, version: 0 }, new Uint8Array(32));
+}
+
+/** @param stated the facts of the object's first event */
+export function isLabelStated(id: string, stated: readonly StatedFact[] = []): boolean {
+  const { name } = stateLabel(id);
+  return stated.some((fact) => equalBytes(fact.name, name));
 }
 
 /**
