@@ -5,6 +5,7 @@
 import { closeSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
+import { migrateSqlite } from "@attestry/files";
 
 /** A recording that is not proven yet. */
 export interface Spooled {
@@ -52,14 +53,13 @@ export interface Spool {
   close(): void;
 }
 
-const schema = `
+const firstTables = `
   CREATE TABLE recording (id INTEGER PRIMARY KEY AUTOINCREMENT, path TEXT NOT NULL, subject TEXT NOT NULL, content_type TEXT,
     statement BLOB, has_ended INTEGER NOT NULL DEFAULT 0) STRICT;
   CREATE TABLE mark (recording INTEGER, number INTEGER, mark BLOB NOT NULL, PRIMARY KEY (recording, number)) STRICT, WITHOUT ROWID;
   CREATE TABLE previous (id INTEGER PRIMARY KEY CHECK (id = 1), root_hash BLOB NOT NULL) STRICT;
-  PRAGMA user_version = 1;
 `;
-const version = 1;
+const migrations = [[firstTables]];
 /** The table of pending uploads. It was added after the first schema, and earlier versions of the agent ignore it. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
@@ -177,13 +177,9 @@ function open(path: string): DatabaseSync {
     database.exec(
       "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA wal_autocheckpoint = 64; PRAGMA cache_size = -128;",
     );
-    database.exec("BEGIN IMMEDIATE");
-    const found = Number(database.prepare("PRAGMA user_version").get()?.["user_version"]);
-    if (found === 0) database.exec(schema);
-    if (found <= version) database.exec(uploads);
-    database.exec("COMMIT");
-    if (found > version)
+    if (migrateSqlite(database, migrations) > migrations.length)
       throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
+    database.exec(uploads);
     return database;
   } catch (error) {
     database.close();

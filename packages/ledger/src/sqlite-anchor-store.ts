@@ -5,6 +5,7 @@
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { migrateSqlite, readSqliteVersion } from "@attestry/files";
 import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind, ListOptions } from "./anchor-store.ts";
 
 /** "Atsa": in the file's header, so that another program's database is not mistaken for this one. */
@@ -86,31 +87,18 @@ export function openSqliteAnchorStore(
 
 /** @returns the schema's version, which may be an earlier one only for readers */
 function prepareSchema(db: DatabaseSync, readOnly: boolean): number {
-  const pragma = (name: string): number => Number(Object.values(db.prepare(`PRAGMA ${name}`).get() ?? {})[0]);
   const isEmpty = db.prepare("SELECT 1 FROM sqlite_schema").get() === undefined;
-  if (isEmpty && pragma("user_version") === 0 && !readOnly) upgrade(db, 0);
-  const version = pragma("user_version");
-  if (pragma("application_id") !== applicationId || version < 1) {
+  if (isEmpty && readSqliteVersion(db) === 0 && !readOnly) migrateSqlite(db, versions);
+  const version = readSqliteVersion(db);
+  if (db.prepare("PRAGMA application_id").get()?.["application_id"] !== applicationId || version < 1) {
     throw new AttestryError("FATAL_CORRUPT", "The file anchors.db is not a database of anchors.");
   }
   if (version > schemaVersion) {
     const message = `The anchors have schema version ${version}; this program supports versions up to ${schemaVersion}.`;
     throw new AttestryError("FATAL_VERSION", message, { data: { found: version, known: schemaVersion } });
   }
-  if (version === schemaVersion || readOnly) return version;
-  upgrade(db, version);
-  return schemaVersion;
-}
-
-/** Only for programs that use this package without a notary. A notary has migrated the file before it opens it. */
-function upgrade(db: DatabaseSync, from: number): void {
-  db.exec("BEGIN IMMEDIATE");
-  try {
-    db.exec(`${versions.slice(from).flat().join(";")}; PRAGMA user_version = ${schemaVersion}; COMMIT`);
-  } catch (error) {
-    if (db.isTransaction) db.exec("ROLLBACK");
-    throw error;
-  }
+  // Only programs that use this package without a notary get here with an earlier version: a notary migrates first.
+  return version === schemaVersion || readOnly ? version : migrateSqlite(db, versions);
 }
 
 function createStore(db: DatabaseSync, version: number): AnchorStore {

@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { UploadState, VaultClient } from "@attestry/core/client";
-import { pause, retry } from "@attestry/core/retry";
+import { retry } from "@attestry/core/retry";
 import { asAttestryError, fileError } from "../errors.ts";
 import { hashFile } from "../files/hash-file.ts";
 import { mediaType } from "../files/media-type.ts";
@@ -219,23 +219,28 @@ async function send(
 ): Promise<{ readonly hash: Uint8Array }> {
   let hash = known;
   let at = from;
-  for (let tries = 0; hash === undefined; ) {
+  async function sendPart(): Promise<UploadState> {
     const part = await parts.part(at);
-    let state: UploadState;
-    try {
-      state = await vault.append(id, at, part);
-      if (state.offset < at + part.length)
-        throw new AttestryError("MALFORMED_REQUEST", "The notary accepted only a part.");
-    } catch (error) {
-      if (!isAttestryError(error) || !(mayPass(error) || error.code === "CONFLICT_UPLOAD")) throw error;
-      const wait = patience[tries++];
-      if (wait === undefined) throw error;
+    const state = await vault.append(id, at, part);
+    if (state.offset < at + part.length)
+      throw new AttestryError("MALFORMED_REQUEST", "The notary accepted only a part.");
+    return state;
+  }
+  while (hash === undefined) {
+    const before = at;
+    let hasFailed = false;
+    const advance = async (): Promise<void> => {
+      if (hasFailed) ({ offset: at, hash } = await vault.upload(id));
+      if (hash === undefined && at <= before) ({ offset: at, hash } = await sendPart());
+    };
+    await retry(advance, (error, failures) => {
+      const wait = patience[failures - 1];
+      if (wait === undefined || !isAttestryError(error) || !(mayPass(error) || error.code === "CONFLICT_UPLOAD"))
+        return undefined;
+      hasFailed = true;
       parts.renew();
-      await pause(wait * 1000);
-      state = await patiently(() => vault.upload(id));
-    }
-    if (state.offset > at) tries = 0;
-    ({ offset: at, hash } = state);
+      return wait * 1000;
+    });
   }
   return { hash };
 }

@@ -1,4 +1,5 @@
 /** Reads new entries: checks each statement's own signature, and lists those under watched names. */
+import { createLock } from "../../async/lock.ts";
 import { encodeHex, equalBytes } from "../../bytes.ts";
 import { keyThumbprint, thumbprintUri } from "../../cose/key.ts";
 import { keyForAlgorithm, type PublicKey, verifySignature } from "../../crypto/index.ts";
@@ -99,7 +100,8 @@ function mayHaveKey(issuer: string, key: string, { issuers }: Trust): boolean {
  */
 function createKeyFinder(log: ServedLog): (statement: Statement, index: number) => Promise<IssuerKey | undefined> {
   const keys = new Map<string, Promise<IssuerKey | undefined>>();
-  let last: Promise<IssuerKey | undefined> = Promise.resolve(undefined);
+  const lock = createLock();
+  let failed: Promise<never> | undefined;
 
   async function fetchKey(statement: Statement, index: number): Promise<IssuerKey | undefined> {
     const proof = await log.proofOf(index).catch((error: unknown) => {
@@ -119,9 +121,14 @@ function createKeyFinder(log: ServedLog): (statement: Statement, index: number) 
     const name = `${statement.key.kind} ${encodeHex(statement.key.thumbprint)}`;
     const known = keys.get(name);
     if (known !== undefined) return known;
-    last = last.then(() => fetchKey(statement, index));
-    keys.set(name, last);
-    return last;
+    const fetching = (): Promise<IssuerKey | undefined> =>
+      fetchKey(statement, index).catch((error: unknown) => {
+        failed = Promise.reject(error);
+        return failed;
+      });
+    const key = lock.run(() => failed ?? fetching());
+    keys.set(name, key);
+    return key;
   };
 }
 
