@@ -3,9 +3,10 @@ const { existsSync } = require("node:fs");
 const { registerHooks } = require("node:module");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
+const { crc32 } = require("node:zlib");
 
-const folder = join(__dirname, "../../node_modules/.cache/test-libraries");
-const libraries = ["kysely", "typebox", "typebox/schema"];
+const libraries = ["kysely", "typebox", "typebox/compile", "typebox/schema", "viem", "viem/accounts", "viem/utils"];
+const folder = join(__dirname, `../../node_modules/.cache/test-libraries-${crc32(libraries.join())}`);
 
 if (existsSync(folder)) {
   registerHooks({

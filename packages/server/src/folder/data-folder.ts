@@ -7,6 +7,7 @@ import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core"
 import { makeFolder } from "@attestry/files";
 import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
+import { databasePath } from "./database-path.ts";
 
 export interface DataFolder {
   readonly folder: string;
@@ -156,9 +157,4 @@ export async function openAdminToken(path: string): Promise<string> {
   const token = encodeBase64Url(randomBytes(32));
   await writePrivateFile(path, `${token}\n`);
   return token;
-}
-
-/** The path of a folder's log. */
-export function databasePath(folder: string): string {
-  return join(folder, "log.db");
 }

@@ -19,7 +19,8 @@ import {
 import { actionSubject } from "../../access/action-event.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { encodeMark, encodeMarkFile, markContentType, readNotaryMark } from "../../access/notary-mark.ts";
-import { type DataFolder, databasePath, dataFolder } from "../../folder/data-folder.ts";
+import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
+import { databasePath } from "../../folder/database-path.ts";
 import { restoringName } from "../../folder/folder-state.ts";
 import { readOwnKeys } from "../../keys/own-keys.ts";
 import { createHeadSigner, type LogKeys, openLogKeys } from "../../log/heads.ts";

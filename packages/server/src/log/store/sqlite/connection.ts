@@ -4,7 +4,7 @@
 
 import { DatabaseSync } from "node:sqlite";
 import { openReadOnly } from "../../../db/sqlite/read-only.ts";
-import { databasePath } from "../../../folder/data-folder.ts";
+import { databasePath } from "../../../folder/database-path.ts";
 
 /**
  * FULL: a commit returns after its fsync. The cache size limits memory: 8 MiB instead of 32 save 18 MiB, and were as

@@ -6,7 +6,7 @@ import { syncFolderSync } from "@attestry/files";
 import type { Schema } from "../../../db/sql/schema.ts";
 import { translate } from "../../../db/sqlite/database.ts";
 import { openSqliteTables } from "../../../db/sqlite/tables.ts";
-import { databasePath } from "../../../folder/data-folder.ts";
+import { databasePath } from "../../../folder/database-path.ts";
 import { applicationId, logSchema, sqliteStatements } from "../schema.ts";
 import { connect, transaction } from "./connection.ts";
 

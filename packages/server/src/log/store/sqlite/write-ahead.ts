@@ -4,7 +4,7 @@
  */
 import type { DatabaseSync } from "node:sqlite";
 import { sizeOf } from "../../../db/sqlite/write-ahead.ts";
-import { databasePath } from "../../../folder/data-folder.ts";
+import { databasePath } from "../../../folder/database-path.ts";
 
 /** The file's maximum size, as a multiple of `journal_size_limit` (64 MiB): 1 GiB. */
 const mostTimes = 16;

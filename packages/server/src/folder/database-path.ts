@@ -1,0 +1,7 @@
+/** A module of its own, so that the thread that writes the log loads nothing else of the data folder. */
+import { join } from "node:path";
+
+/** The embedded log's file in a data folder. */
+export function databasePath(folder: string): string {
+  return join(folder, "log.db");
+}
