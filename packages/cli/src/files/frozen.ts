@@ -1,7 +1,7 @@
 /** Whether something relies on the hash of a whole sealed PDF, which a newer proof inside would change. */
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { manifestName, openSealedPdf, sha256 } from "@attestry/core";
+import { manifestName, openSealedPdf, parseProofFile, sha256 } from "@attestry/core";
 import { type NotaryClient, withinRate } from "@attestry/core/client";
 import { readPdf } from "./pdf.ts";
 
@@ -12,9 +12,12 @@ import { readPdf } from "./pdf.ts";
  */
 export async function whyFrozen(path: string, notary: NotaryClient): Promise<string | undefined> {
   const pdf = readPdf(path);
-  if (pdf === undefined || openSealedPdf(pdf) === undefined) return undefined;
+  const sealed = pdf && openSealedPdf(pdf);
+  if (pdf === undefined || sealed === undefined) return undefined;
   if ([resolve(path), realpathSync(path)].some(isListed))
     return "A manifest or a bag lists this sealed PDF, so it must not change. Refresh a copy of it with --force.";
+  // Every extract is also registered as a whole, and most people keep only the PDF.
+  if (parseProofFile(sealed.proof).statement.extract !== undefined) return undefined;
   const digest = sha256(pdf);
   const [entry] = (await withinRate(() => notary.find({ digest, limit: 1 }))).entries;
   if (entry === undefined) return undefined;

@@ -136,9 +136,19 @@ test("an extract verifies alone and beside its proof, and its embedded proof dis
   }
   await online("proof", "refresh", "title.pdf");
   assert.ok(readFileSync(at("title.pdf")).equals(title), "the proof beside it still fits");
-  assert.match((await online("proof", "refresh", "alone.pdf")).values[0].noStatus, /registered as a whole.*--force/);
-  assert.ok(readFileSync(at("alone.pdf")).equals(title), "a proof in another folder still fits");
-  assert.equal((await online("proof", "refresh", "alone.pdf", "--force")).values[0].changed, true);
+  assert.equal((await online("proof", "refresh", "alone.pdf")).values[0].changed, true);
+  assert.ok((await offline("alone.pdf")).currentAsOf);
+});
+
+test("a refresh leaves a sealed PDF alone whose proof as a whole lies in another folder", async () => {
+  writeFileSync(at("lease.pdf"), testPdf("Lease"));
+  await online("seal", "lease.pdf");
+  await online("notarize", "lease.sealed.pdf");
+  renameSync(at("lease.sealed.pdf"), at("moved.pdf"));
+  const sealed = readFileSync(at("moved.pdf"));
+  assert.match((await online("proof", "refresh", "moved.pdf")).values[0].noStatus, /registered as a whole.*--force/);
+  assert.ok(readFileSync(at("moved.pdf")).equals(sealed));
+  assert.equal((await online("proof", "refresh", "moved.pdf", "--force")).values[0].changed, true);
 });
 
 test("notarizing a sealed PDF as a whole hides no revocation, and revoking it covers its copies", async () => {
