@@ -11,6 +11,7 @@ import { addFollow } from "../register/follow.ts";
 import { type ImportOptions, importTable } from "../register/import.ts";
 import { addSigner, common, recordCommand, withRole } from "../register/notary.ts";
 import { addOrder } from "../register/order.ts";
+import { addOwn, writeDocument } from "../register/own.ts";
 import { addReaderKey, type ReadingOptions, readerForSigner, readerWithKey } from "../register/pass.ts";
 import { addRules } from "../register/rules.ts";
 import { printRecord } from "../register/show.ts";
@@ -50,6 +51,7 @@ export function configure(command: Command): void {
   );
   addImport(command);
   addShow(command);
+  addOwn(command);
   addApplications(command);
   addDuties(command);
   addRules(command);
@@ -113,8 +115,10 @@ function addShow(command: Command): void {
     if (records.length === 0) output.line("No records found.");
     return records.length === 0 ? 1 : 0;
   });
-  const extract = recordCommand(command, "extract");
-  extract.description("Writes a certified extract as a PDF, and its proof beside it. attestry verify checks both.");
+  const extract = addReaderKey(recordCommand(command, "extract"));
+  extract.description(
+    "Writes a certified extract as a PDF, and its proof beside it. attestry verify checks both. With --key it writes your own extract: the PDF alone, with what you may see.",
+  );
   extract.requiredOption("--out <file>", "where to write the PDF");
   extract.option("--lang <code>", "en or es", "en");
   action<Options>(extract, ({ output }, options, register, number) =>
@@ -127,6 +131,7 @@ async function writeExtract(
   [register, number]: readonly [string, string],
   output: Output,
 ): Promise<ExitCode> {
+  if (options.key !== undefined) return writeDocument("ownExtract", [register, number], options, output);
   const { out, lang } = options;
   const { pdf, proof } = await withRole(options).extract(register, number, lang === "es" ? "es" : "en");
   writeFileWhole(`${out}.proof`, proof);

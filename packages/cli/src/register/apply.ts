@@ -3,8 +3,11 @@
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
 import { type ApplicationState, type RegisterClient, type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import {
+  describeVacancies,
   encodeStep,
+  findVacancies,
   isAsAsked,
+  isCertifyStep,
   isPublicRegister,
   parseRules,
   parseStep,
@@ -97,13 +100,20 @@ export async function submitApplication(
       "The notary returned a different step than requested. Nothing was signed.",
     );
   const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
-  return { state: await sign(client, register, lodged, signer), words: { ...words, ...stateAfter(rules, step) } };
+  return { state: await sign(client, register, lodged, signer), words: { ...words, ...remarksOn(rules, step) } };
 }
 
-/** The record's state after the step, if it may surprise: a birth is only "declared" after its declaration. */
-function stateAfter({ held, steps }: Rules, { name }: Step): Pick<ApplicationWords, "leaves"> {
-  const leaves = steps[name]?.to;
-  return held.length === 0 && leaves !== undefined && leaves !== "registered" ? { leaves } : {};
+/** What is not obvious about the step: a birth is only "declared" after its declaration, or nobody can approve it. */
+function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "vacancies" | "certificate"> {
+  const { register, record, name, applicant } = step;
+  const { to: leaves, needs = [] } = rules.steps[name] ?? {};
+  return {
+    ...(rules.held.length === 0 && leaves !== undefined && leaves !== "registered" && { leaves }),
+    ...(isCertifyStep(register, name) && {
+      certificate: `attestry register certificate ${register} ${record} --key KEY.pem --out FILE.pdf`,
+    }),
+    vacancies: describeVacancies(findVacancies(rules, needs, applicant)),
+  };
 }
 
 function barredOffices({ apart, officials }: Rules, { applicant }: Step): string[] {
@@ -173,7 +183,7 @@ export async function describeApplication(
     rules.steps[step.name]?.needs,
     barredOffices(rules, step),
   );
-  return { application, step, words: { ...words, ...stateAfter(rules, step) } };
+  return { application, step, words: { ...words, ...remarksOn(rules, step) } };
 }
 
 export async function sign(
@@ -196,16 +206,22 @@ export function print(state: ApplicationState, output: Output, words: Applicatio
   output.line(
     `Application ${application} on ${plain(record)}: ${output.style(colour, is)}. ${reason === "APPROVALS" ? "" : plain(message)}`.trimEnd(),
   );
-  for (const [at, one] of missing.entries())
+  // No approval lifts an entry that only a step can end; the message names that step.
+  const approvals = missing.filter(
+    ({ as, party, entry }) => entry === undefined || party !== undefined || as === "order",
+  );
+  for (const [at, one] of approvals.entries())
     output.line(
-      `  ${words.isChoice(one, missing[at - 1]) ? "or instead" : "still to approve"}: ${plain(words.missing(one))}`,
+      `  ${words.isChoice(one, approvals[at - 1]) ? "or instead" : "still to approve"}: ${plain(words.missing(one))}`,
     );
+  if (reason === "APPROVALS" && words.vacancies) output.line(`  ${plain(words.vacancies)}`);
+  if (is === "registered" && words.certificate) output.line(`  The certificate: ${plain(words.certificate)}`);
   if (is === "registered" && words.leaves !== undefined)
     output.line(`  ${plain(record)} is now ${plain(words.leaves)}.`);
   if (is !== "waiting" && is !== "received") return is === "refused" ? 1 : 0;
   if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
   const { register } = parseStep(decodeBase64Url(step));
-  if (missing.length > 0 || is === "received")
+  if (approvals.length > 0 || is === "received")
     output.line(`  each with: attestry register approve ${plain(register)} ${application} --key KEY.pem`);
   return 0;
 }

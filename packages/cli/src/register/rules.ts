@@ -1,5 +1,6 @@
 /** `attestry register steps`, `rules`, `appoint`: what a register's rules say, and who may change them. */
-import { AttestryError } from "@attestry/core";
+import { existsSync } from "node:fs";
+import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import { type Party, parseRules, type Rules, type StepRule, signApproval } from "@attestry/core/register";
 import type { Command } from "commander";
@@ -50,7 +51,7 @@ export function addRules(command: Command): void {
   action<RulesOptions>(rules, ({ output }, options, register) => changeRules(register as string, options, output));
 
   const appoint = addAdministratorOptions(common(command.command("appoint")));
-  appoint.argument("<office>", "officer, senior, …; or several offices at once, as office=key");
+  appoint.argument("<office>", "officer, senior, …; or several offices at once, as office=key or office=key=name");
   appoint.argument("[key...]", "public keys of all holders of that office");
   appoint.description(
     "Appoints office holders, replacing the current ones. Requires an administrator and, once the offices that " +
@@ -63,6 +64,7 @@ export function addRules(command: Command): void {
         "attestry register appoint land officer=ana.pem officer=ben.pem senior=eva.pem court=judge.pem",
         "the first officers",
       ],
+      ["attestry register appoint births 'clerk=olga.pem=Olga Reyes'", "with the public name that certificates print"],
       [
         "attestry register appoint land officer ana.pem carl.pem",
         "from now on Ana and Carl; other office holders approve it",
@@ -70,8 +72,8 @@ export function addRules(command: Command): void {
     ),
   );
   action<RegisterOptions>(appoint, async ({ output }, options, register, office, keys) => {
-    const officials = readOfficials([office as string, ...(keys as readonly string[])]);
-    const change = await withRole(options, administrator).proposeOfficials(register as string, officials);
+    const { officials, names } = readOfficials([office as string, ...(keys as readonly string[])]);
+    const change = await withRole(options, administrator).proposeOfficials(register as string, officials, names);
     const [[name, parties] = ["", []], ...others] = Object.entries(officials);
     output.value({
       ...(others.length === 0 ? { office: name, parties } : { officials }),
@@ -85,22 +87,31 @@ export function addRules(command: Command): void {
   });
 }
 
-/** `officer a.pem b.pem`, or `officer=a.pem officer=b.pem senior=c.pem`. @throws USAGE */
-function readOfficials([first = "", ...rest]: readonly string[]): Record<string, Party[]> {
+/** `officer a.pem b.pem`, or `officer=a.pem officer=b.pem 'senior=c.pem=Carl Berg'`. @throws USAGE */
+function readOfficials([first = "", ...rest]: readonly string[]): {
+  readonly officials: Record<string, Party[]>;
+  readonly names?: Record<Party, string>;
+} {
   const isPair = /^[a-z0-9][a-z0-9 -]*=./;
   if (!isPair.test(first)) {
-    if (rest.length > 0) return { [first]: rest.map((key) => partyFrom(key, "<key>")) };
+    if (rest.length > 0) return { officials: { [first]: rest.map((key) => partyFrom(key, "<key>")) } };
     throw new AttestryError("USAGE", `Specify the holders of the office "${first}": one public key or more.`);
   }
   const officials: Record<string, Party[]> = {};
+  const names: Record<Party, string> = {};
   for (const pair of [first, ...rest]) {
     if (!isPair.test(pair))
       throw new AttestryError("USAGE", `Write each as OFFICE=KEY, like officer=ana.pem; "${pair}" is not.`);
     const at = pair.indexOf("=");
     const office = pair.slice(0, at);
-    officials[office] = [...(officials[office] ?? []), partyFrom(pair.slice(at + 1), office)];
+    const value = pair.slice(at + 1);
+    // The name of a file may itself contain "=".
+    const [, key = value, name] = existsSync(value) ? [] : (/^([^=]+)=(.+)$/.exec(value) ?? []);
+    const party = partyFrom(key, office);
+    officials[office] = [...(officials[office] ?? []), party];
+    if (name !== undefined) names[party] = tidyText(name);
   }
-  return officials;
+  return { officials, ...(Object.keys(names).length > 0 && { names }) };
 }
 
 async function changeRules(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
@@ -138,8 +149,10 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     proposals: proposals.map(withoutText),
   });
   output.line(`${output.style("bold", plain(title))}: version ${version} of its rules`);
+  const named = (party: Party): string =>
+    party in rules.names ? `${party} (${plain(rules.names[party] ?? "")})` : party;
   for (const [office, parties] of Object.entries(officials))
-    output.line(`  ${plain(office).padEnd(12)} ${parties.length === 0 ? "nobody" : parties.join(" ")}`);
+    output.line(`  ${plain(office).padEnd(12)} ${parties.length === 0 ? "nobody" : parties.map(named).join(" ")}`);
   output.line(`  Changed by: ${amend.length === 0 ? "an administrator alone" : inWords(amend)}`);
   if (options.out !== undefined) output.line(`Wrote ${plain(options.out)}`);
   for (const proposal of proposals) printProposal(register, proposal, output);

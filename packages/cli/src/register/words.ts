@@ -11,6 +11,10 @@ export interface ApplicationWords {
   readonly changes: readonly string[];
   /** The record's state once the step is registered, where that is not obvious. */
   readonly leaves?: string;
+  /** Why nobody can approve in an office, and what to do; empty if somebody can. */
+  readonly vacancies?: string;
+  /** The command that writes the certificate which the step grants. */
+  readonly certificate?: string;
   /** Who still has to approve. */
   missing(one: Missing): string;
   /** Whether the two missing approvals are alternatives, so that either is enough. */

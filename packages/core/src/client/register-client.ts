@@ -73,8 +73,15 @@ export interface RegisterClient {
   proposals(register: string): Promise<readonly RulesProposal[]>;
   /** Proposes the next version of a rule file, or the first one of a new register. */
   proposeRules(register: string, text: string): Promise<RulesChange>;
-  /** Proposes new holders for these offices, replacing the current ones. */
-  proposeOfficials(register: string, officials: Readonly<Record<string, readonly Party[]>>): Promise<RulesChange>;
+  /**
+   * Proposes new holders for these offices, replacing the current ones.
+   * @param names what certificates call them, by their keys; these names are public
+   */
+  proposeOfficials(
+    register: string,
+    officials: Readonly<Record<string, readonly Party[]>>,
+    names?: Readonly<Record<Party, string>>,
+  ): Promise<RulesChange>;
   /** @param id the proposal's id, which is what the approval signs */
   approveRules(register: string, id: Hash, approval: Approval): Promise<RulesChange>;
   /**
@@ -103,6 +110,12 @@ export interface RegisterClient {
     number: string,
     language?: "en" | "es",
   ): Promise<{ readonly pdf: Uint8Array; readonly proof: Uint8Array }>;
+  /** The records in which the key of the pass has a share or an entry; a thousand at most. */
+  ownRecords(register: string): Promise<readonly FoundRecord[]>;
+  /** A sealed PDF of a public record in which the key of the pass has a right, with what that party may see. */
+  ownExtract(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
+  /** A birth certificate as a sealed PDF, while the record's last step is `certify`; for its signers, and for staff. */
+  certificate(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
 }
 
 export interface RegisterClientOptions extends HttpOptions {
@@ -124,7 +137,15 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     at(register, `/applications/${application}${rest}`);
   const orderAt = (register: string, number: string): string => at(register, `/orders/${encodeURIComponent(number)}`);
   const recordAt = (register: string, number: string): string => at(register, `/records/${encodeURIComponent(number)}`);
+  const document =
+    (kind: string): RegisterClient["certificate"] =>
+    async (register, number, language = "en") =>
+      decodeBase64((await postJson<{ pdf: string }>(send, `${recordAt(register, number)}/${kind}`, { language })).pdf);
   return {
+    ownRecords: async (register) =>
+      (await getJson<{ records: FoundRecord[] }>(send, at(register, "/own-records"), ["records"])).records,
+    ownExtract: document("own-extract"),
+    certificate: document("certificate"),
     registers: async () =>
       (await getJson<{ registers: RegisterSummary[] }>(send, "/v1/registers", ["registers"])).registers,
     record: (register, number) => getJson(send, recordAt(register, number), ["number", "holders", "steps"]),
@@ -175,7 +196,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     proposals: async (register) =>
       (await getJson<{ proposals: RulesProposal[] }>(send, at(register, "/rules/proposals"), ["proposals"])).proposals,
     proposeRules: (register, text) => postJson(send, at(register, "/rules/proposals"), { text }),
-    proposeOfficials: (register, officials) => postJson(send, at(register, "/offices"), { officials }),
+    proposeOfficials: (register, officials, names) => postJson(send, at(register, "/offices"), { officials, names }),
     approveRules: (register, id, approval) =>
       postJson(send, at(register, `/rules/proposals/${id}/approvals`), writeApproval(approval)),
     async appoint(register, office, parties) {

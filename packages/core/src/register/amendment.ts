@@ -93,6 +93,8 @@ export function rulesFor(named: Rules, inForce: Rules): Rules | undefined {
 /** One thing that the next version changes. */
 export type RulesDifference =
   | { readonly about: "office"; readonly name: string; readonly party: Party; readonly how: "joins" | "leaves" }
+  /** `name` is empty if the official no longer has one. */
+  | { readonly about: "name"; readonly name: string; readonly party: Party; readonly how: "changed" }
   | { readonly about: "steps" | "entries"; readonly name: string; readonly how: "new" | "taken out" | "changed" }
   | { readonly about: "file"; readonly name: string; readonly how: "changed" };
 
@@ -106,6 +108,9 @@ export function compareRules(before: Rules, next: Rules): RulesDifference[] {
       ...old.filter((party) => !now.includes(party)).map((party) => differs(party, "leaves")),
     ];
   });
+  for (const party of new Set(Object.values(next.officials).flat()))
+    if (before.names[party] !== next.names[party])
+      people.push({ about: "name", name: next.names[party] ?? "", party, how: "changed" });
   if (before.terms === next.terms) return people;
   const parts = (["steps", "entries"] as const).flatMap((about) => {
     const names = [...new Set([...Object.keys(before[about]), ...Object.keys(next[about])])];
@@ -139,12 +144,14 @@ export function describeAmendment(before: Rules, next: Rules): string[] {
   return compareRules(before, next).map((one) => {
     if (one.about === "office")
       return `${one.name}: ${one.party} ${one.how === "joins" ? "comes into office" : "leaves office"}`;
+    if (one.about === "name") return `${one.party} ${one.name === "" ? "has no name" : `is called ${one.name}`}`;
     return `${one.about === "file" ? "" : `${one.about}.`}${one.name}: ${one.how}`;
   });
 }
 
 function isOwnAffair(before: Rules, next: Rules): boolean {
-  const others = ({ officials: { keeper: _, ...rest } }: Rules): string => JSON.stringify(Object.entries(rest).sort());
+  const others = ({ officials: { keeper: _, ...rest }, names }: Rules): string =>
+    JSON.stringify([Object.entries(rest).sort(), Object.entries(names).sort()]);
   const isSameLedger = before.ledger === undefined || JSON.stringify(before.ledger) === JSON.stringify(next.ledger);
   return next.ownRules === before.ownRules && isSameLedger && others(before) === others(next);
 }

@@ -4,6 +4,7 @@
  */
 import { carryOut } from "./change.ts";
 import { deadline } from "./days.ts";
+import { describeVacancies, findVacancies, stepsToEnd } from "./dead-ends.ts";
 import { checkCommitment, isTakingOver } from "./ledger/commitment.ts";
 import { longestWait, withLedgerVersions } from "./ledger/version.ts";
 import { findMissing, isConcerned, listMissing, type Missing, readSigning, type Signing } from "./needs.ts";
@@ -140,27 +141,41 @@ function answer(question: Question): Decision {
   });
   const before = findEarlier(signing, earlier);
   if (before !== undefined)
-    return wait("EARLIER", `Application ${before.at.number} on the same record came first, and is decided first.`);
-  const reservation = findReservation(signing);
-  if (reservation !== undefined)
-    return wait("RESERVED", "Somebody has reserved the next turn on this record.", reservation.until);
-  if (isOpposed) return wait("OBJECTION", "Somebody objects. Settle it with the objector, or get a court order.");
-  if (stops.length > 0)
     return wait(
-      "RESTRICTED",
-      stops
-        .map(
-          ({ as, entry }) =>
-            `Entry ${entry} stops this step until ${as === "order" ? "a court orders it" : "its holder approves"}.`,
-        )
-        .join(" "),
+      "EARLIER",
+      `Application ${before.at.number} on the same record came first. Its parties must approve or withdraw it, or a registrar refuse it.`,
     );
-  if (missing.length > 0) return wait("APPROVALS", `Still to approve: ${listMissing(missing, signing.rule)}.`);
+  const reservation = findReservation(signing);
+  if (reservation !== undefined) {
+    const message = "Somebody has reserved the next turn on this record. They must apply, or the reservation expire.";
+    return wait("RESERVED", message, reservation.until);
+  }
+  if (isOpposed)
+    return wait(
+      "OBJECTION",
+      "Somebody objects. They must withdraw that, a registrar dismiss it, or a court overrule it.",
+    );
+  if (stops.length > 0) return wait("RESTRICTED", stops.map((stop) => describeStop(rules, stop)).join(" "));
+  if (missing.length > 0) {
+    const vacancies = describeVacancies(findVacancies(rules, rule.needs, step.applicant));
+    return wait("APPROVALS", `Still to approve: ${listMissing(missing, rule)}. ${vacancies}`.trimEnd());
+  }
   const notice = deadline(step.at.time, rule.notice, rules.holidays);
-  if (now < notice) return wait("NOTICE", "Until then anybody may object.", notice);
+  if (now < notice)
+    return wait(
+      "NOTICE",
+      "Nobody has to act: it is registered when the notice ends. Until then anybody may object.",
+      notice,
+    );
   const entered = withReliance(signing, withoutUsed(signing, outcome.record));
   const [own, ...others] = withLedgerVersions(question, [entered, ...outcome.closed, ...outcome.opened]);
   return { decision: "register", record: own ?? entered, others };
+}
+
+function describeStop(rules: Rules, stop: Missing): string {
+  const steps = stepsToEnd(rules, stop);
+  const cure = steps && `the office ends it with the step ${steps.join(" or ")}`;
+  return `Entry ${stop.entry} stops this step until ${cure ?? (stop.as === "order" ? "a court orders it" : "its holder approves")}.`;
 }
 
 export function findRule(rules: Rules, step: Step): StepRule {

@@ -23,6 +23,7 @@ export {
   signApproval,
 } from "./approval.ts";
 export { type AskedFor, isAsAsked } from "./asked.ts";
+export { isCertifyStep } from "./certify.ts";
 export { type LedgerReason, NotTaken } from "./contract/not-taken.ts";
 export { type LedgerStep, ledgerStep } from "./contract/sending.ts";
 export { type LedgerStepContext, takeStep } from "./contract/take.ts";
@@ -37,6 +38,7 @@ export {
 } from "./court-step.ts";
 export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
+export { describeVacancies, findVacancies, locksItself, stepsToEnd } from "./dead-ends.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export { fieldDigest } from "./field.ts";
@@ -94,7 +96,7 @@ export {
 } from "./registered.ts";
 export { createReplay, type Replay } from "./replay.ts";
 export { isRepresented } from "./representation.ts";
-export { appoint, newVersion, parseRules } from "./rule-file.ts";
+export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
 export { birthRules } from "./rules/births.ts";
 export { courtOrderRules } from "./rules/court-orders.ts";
 export { landRules } from "./rules/land.ts";

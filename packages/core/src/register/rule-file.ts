@@ -56,6 +56,7 @@ function parseRuleFile(text: string): Rules {
     "days",
     "holidays",
     "officials",
+    "names",
     "apart",
     "amend",
     "approvals",
@@ -67,7 +68,7 @@ function parseRuleFile(text: string): Rules {
   ]);
   const days = asNumber(file["days"] ?? 20, "days", 1);
   const { approvals, ...draft } = file;
-  const { version: _, officials: __, ...terms } = draft;
+  const { version: _, officials: __, names, ...terms } = draft;
   const { page: ___, ledger: ____, ...ownRules } = terms;
   const parsed: Omit<Rules, "visibility"> = {
     hash: encodeHex(sha256(encodeUtf8(text))),
@@ -87,6 +88,7 @@ function parseRuleFile(text: string): Rules {
     officials: asTable(file["officials"], "officials", (keys, jsonPath) =>
       asList(keys, jsonPath).map(asParty(jsonPath)),
     ),
+    names: asTable(names, "names", asText),
     apart: asNames(file["apart"], "apart"),
     amend: asNeeds(file["amend"], "amend"),
     approvals: asList(approvals, "approvals").map(asApproval),
@@ -169,6 +171,17 @@ export function newVersion(
     ...(ledger !== undefined && { ledger: { chainId: ledger.chainId, contract: `0x${ledger.contract}` } }),
   };
   const made = `${JSON.stringify({ ...file, ...members }, undefined, 2)}\n`;
+  parseRules(made);
+  return made;
+}
+
+/** The rule file with these names for officials. The names of those who hold no office are removed. @throws MALFORMED_RULES */
+export function withNames(text: string, names: Rules["names"] = {}): string {
+  const before = parseRules(text);
+  const inOffice = Object.values(before.officials).flat();
+  const kept = Object.entries({ ...before.names, ...names }).filter(([party]) => inOffice.includes(party));
+  const members = { names: kept.length === 0 ? undefined : Object.fromEntries(kept) };
+  const made = `${JSON.stringify({ ...(JSON.parse(text) as object), ...members }, undefined, 2)}\n`;
   parseRules(made);
   return made;
 }

@@ -35,6 +35,8 @@ export interface Rules {
   readonly holidays: readonly string[];
   /** Who acts in which office, by the thumbprints of their keys. */
   readonly officials: Readonly<Record<string, readonly Party[]>>;
+  /** The names that certificates print for officials, by their keys. They are public. */
+  readonly names: Readonly<Record<Party, string>>;
   /**
    * Separation of duties: one person cannot fill two of these offices in a step, or any of them in a step that they
    * applied for.

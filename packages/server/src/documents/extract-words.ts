@@ -98,7 +98,7 @@ const en: ExtractWords = {
   },
   checkHere: "Scan to check this paper",
   qrAlt: (url) => `QR code that leads to ${url}`,
-  holders: { heading: "Holders", unnamed: "Name not kept", joint: "held jointly", none: "The record has no holders." },
+  holders: { heading: "Holders", unnamed: "Name not shown", joint: "held jointly", none: "The record has no holders." },
   entries: {
     heading: "Charges, restrictions and notices",
     none: "There are none.",
@@ -201,7 +201,7 @@ const es: ExtractWords = {
   qrAlt: (url) => `Código QR que lleva a ${url}`,
   holders: {
     heading: "Titulares",
-    unnamed: "Nombre no conservado",
+    unnamed: "No se muestra el nombre",
     joint: "en común indiviso",
     none: "La inscripción no tiene titulares.",
   },

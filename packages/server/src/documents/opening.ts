@@ -82,7 +82,7 @@ export function drawLetterhead({ doc, artifact, add }: Writer, root: Element, { 
 }
 
 /** A guilloche, as on banknotes: a closed curve that winds around a circle. SVG path data. */
-function rosette(x: number, y: number, radius: number): string {
+export function rosette(x: number, y: number, radius: number): string {
   const points = Array.from({ length: 1800 }, (_, at) => {
     const angle = (at / 1800) * 2 * Math.PI * 13;
     const reach = radius * (0.62 + 0.3 * Math.cos((angle * 17) / 13) + 0.08 * Math.sin((angle * 51) / 13));

@@ -6,11 +6,12 @@
 import { Worker } from "node:worker_threads";
 import { AttestryError, type ErrorCode } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import type { BirthCertificateOptions } from "./birth-certificate.ts";
 import type { CertificateOptions } from "./certificate.ts";
 import type { ExtractOptions } from "./extract.ts";
 
-/** What the thread renders: an entry's certificate, or an extract from a register. */
-export type PrintOrder = CertificateOptions | ExtractOptions;
+/** What the thread renders: an entry's certificate, an extract from a register, or a birth certificate. */
+export type PrintOrder = CertificateOptions | ExtractOptions | BirthCertificateOptions;
 
 export type PrinterAnswer = { readonly pdf: Uint8Array } | { readonly code: ErrorCode; readonly message: string };
 

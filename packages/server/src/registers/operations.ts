@@ -23,6 +23,7 @@ import { approveRules, listProposals, proposeOfficials, proposeRules } from "./r
 import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
 import { ifVisible, type SignedRequest, withSigner } from "./view/gate.ts";
 import { findNeighbours } from "./view/index-map.ts";
+import { createOwnRecords } from "./view/own.ts";
 import { listApplications, listNews, search } from "./view/queries.ts";
 import { type Shown, type View, viewFor } from "./view/view.ts";
 
@@ -71,6 +72,7 @@ export function createRegisters(
   }
 
   return {
+    ...createOwnRecords(context, notary),
     checkPass: (register, pass) =>
       checkPass(pass, { origin: notary.origin, now: Date.now() / 1000, page: book.current(register).rules.page }),
     findKnown: (register, parties) => findKnown(context, register, parties),
@@ -175,7 +177,7 @@ export function createRegisters(
     },
     proposals: (register) => listProposals(context, register),
     proposeRules: (register, text, announce) => proposeRules(context, register, text, announce),
-    proposeOfficials: (register, officials, announce) => proposeOfficials(context, register, officials, announce),
+    proposeOfficials: (...appointment) => proposeOfficials(context, ...appointment),
     approveRules: (register, id, approval) => approveRules(context, register, id, approval),
   };
 }

@@ -30,6 +30,7 @@ import type { ExportOptions } from "./import/export.ts";
 import type { Imported, ImportOptions } from "./import/import.ts";
 import type { NewOrder } from "./orders/orders.ts";
 import type { Erase } from "./records/erase.ts";
+import type { OwnRecords } from "./view/own.ts";
 import type { ApplicationQuery, NewsQuery, ShownPage } from "./view/queries.ts";
 import type { Shown } from "./view/view.ts";
 
@@ -42,7 +43,7 @@ export type Answer = (register: string, number: number, answer: SignedAnswer, vi
  * Every method throws NOT_FOUND for an unknown register, and for what is unknown or hidden from the viewer. Those that
  * change a register throw as `RegisterContext.transact`. The signer of a request counts as part of its viewer.
  */
-export interface Registers {
+export interface Registers extends OwnRecords {
   /**
    * The keys that a pass proves to be the caller's.
    * @throws POLICY_UNAUTHORISED
@@ -138,6 +139,7 @@ export interface Registers {
     register: string,
     officials: Readonly<Record<string, readonly Party[]>>,
     announce: Announce,
+    names?: Readonly<Record<Party, string>>,
   ): Promise<RulesChange>;
   /** @throws VERIFY_SIGNATURE, POLICY_FORBIDDEN */
   approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;

@@ -31,3 +31,9 @@ export async function findRecord(register: string, number: string): Promise<Regi
     throw error;
   }
 }
+
+/** All registers of a notary have one page for passkeys. */
+export async function findSigningPage(): Promise<{ readonly register?: string; readonly page?: string | undefined }> {
+  const [first] = await registers.registers();
+  return first === undefined ? {} : { register: first.name, page: (await fetchRules(first.name)).page };
+}

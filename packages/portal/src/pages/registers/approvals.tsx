@@ -55,7 +55,7 @@ export function Approvals({ needed, choices, missing, ...telling }: ApprovalsPro
 }
 
 /** "The clerk or the registrar" */
-function anyOf([first = "", ...others]: readonly string[], language: string): string {
+export function anyOf([first = "", ...others]: readonly string[], language: string): string {
   const later = others.map((one) => one.charAt(0).toLocaleLowerCase(language) + one.slice(1));
   return new Intl.ListFormat(language, { type: "disjunction" }).format([first, ...later]);
 }

@@ -12,7 +12,7 @@ import { fetchSession, may } from "../../session.ts";
 import { useShell } from "../../shell.ts";
 import { registers } from "./api.ts";
 import type { RegisterWords } from "./context.ts";
-import { passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
+import { declareHref, ownHref, passkeyHref, readRoute, recordHref, searchHref, workHref } from "./hrefs.ts";
 import { Identify } from "./identify.tsx";
 import { say, titleOf } from "./terms.ts";
 import "../../style/registers.scss";
@@ -190,9 +190,21 @@ function Registers({ words, all, isStaff }: RegistersProps): VNode {
       <section aria-labelledby="passkey">
         <h2 id="passkey">{search.passkey}</h2>
         <p>{search.passkeyText}</p>
-        <p>
+        <div class="buttons">
+          <a class="usa-button usa-button--outline" href={ownHref}>
+            {search.mine}
+          </a>
           <a class="usa-button usa-button--outline" href={passkeyHref}>
             {search.passkeyGo}
+          </a>
+        </div>
+      </section>
+      <section aria-labelledby="birth">
+        <h2 id="birth">{search.birth}</h2>
+        <p>{search.birthText}</p>
+        <p>
+          <a class="usa-button usa-button--outline" href={declareHref}>
+            {search.birthGo}
           </a>
         </p>
       </section>

@@ -24,3 +24,24 @@ export function titleOf(
 ): string {
   return Object.hasOwn(registers, name) ? say(registers, name) : title;
 }
+
+interface RegisterWording {
+  readonly terms: Terms;
+  /** Words that replace the usual ones in a register, by its name. */
+  readonly byRegister?: Readonly<Record<string, object>>;
+}
+
+/** A page's words as they read in that register: a birth is not described like a sale. */
+export function inRegister<Words extends RegisterWording>(words: Words, register: string): Words {
+  const own = (all: Readonly<Record<string, object>> = {}): object =>
+    (Object.hasOwn(all, register) && all[register]) || {};
+  return overlay(words, { ...own(words.byRegister), terms: own(words.terms.byRegister) });
+}
+
+function overlay<T extends object>(usual: T, own: object): T {
+  const members = Object.entries(own).map(([name, value]: [string, unknown]) => {
+    const isTable = typeof value === "object" && value !== null;
+    return [name, isTable ? overlay((usual as Record<string, object>)[name] ?? {}, value) : value];
+  });
+  return { ...usual, ...Object.fromEntries(members) };
+}

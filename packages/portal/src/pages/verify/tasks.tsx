@@ -9,7 +9,15 @@ export function Tasks({ words }: { readonly words: VerifyWords["tasks"] }): VNod
   const { lookUp, apply, staff } = words;
   const tasks = [
     { ...lookUp, links: { "/registers": lookUp.registers, "/search": lookUp.log } },
-    { ...apply, links: { "/help#apply": apply.how, "/registers/passkey": apply.approve } },
+    {
+      ...apply,
+      links: {
+        "/help#apply": apply.how,
+        "/registers/passkey": apply.approve,
+        "/registers/mine": apply.mine,
+        "/registers/births/apply?step=declare": apply.declare,
+      },
+    },
     { ...staff, links: { "/notarize": session?.signedIn ? staff.files : staff.signIn, "/manual": staff.manual } },
   ];
   return (

@@ -211,6 +211,44 @@ export const words = {
       VERIFY_DIGEST: "The notary returned something other than what you applied for. Nothing was signed.",
     },
   },
+  mine: {
+    title: "My titles",
+    intro:
+      "What you own, what you have lent on, and the births that you have declared. Your passkey shows who you are.",
+    hide: "Hide my titles",
+    none: "Your passkey has no right in any record. If you own land or hold a mortgage, go to the register’s office once with an identity document, and it adds your passkey.",
+    more: (count: number): string => `Show more (${count} left)`,
+    declare: "Declare a birth",
+    declared: "A registrar must now register the birth. You have nothing to do until then.",
+    order: "Order a birth certificate",
+  },
+  declarant: {
+    heading: "About you",
+    name: "Your full name",
+    hint: "You will be able to order certificates with your passkey.",
+  },
+  byRegister: {
+    births: {
+      progress: {
+        registered: "Accepted",
+        registeredText:
+          "The office has entered it. Under “My titles” you see whether the birth is registered, and can then order a certificate.",
+      },
+      documents: { compare: "Is it the right one? Drop your copy here or" },
+      others: {
+        text: "Send them this address, or let them scan it. It contains the child’s details, so send it to nobody else.",
+      },
+      apply: {
+        parties: "For parents and relatives",
+        officials: "For hospitals and the office",
+        particulars: "The child and the parents",
+        documents: "Proof",
+        optionalDocuments: "The hospital’s confirmation, if you have it",
+        drop: "Drop a photo of your identity document or other proof here or",
+        empty: "Fill in the form to see who must approve.",
+      },
+    },
+  },
   own: {
     title: "Your passkey",
     intro: "Use it to approve changes that affect you. It stays on your device, and there is no password.",

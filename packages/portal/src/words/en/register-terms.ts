@@ -266,11 +266,61 @@ export const terms = {
   },
   waits: {
     APPROVALS: "Approvals are missing.",
-    EARLIER: "An earlier application on this record is decided first.",
-    RESERVED: "Somebody has reserved the next turn on this record.",
+    EARLIER:
+      "An earlier application on this record is decided first. Its parties must approve or withdraw it, or a registrar refuse it.",
+    RESERVED: "Somebody has reserved the next turn on this record. They must apply, or the reservation expire.",
     RESTRICTED: "An entry in the record blocks this change until its holder or a court allows it.",
-    OBJECTION: "Somebody objects. The application waits until that is settled.",
-    NOTICE: "Anybody may still object.",
+    OBJECTION: "Somebody objects. They must withdraw the objection, a registrar dismiss it, or a court overrule it.",
+    NOTICE: "Everybody has approved, and nobody has to act. Anybody may still object.",
+  },
+  byRegister: {
+    births: {
+      people: { none: "" },
+      change: { opened: (_number: string): string => "A new record of a birth" },
+      steps: {
+        notify: "Hospital’s report of a birth",
+        register: "Registration of the birth",
+        certify: "Birth certificate",
+      },
+      uses: {
+        notify: "The hospital reports that a child was born. The parents then declare the birth.",
+        declare:
+          "Tell the office about your child’s birth. A clerk checks it, a registrar registers it, and then you can order certificates.",
+        register: "The registrar confirms a declared birth.",
+        certify: "Order a certificate. Once the office approves, you download it here.",
+        entitle: "The office records who may order certificates.",
+        "ask-correction": "Ask the office to correct a mistake in the record.",
+        correct: "Corrects the name or the place of birth, or adds a marginal note.",
+      },
+      fields: {
+        name: "Child’s full name",
+        mother: "Mother’s full name",
+        father: "Father’s full name",
+        parent: "Other parent’s full name",
+        note: "Marginal note",
+      },
+    },
+  },
+  next: {
+    approvals: (people: string): string => `Still to approve: ${people}.`,
+    ending: (steps: string): string => `The office must first settle an entry in the record, with ${steps}.`,
+    vacant: (offices: string): string =>
+      `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
+    ledger: "Everybody has approved, and nobody has to act. The notary is sending it to the register’s ledger.",
+  },
+  documents: {
+    extract: "Get an extract (PDF)",
+    certificate: "Get the birth certificate (PDF)",
+    ready: "The office has approved a certificate.",
+    busy: "Issuing…",
+    done: "It is in your downloads. The file contains its own proof, so pass it on unchanged.",
+    again: "Save it again",
+    errors: {
+      POLICY_FORBIDDEN: "This document is not issued to your passkey. Ask the office.",
+      USAGE: "Your device did not use a passkey, or you declined.",
+      UNAVAILABLE_FONT: "Nothing was issued: the notary has no font for a name. Tell the office.",
+      PUSHBACK: "The notary is busy. Try again in a minute.",
+    },
   },
   /** Warnings about an application, shown to officers. */
   warnings: {

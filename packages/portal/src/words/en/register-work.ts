@@ -32,6 +32,7 @@ export const words = {
     heading: "Changes to rules or office holders",
     version: (version: number): string => `Version ${version} of the rules`,
     until: "It expires on",
+    called: "Name on certificates",
     joins: "this person is appointed",
     leaves: "this person leaves office",
     how: { new: "new", "taken out": "no longer possible", changed: "changed rules" },

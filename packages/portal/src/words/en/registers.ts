@@ -34,6 +34,10 @@ export const words = {
     passkey: "Buying, selling or lending?",
     passkeyText:
       "You approve with a passkey on your phone: no account, no password. Create one, and see what awaits your approval.",
+    mine: "My titles",
+    birth: "Have you had a child?",
+    birthText: "Declare the birth on your phone, and order the certificate once it is registered.",
+    birthGo: "Declare a birth",
     passkeyGo: "Your passkey",
   },
   record: {

@@ -46,6 +46,8 @@ export const words = {
     apply: {
       title: "Apply or approve",
       text: "Sell, buy or mortgage a property. You approve with your phone, without an account.",
+      mine: "My titles",
+      declare: "Declare a birth",
       how: "How to apply",
       approve: "See what awaits your approval",
     },

@@ -215,6 +215,44 @@ export const words: typeof en = {
       VERIFY_DIGEST: "El servicio devolvió algo distinto de lo que usted solicitó. No se firmó nada.",
     },
   },
+  mine: {
+    title: "Mis títulos",
+    intro:
+      "Sus propiedades, los préstamos que ha concedido y los nacimientos que ha declarado. Su llave de acceso indica quién es usted.",
+    hide: "Ocultar mis títulos",
+    none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
+    more: (count) => `Mostrar más (quedan ${count})`,
+    declare: "Declarar un nacimiento",
+    declared: "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada.",
+    order: "Pedir un certificado de nacimiento",
+  },
+  declarant: {
+    heading: "Sobre usted",
+    name: "Su nombre completo",
+    hint: "Podrá pedir certificados con su llave de acceso.",
+  },
+  byRegister: {
+    births: {
+      progress: {
+        registered: "Aceptada",
+        registeredText:
+          "La oficina lo ha anotado. En «Mis títulos» ve si el nacimiento está inscrito, y entonces puede pedir un certificado.",
+      },
+      documents: { compare: "¿Es el correcto? Suelte aquí su copia o" },
+      others: {
+        text: "Envíeles esta dirección, o que la escaneen. Contiene los datos del niño o la niña; no la envíe a nadie más.",
+      },
+      apply: {
+        parties: "Para progenitores y familiares",
+        officials: "Para los hospitales y la oficina",
+        particulars: "El niño o la niña y sus progenitores",
+        documents: "Comprobante",
+        optionalDocuments: "La constancia del hospital, si la tiene",
+        drop: "Suelte aquí una foto de su documento de identidad u otro comprobante o",
+        empty: "Llene el formulario para ver quién debe aprobarlo.",
+      },
+    },
+  },
   own: {
     title: "Su llave de acceso",
     intro: "Con ella aprueba lo que le concierne. No sale de su dispositivo, y no hay contraseña.",

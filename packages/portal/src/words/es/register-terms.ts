@@ -267,11 +267,64 @@ export const terms: typeof en = {
   },
   waits: {
     APPROVALS: "Faltan aprobaciones.",
-    EARLIER: "Antes se decide una solicitud anterior sobre esta inscripción.",
-    RESERVED: "Alguien ha reservado el próximo turno en esta inscripción.",
+    EARLIER:
+      "Antes se decide una solicitud anterior sobre esta inscripción. Sus partes deben aprobarla o retirarla, o un registrador rechazarla.",
+    RESERVED:
+      "Alguien ha reservado el próximo turno en esta inscripción. Debe presentar su solicitud, o la reserva debe vencer.",
     RESTRICTED: "Un asiento de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",
-    OBJECTION: "Alguien se opone. La solicitud espera hasta que eso se resuelva.",
-    NOTICE: "Todavía puede oponerse cualquiera.",
+    OBJECTION: "Alguien se opone. Debe retirar su oposición, o debe desestimarla un registrador o un tribunal.",
+    NOTICE: "Todos lo han aprobado y nadie tiene que hacer nada. Todavía puede oponerse cualquiera.",
+  },
+  byRegister: {
+    births: {
+      people: { none: "" },
+      change: { opened: () => "Una nueva inscripción de nacimiento" },
+      steps: {
+        notify: "Parte de nacimiento del hospital",
+        register: "Inscripción del nacimiento",
+        certify: "Certificado de nacimiento",
+      },
+      uses: {
+        notify: "El hospital comunica un nacimiento. Después lo declaran los progenitores.",
+        declare:
+          "Comunique a la oficina el nacimiento de su hijo o hija. Un funcionario lo comprueba, un registrador lo inscribe y después usted puede pedir certificados.",
+        register: "El registrador confirma un nacimiento declarado.",
+        certify: "Pida un certificado. Cuando la oficina lo apruebe, lo descarga aquí.",
+        entitle: "La oficina anota quién puede pedir certificados.",
+        "ask-correction": "Pida a la oficina que corrija un error de la inscripción.",
+        correct: "Corrige el nombre o el lugar de nacimiento, o añade una nota marginal.",
+      },
+      fields: {
+        name: "Nombre completo del niño o la niña",
+        mother: "Nombre completo de la madre",
+        father: "Nombre completo del padre",
+        parent: "Nombre completo del otro progenitor",
+        note: "Nota marginal",
+      },
+    },
+  },
+  next: {
+    approvals: (people) => `Falta que apruebe: ${people}.`,
+    ending: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
+    vacant: (offices) =>
+      `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
+    ledger:
+      "Todos lo han aprobado y nadie tiene que hacer nada. El servicio lo está enviando a la cadena de bloques del registro.",
+  },
+  documents: {
+    extract: "Obtener un extracto (PDF)",
+    certificate: "Obtener el certificado de nacimiento (PDF)",
+    ready: "La oficina ha aprobado un certificado.",
+    busy: "Expidiendo…",
+    done: "Está en sus descargas. El archivo contiene su propia prueba; entréguelo sin cambios.",
+    again: "Guardarlo de nuevo",
+    errors: {
+      POLICY_FORBIDDEN: "Este documento no se expide a su llave de acceso. Consulte a la oficina.",
+      USAGE: "Su dispositivo no usó ninguna llave de acceso, o usted no quiso.",
+      UNAVAILABLE_FONT:
+        "No se expidió nada: el servicio no tiene una fuente para uno de los nombres. Avise a la oficina.",
+      PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
+    },
   },
   warnings: {
     DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura:",

@@ -35,6 +35,7 @@ export const words: typeof en = {
     heading: "Otras reglas u otras personas en los cargos",
     version: (version) => `Versión ${version} de las reglas`,
     until: "Caduca el",
+    called: "Nombre en los certificados",
     joins: "esta persona entra en el cargo",
     leaves: "esta persona deja el cargo",
     how: { new: "nuevo", "taken out": "ya no es posible", changed: "otras reglas" },

@@ -44,6 +44,8 @@ export const words: typeof en = {
     apply: {
       title: "Solicitar o aprobar",
       text: "Venda, compre o hipoteque una propiedad. Usted aprueba con su teléfono, sin cuenta.",
+      mine: "Mis títulos",
+      declare: "Declarar un nacimiento",
       how: "Cómo presentar una solicitud",
       approve: "Ver qué espera su aprobación",
     },

@@ -25,7 +25,7 @@ const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET 
 const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
 
 type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
-type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow";
+type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow" | "document";
 
 export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
@@ -49,7 +49,12 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     what: "searches, maps, feeds and lists of applications in registers",
     routes: [
       ...get(`${register}/search`, `${register}/records/:number/map`, `${register}/applications`),
-      ...get(`${register}/news`, `${register}/feed.atom`, `${register}/records/:number/feed.atom`),
+      ...get(
+        `${register}/own-records`,
+        `${register}/news`,
+        `${register}/feed.atom`,
+        `${register}/records/:number/feed.atom`,
+      ),
     ],
     body: 0,
     requests: rate(10, 200),
@@ -156,6 +161,15 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     requests: rate(0.1, 100),
     bytes: rate(KiB, 256 * KiB),
     underWay: 16 * MiB,
+    applies: "strangers",
+  },
+  // Each document is rendered on the one thread that staff use too, and adds entries to the log.
+  document: {
+    what: "one's own extracts and birth certificates",
+    routes: post(`${register}/records/:number/own-extract`, `${register}/records/:number/certificate`),
+    body: KiB,
+    requests: rate(0.02, 10),
+    bytes: rate(KiB, 64 * KiB),
     applies: "strangers",
   },
   // Each request makes the notary call an address that the client chose.

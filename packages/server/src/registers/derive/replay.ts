@@ -130,7 +130,8 @@ export async function deriveRegisters({ state, rules, stores, onStep, onProgress
       const [index, statement] = [from + at, parseOwn(state, bytes)];
       if (statement === undefined) continue;
       const { contentType, relation, subject } = statement;
-      if (statement.extract !== undefined || contentType === credentialContentType) addExtract(index, statement);
+      const isDocument = contentType === credentialContentType || contentType === "application/pdf";
+      if (statement.extract !== undefined || isDocument) addExtract(index, statement);
       else if (contentType === outdatedContentType && relation !== undefined) scratch.removeExtract(relation.target);
       else if (
         (contentType !== stepContentType && contentType !== erasureContentType) ||

@@ -49,6 +49,11 @@ export interface IssueExtractOptions {
   readonly language: CertificateLanguage;
   /** The notary's public address. */
   readonly base: string;
+  /**
+   * For a party's own extract: describes the record as they may see it. The proof file then discloses no more values
+   * than the pages. Default: the whole record.
+   */
+  readonly describe?: () => Promise<RegisterRecord>;
 }
 
 export interface IssuedExtract {
@@ -76,12 +81,12 @@ export async function issueExtract(
   options: IssueExtractOptions,
 ): Promise<IssuedExtract> {
   for (;;) {
-    const record = await describeWholeRecord(context, register, number);
+    const record = await (options.describe?.() ?? describeWholeRecord(context, register, number));
     const printed = await print(context, record, options);
     const issued = await context.transact(async (tx) => {
       const stored = await tx.reader.readRecord(register, number);
       if (stored === undefined) throw noRecord(register, number);
-      return stored.version === record.version ? registerPages(tx, stored, printed, options.notary) : undefined;
+      return stored.version === record.version ? registerPages(tx, stored, printed, options) : undefined;
     });
     if (issued !== undefined) return issued; // otherwise the record changed while the PDF was rendered
   }
@@ -184,7 +189,7 @@ async function registerPages(
   tx: Transaction,
   record: RecordState,
   { pdf, shown, paper }: Printed,
-  notary: IssueExtractOptions["notary"],
+  { notary, describe }: IssueExtractOptions,
 ): Promise<IssuedExtract> {
   const { reader, issuer } = tx;
   const { register, number, version } = record;
@@ -212,14 +217,9 @@ async function registerPages(
   };
   // Whoever passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
   const names = new Set([...shown.holders, ...shown.entries].map(({ name }) => name));
-  const sealed = sealPdf(
-    pdf,
-    await prove(
-      pdf,
-      history.values.filter(({ value }) => names.has(value)),
-    ),
-  );
-  return { pdf: sealed, proof: await prove(sealed, history.values) };
+  const onPages = history.values.filter(({ value }) => names.has(value));
+  const sealed = sealPdf(pdf, await prove(pdf, onPages));
+  return { pdf: sealed, proof: await prove(sealed, describe === undefined ? history.values : onPages) };
 }
 
 /** The steps that determine the record's state: its own and those of its predecessors. */

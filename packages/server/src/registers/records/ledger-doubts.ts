@@ -33,14 +33,14 @@ export async function doubtOfRecord(context: ReadContext, name: RecordName): Pro
 
 /** If the statement is an extract or credential of this notary, returns `doubtOfRecord` for its record. */
 export async function doubtOfEntry(context: ReadContext, statement: Statement): Promise<string | undefined> {
-  const name = statement.extract ?? recordOfCredential(statement);
+  const name = statement.extract ?? recordOfDocument(statement);
   return name && context.issuer.state.isOwnKey(statement.key.thumbprint) ? doubtOfRecord(context, name) : undefined;
 }
 
-/** A credential's entry names its record only in the subject. */
-function recordOfCredential({ contentType, subject }: Statement): RecordName | undefined {
-  const [, register, record] =
-    (contentType === credentialContentType && /^register:([^/]+)\/(.+)$/.exec(subject)) || [];
+/** The entry of a credential, or of a certificate's pages, names its record only in the subject. */
+function recordOfDocument({ contentType, subject }: Statement): RecordName | undefined {
+  const isDocument = contentType === credentialContentType || contentType === "application/pdf";
+  const [, register, record] = (isDocument && /^register:([^/]+)\/(.+)$/.exec(subject)) || [];
   return register === undefined || record === undefined ? undefined : { register, record };
 }
 

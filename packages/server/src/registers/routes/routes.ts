@@ -13,6 +13,7 @@ import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
 import { addRegisterNews } from "./news.ts";
 import { addRegisterOrders } from "./orders.ts";
+import { addOwnRecords } from "./own.ts";
 import { addRegisterRecords } from "./records.ts";
 import { addRegisterRules } from "./rules.ts";
 
@@ -24,6 +25,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   replaceErrors(app, behind);
   markWhenBehind(app, behind);
   addRegisterRecords(app, registers, context);
+  addOwnRecords(app, registers, context);
   addRegisterApplications(app, registers);
   addRegisterNews(app, registers, context);
   addRegisterOrders(app, registers);

@@ -29,7 +29,17 @@ const parties = Type.Array(Type.String({ pattern: "^[0-9a-f]{64}$", description:
   maxItems: 1024,
 });
 const partiesBody = Type.Object({ parties }, strict);
-const officialsBody = Type.Object({ officials: Type.Record(name, parties, { minProperties: 1 }) }, strict);
+interface OfficialsBody {
+  readonly officials: Readonly<Record<string, readonly Party[]>>;
+  readonly names?: Readonly<Record<Party, string>>;
+}
+const names = Type.Record(Type.String(), Type.String({ maxLength: 128 }), {
+  description: "Officials' public names, by their keys, for certificates",
+});
+const officialsBody = Type.Object(
+  { officials: Type.Record(name, parties, { minProperties: 1 }), names: Type.Optional(names) },
+  strict,
+);
 const textBody = Type.Object({ text: Type.String({ description: "The rule file (docs/format/register.md)" }) }, strict);
 
 const proposal = resource(
@@ -104,31 +114,28 @@ export function addRegisterRules(app: FastifyInstance, registers: Registers, { a
     },
   );
 
-  app.post<{ Params: RegisterParams; Body: { readonly officials: Readonly<Record<string, readonly Party[]>> } }>(
-    "/v1/registers/:register/offices",
-    {
-      config,
-      schema: {
-        tags,
-        summary: "Appoint people to offices",
-        description: `The given keys replace the current office holders. ${waits}`,
-        security,
-        params: registerParams,
-        body: officialsBody,
-        response: answers,
-      },
-      async handler(request) {
-        const { register } = request.params;
-        const { officials } = request.body;
-        const facts = Object.entries(officials).map(([office, keys]) => `${office}: ${keys.join(" ")}`);
-        const announce = announcement(access, request, "officials-appointed", {
-          register,
-          officials: facts.join("; "),
-        });
-        return registers.proposeOfficials(register, officials, announce);
-      },
+  app.post<{ Params: RegisterParams; Body: OfficialsBody }>("/v1/registers/:register/offices", {
+    config,
+    schema: {
+      tags,
+      summary: "Appoint people to offices",
+      description: `The given keys replace the current office holders. ${waits}`,
+      security,
+      params: registerParams,
+      body: officialsBody,
+      response: answers,
     },
-  );
+    async handler(request) {
+      const { register } = request.params;
+      const { officials } = request.body;
+      const facts = Object.entries(officials).map(([office, keys]) => `${office}: ${keys.join(" ")}`);
+      const announce = announcement(access, request, "officials-appointed", {
+        register,
+        officials: facts.join("; "),
+      });
+      return registers.proposeOfficials(register, officials, announce, request.body.names);
+    },
+  });
 
   app.post<{ Params: OfficeParams; Body: { readonly parties: readonly Party[] } }>(
     "/v1/registers/:register/offices/:office",

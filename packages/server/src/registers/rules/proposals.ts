@@ -10,6 +10,7 @@ import {
   checkContinuity,
   deadline,
   describeAmendment,
+  locksItself,
   type Missing,
   missingForAmendment,
   newVersion,
@@ -19,6 +20,7 @@ import {
   readApproval,
   shippedRules,
   withApprovals,
+  withNames,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { reconsider } from "../applications/advance.ts";
@@ -79,6 +81,7 @@ export function proposeOfficials(
   register: string,
   officials: Readonly<Record<string, readonly Party[]>>,
   announce: () => Promise<void>,
+  names?: Rules["names"],
 ): Promise<RulesChange> {
   return transactChange(context, register, async (tx) => {
     const { text, rules } = tx.rules.current(register);
@@ -89,7 +92,8 @@ export function proposeOfficials(
         "MALFORMED_RULES",
         `The register has no office "${unknown}". It has ${offices.join(", ")}.`,
       );
-    return propose(tx, register, tx.rules.prepare(register, newVersion(text, rules.version, officials)), announce);
+    const next = withNames(newVersion(text, rules.version, officials), names);
+    return propose(tx, register, tx.rules.prepare(register, next), announce);
   });
 }
 
@@ -148,7 +152,12 @@ async function propose(
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  const { draft } = parseRules(text);
+  const { draft, amend, officials } = parseRules(text);
+  if (locksItself({ amend, officials })) {
+    const offices = amend.map((need) => need.join(" or ")).join(" and ");
+    const message = `The rules could never be changed again: that takes different people as ${offices}. Appoint another person, or first list fewer offices under "amend" (docs/register-rules.md).`;
+    throw new AttestryError("MALFORMED_RULES", message, { data: { place: "amend" } });
+  }
   const known = await listOpen(tx, register);
   const proposal = known.find(({ id }) => id === draft) ?? {
     register,
@@ -239,7 +248,9 @@ async function proposeAgain(tx: Transaction, { register, text: old, time }: Prop
   const changed = Object.entries(wanted.officials).filter(
     ([office, parties]) => office !== "keeper" && parties.join() !== before.officials[office]?.join(),
   );
-  const next = book.prepare(register, newVersion(text, rules.version, Object.fromEntries(changed)));
+  const renamed = Object.entries(wanted.names).filter(([party, name]) => name !== before.names[party]);
+  const appointed = newVersion(text, rules.version, Object.fromEntries(changed));
+  const next = book.prepare(register, withNames(appointed, Object.fromEntries(renamed)));
   // These officials were already appointed by the other change.
   if (describeAmendment(rules, parseRules(next)).length === 0) return;
   await tx.putProposal({ register, id: parseRules(next).draft, text: next, approvals: [], time });

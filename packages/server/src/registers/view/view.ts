@@ -83,6 +83,8 @@ export interface View {
    * @throws POLICY_FORBIDDEN, before `read` is called, unless the viewer may see everything
    */
   everything<T>(read: () => Promise<T>): Promise<Shown<T>>;
+  /** For a party's own document. It has what `record` shows them, or what an official has certified for them. */
+  ownDocument<T>(read: () => Promise<T>): Promise<Shown<T>>;
 }
 
 /** @throws NOT_FOUND when there is no such register */
@@ -252,6 +254,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
         applications: await Promise.all(applications),
       });
     },
+    ownDocument: async (read) => shown(await read()),
     async everything(read) {
       if (isGranted(own, "field") && isGranted(own, "names") && coversRecord(own)) return shown(await read());
       throw new AttestryError("POLICY_FORBIDDEN", `The rules of "${register}" do not show whole records to your role.`);
@@ -259,7 +262,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   };
 }
 
-function coversRecord(grants: Grants): boolean {
+export function coversRecord(grants: Grants): boolean {
   const parts = ["record", "state", "step", "holders", "entries", "parcels", "links"] as const;
   return parts.every((part) => isGranted(grants, part));
 }

@@ -14,6 +14,7 @@ import { useRemote } from "../../../remote.ts";
 import { fetchSession } from "../../../session.ts";
 import { Approvals } from "../approvals.tsx";
 import { askedFor, barsApplicant } from "../awaiting.ts";
+import { Certificate } from "../certificate.tsx";
 import { Changes } from "../changes.tsx";
 import { afterwards, Compared } from "../compared.tsx";
 import type { ApplicationWords } from "../context.ts";
@@ -21,9 +22,10 @@ import { Freezes } from "../freezes.tsx";
 import { HandOver } from "../hand-over.tsx";
 import { readRoute, readValues, recordHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
+import { Next } from "../next.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
-import { say, titleOf } from "../terms.ts";
+import { inRegister, say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
 import { Documents } from "./documents.tsx";
 import { Exactly } from "./exactly.tsx";
@@ -38,17 +40,24 @@ export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
   return <Application key={route.path} words={words} route={route} />;
 }
 
-function Application({ words, route }: PageProps<ApplicationWords>): VNode {
+function Application({ words: usual, route }: PageProps<ApplicationWords>): VNode {
   const { register, number } = readRoute(route);
+  const words = inRegister(usual, register);
   const { value, problem } = useRemote(() => loadApplication(register, Number(number)), route.path);
   const [newer, setNewer] = useState<Loaded>();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (newer !== undefined) heading.current?.focus(); // screen readers announce the change first
-  }, [newer]);
+  }, [JSON.stringify(newer?.application)]);
   const shown = newer ?? value;
   const Body = shown?.application.withheld === true ? Withheld : Shown;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));
+  useEffect(() => {
+    // Everybody has approved, and the ledger is about to take the step.
+    if (shown?.application.state !== "waiting" || shown.application.reason !== undefined) return;
+    const timer = setTimeout(() => void again().catch(() => setNewer({ ...shown })), 2000);
+    return () => clearTimeout(timer);
+  }, [shown]);
   return (
     <div class="registers">
       {problem && (
@@ -110,7 +119,9 @@ function Withheld({ words, shown, heading, onChanged }: ShownProps): VNode {
   const common = { words, session: undefined, onDone: onChanged };
   return (
     <>
-      <Progress words={words} application={application} isYours={false} heading={heading} />
+      <Progress words={words} application={application} isYours={false} heading={heading}>
+        <Next terms={terms} application={application} rules={shown.rules} />
+      </Progress>
       <p>{words.withheld}</p>
       <Identify terms={terms} register={step.register} always />
       <Objections {...common} terms={terms} people={people} register={step.register} application={application} />
@@ -141,7 +152,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
   return (
     <>
-      <Progress words={words} application={application} isYours={isYours(missing)} heading={heading} />
+      <Progress words={words} application={application} isYours={isYours(missing)} heading={heading}>
+        <Next {...telling} application={application} rules={rules} applicant={step.applicant} />
+      </Progress>
+      {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
       {application.state === "registered" && isForOthers(step) && <Freezes terms={terms} links={record?.links} />}
       {isOpen && (
         <Warnings

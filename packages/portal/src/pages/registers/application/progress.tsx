@@ -1,6 +1,6 @@
 /** An application's status for the visitor, above all whether it awaits their approval. */
 import type { ApplicationState } from "@attestry/core/client";
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Notice } from "../notice.tsx";
@@ -12,9 +12,11 @@ export interface ProgressProps {
   /** Whether an approval is missing that the person at this device can give. */
   readonly isYours: boolean;
   readonly heading: { current: HTMLHeadingElement | null };
+  /** Who must do what next. */
+  readonly children: ComponentChildren;
 }
 
-export function Progress({ words, application, isYours, heading }: ProgressProps): VNode {
+export function Progress({ words, application, isYours, heading, children }: ProgressProps): VNode {
   const { progress, terms } = words;
   const { state, reason = "", until } = application;
   if (state === "registered")
@@ -31,10 +33,10 @@ export function Progress({ words, application, isYours, heading }: ProgressProps
       </Notice>
     );
   const isNew = state === "received";
-  const why = Object.hasOwn(terms.waits, reason) ? terms.waits[reason as keyof typeof terms.waits] : undefined;
   return (
     <Notice tone="open" heading={isYours ? progress.yours : progress.waiting} focus={heading}>
-      <p>{isNew ? (isYours ? progress.receivedYours : progress.received) : why}</p>
+      {isNew && <p>{isYours ? progress.receivedYours : progress.received}</p>}
+      {(!isNew || (application.missing ?? []).length > 0) && children}
       {until !== undefined && (
         <p>
           {reason === "NOTICE" ? progress.notice : progress.until} <Time at={until} day />.

@@ -6,6 +6,7 @@ import {
   type AskedFor,
   commitStep,
   encodeStep,
+  findVacancies,
   isAsAsked,
   isPublicRegister,
   type Party,
@@ -22,6 +23,7 @@ import { useAction } from "../../../use-action.ts";
 import { registers } from "../api.ts";
 import { barsApplicant } from "../awaiting.ts";
 import { applicationHref } from "../hrefs.ts";
+import { describeVacancies } from "../next.tsx";
 import { NewPasskey } from "../own-passkey.tsx";
 import { currentPass, signPass } from "../pass.ts";
 import { ownPasskeys } from "../passkeys.ts";
@@ -29,6 +31,7 @@ import { createPeople } from "../people.ts";
 import { whyRefused } from "../terms.ts";
 import { readDraft } from "./asked.ts";
 import { likelyCurrency, rememberCurrency } from "./currency.ts";
+import { DeclarantPart, declaredBy, isDeclarant } from "./declarant.tsx";
 import { DocumentsPart } from "./documents.tsx";
 import { type Draft, emptyDraft } from "./draft.ts";
 import { EndPart, EntryPart } from "./entries.tsx";
@@ -46,7 +49,7 @@ const somebody: Party = "f".repeat(64);
 
 export function ApplyForm(props: ApplyFormProps): VNode {
   const { words, form, rules, record } = props;
-  const { navigate } = useShell();
+  const { navigate, language } = useShell();
   const { busy, error, run } = useAction();
   const [passkey, setPasskey] = useState(() => ownPasskeys()[0]);
   const [draft, setDraft] = useState<Draft>(() => begin(props, passkey?.party));
@@ -72,6 +75,8 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const lodging = { rules, record: before, others: joined, step: { ...step, at: { number: 0, time: now } }, now };
   const outlook = preview({ ...lodging, step: commitStep(lodging), approvals: [] });
   const isBarred = outlook.decision === "possible" && barsApplicant(outlook.missing, rules, applicant);
+  const isParent = isDeclarant(form, rules, passkey?.party);
+  const vacancies = findVacancies(rules, form.rule.needs, applicant);
   // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
   const isRight =
@@ -131,10 +136,10 @@ export function ApplyForm(props: ApplyFormProps): VNode {
           />
         )}
         {form.holds && <HoldersPart {...part} />}
-        {isAboutParticulars && <ParticularsPart {...part} />}
+        {isAboutParticulars && <ParticularsPart {...part} form={isParent ? declaredBy(form) : form} />}
         {form.givers.length > 0 && <MovePart {...part} people={people} />}
         {form.succession !== undefined && <SuccessionPart {...part} people={people} />}
-        {form.adds.length > 0 && <EntryPart {...part} />}
+        {form.adds.length > 0 && (isParent ? <DeclarantPart {...part} /> : <EntryPart {...part} />)}
         {form.ends.length > 0 && <EndPart {...part} people={people} />}
         {form.ranks && <RanksPart {...part} people={people} />}
         {form.sets.length > 0 && !isAboutParticulars && <ParticularsPart {...part} />}
@@ -150,6 +155,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
           hasGaps={asked.wrong.size > 0}
         />
         {isBarred && <p>{words.sign.barred.text}</p>}
+        {vacancies.length > 0 && <p class="stopped">{describeVacancies(terms, vacancies, language)}</p>}
         {passkey === undefined ? (
           <section aria-labelledby="who">
             <h2 id="who">{apply.passkey}</h2>
@@ -179,7 +185,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
 }
 
 /** The initial draft, prefilled with what can be determined before any input. */
-function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): Draft {
+function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undefined): Draft {
   const { givers, adds, rule } = form;
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));
   const at = wanted >= 0 ? wanted : givers.length === 1 ? 0 : -1;
@@ -194,7 +200,7 @@ function begin({ form, record, from }: ApplyFormProps, own: Party | undefined): 
     currency: likelyCurrency(record),
     from: isMove ? String(at) : "",
     share: isMove ? (giver?.share ?? "") : "",
-    kind: isEntryAlone && adds.length === 1 ? (adds[0] as string) : "",
+    kind: isDeclarant(form, rules, own) ? "entitled" : isEntryAlone && adds.length === 1 ? (adds[0] as string) : "",
     end: form.ends.length === 1 && !rule.change.includes("end") ? form.ends : [],
   };
 }

@@ -11,7 +11,7 @@ import { fetchRules, registers } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
 import { applyHref, readRoute, recordHref, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
-import { say, titleOf } from "../terms.ts";
+import { inRegister, say, titleOf } from "../terms.ts";
 import { ApplyForm } from "./form.tsx";
 import { findForms, type StepForm } from "./options.ts";
 import "../../../style/registers.scss";
@@ -27,8 +27,9 @@ async function load(register: string, number: string | undefined): Promise<Loade
   return { rules, record: found };
 }
 
-export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
+export function Page({ words: usual, route }: PageProps<ApplicationWords>): VNode {
   const { register } = readRoute(route);
+  const words = inRegister(usual, register);
   const number = route.query.get("record") ?? undefined;
   const key = `${register} ${number}`;
   const { value, problem } = useRemote(() => load(register, number), key);

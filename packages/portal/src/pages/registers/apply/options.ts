@@ -74,7 +74,7 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     sets: particularsOf(rule, rules, record),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     links: linksOf(rule, rules),
-    isForParties: rule.needs.flat().some((need) => partyNeeds.includes(need)),
+    isForParties: rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries),
   };
 }
 

@@ -12,13 +12,14 @@ import { useRemote } from "../../../remote.ts";
 import { fetchSession, may } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { fetchRules, registers } from "../api.ts";
+import { Certificate } from "../certificate.tsx";
 import type { RegisterWords } from "../context.ts";
 import { Freezes } from "../freezes.tsx";
 import { applyHref, readRoute, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
-import { say, titleOf } from "../terms.ts";
+import { inRegister, say, titleOf } from "../terms.ts";
 import { Extract } from "./extract.tsx";
 import { Follow } from "./follow.tsx";
 import { History } from "./history.tsx";
@@ -28,8 +29,9 @@ import { Others } from "./others.tsx";
 import { Pending } from "./pending.tsx";
 import "../../../style/registers.scss";
 
-export function Page({ words, route }: PageProps<RegisterWords>): VNode {
+export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
   const { register, number } = readRoute(route);
+  const words = inRegister(usual, register);
   const { value: record, problem } = useRemote(() => registers.record(register, number), route.path);
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { value: session } = useRemote(fetchSession, "session");
@@ -118,6 +120,7 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
               isStaff={isStaff}
             />
           )}
+          <Certificate terms={terms} record={record} />
           {isOpen && (
             <p class="record__apply">
               <a class="usa-button" href={applyHref(register, number)}>
@@ -131,7 +134,9 @@ function Found({ words, record, rules, isStaff }: FoundProps): VNode {
           <Particulars words={words} record={record} />
         </div>
       </div>
-      {(isWhole || record.applications.length > 0) && <Pending words={words} record={record} people={people} />}
+      {(isWhole || record.applications.length > 0) && (
+        <Pending words={words} record={record} people={people} rules={rules} />
+      )}
       {last && <History words={words} record={record} />}
       {isPublic && <Follow words={words} register={register} number={number} />}
     </>

@@ -1,9 +1,11 @@
 /** Pending applications, which buyers and lenders must know about. */
 import type { RegisterRecord } from "@attestry/core/client";
+import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Time } from "../../../parts/time.tsx";
 import type { RegisterWords } from "../context.ts";
 import { applicationHref } from "../hrefs.ts";
+import { Next } from "../next.tsx";
 import type { People } from "../people.ts";
 import { say } from "../terms.ts";
 
@@ -11,9 +13,10 @@ export interface PendingProps {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
   readonly people: People;
+  readonly rules: Rules | undefined;
 }
 
-export function Pending({ words, record, people }: PendingProps): VNode {
+export function Pending({ words, record, people, rules }: PendingProps): VNode {
   const { record: said, terms } = words;
   const { applications, register } = record;
   return (
@@ -27,9 +30,14 @@ export function Pending({ words, record, people }: PendingProps): VNode {
               <a href={applicationHref(register, application)}>{say(terms.steps, name)}</a>
             </h3>
             <p>
-              {said.application(application)}, {said.lodged} <Time at={lodgedAt} day />.{" "}
-              {reason !== undefined && say(terms.waits, reason)}
+              {said.application(application)}, {said.lodged} <Time at={lodgedAt} day />.
             </p>
+            <Next
+              terms={terms}
+              application={{ name, missing, ...(reason && { reason }) }}
+              rules={rules}
+              people={people}
+            />
             {missing.some(({ party }) => party !== undefined && people.isYou(party)) && (
               <p>
                 <strong>{said.awaitsYou}</strong>

@@ -1,5 +1,6 @@
 /** A registrar's work list: pending applications, their warnings, and links to them. */
 import type { ApplicationSummary } from "@attestry/core/client";
+import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -21,8 +22,9 @@ import {
   searchHref,
   workHref,
 } from "../hrefs.ts";
+import { Next } from "../next.tsx";
 import { ownPasskeys } from "../passkeys.ts";
-import { say, titleOf } from "../terms.ts";
+import { inRegister, say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
 import { Proposals } from "./proposals.tsx";
 import "../../../style/registers.scss";
@@ -37,8 +39,9 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   );
 }
 
-function Work({ words, route }: PageProps<Words>): VNode {
+function Work({ words: usual, route }: PageProps<Words>): VNode {
   const { register } = readRoute(route);
+  const words = inRegister(usual, register);
   const [own] = ownPasskeys();
   const isOwn = route.query.has("mine") && own !== undefined;
   const before = Number(route.query.get("before") ?? Number.NaN);
@@ -86,7 +89,13 @@ function Work({ words, route }: PageProps<Words>): VNode {
       </p>
       <ul class="found">
         {page?.applications.map((application) => (
-          <One key={application.application} words={words} register={register} application={application} />
+          <One
+            key={application.application}
+            words={words}
+            register={register}
+            rules={rules}
+            application={application}
+          />
         ))}
       </ul>
       {page?.next !== undefined && (
@@ -99,7 +108,7 @@ function Work({ words, route }: PageProps<Words>): VNode {
           </a>
         </p>
       )}
-      <Unlisted words={words} register={register} />
+      <Unlisted words={words} register={register} rules={rules} />
       <Proposals words={words} register={register} />
       <Begin words={words} register={register} />
     </div>
@@ -107,7 +116,7 @@ function Work({ words, route }: PageProps<Words>): VNode {
 }
 
 /** Applications that are not in the public list, because their signers have no right in the record. */
-function Unlisted({ words, register }: { readonly words: Words; readonly register: string }): VNode | null {
+function Unlisted({ words, register, rules }: Omit<OneProps, "application">): VNode | null {
   const [before, setBefore] = useState<number>();
   const { value: page } = useRemote(
     () => registers.applications(register, { state: "received", ...(before !== undefined && { before }) }),
@@ -121,7 +130,13 @@ function Unlisted({ words, register }: { readonly words: Words; readonly registe
       <p>{words.unlisted.text}</p>
       <ul class="found">
         {page.applications.map((application) => (
-          <One key={application.application} words={words} register={register} application={application} />
+          <One
+            key={application.application}
+            words={words}
+            register={register}
+            rules={rules}
+            application={application}
+          />
         ))}
       </ul>
       {page.next !== undefined && (
@@ -136,13 +151,13 @@ function Unlisted({ words, register }: { readonly words: Words; readonly registe
 interface OneProps {
   readonly words: Words;
   readonly register: string;
+  readonly rules: Rules | undefined;
   readonly application: ApplicationSummary;
 }
 
-function One({ words, register, application }: OneProps): VNode {
+function One({ words, register, rules, application }: OneProps): VNode {
   const { terms } = words;
-  const { application: number, name, record, lodgedAt, reason, until, warnings = [], missing = [] } = application;
-  const offices = new Set(missing.flatMap(({ as, party }) => (party === undefined ? say(terms.needs, as) : [])));
+  const { application: number, name, record, lodgedAt, until, warnings = [] } = application;
   return (
     <li class="found__one">
       <h3>
@@ -152,10 +167,7 @@ function One({ words, register, application }: OneProps): VNode {
         <a href={recordHref(register, record)}>{words.record(record)}</a>, {words.application(number)},{" "}
         <Time at={lodgedAt} day />
       </p>
-      <p>
-        {reason !== undefined && say(terms.waits, reason)}{" "}
-        {offices.size > 0 && `${words.waitsFor}: ${[...offices].join(", ")}.`}
-      </p>
+      <Next terms={terms} application={application} rules={rules} />
       <Warnings terms={terms} register={register} warnings={warnings} until={until} />
     </li>
   );

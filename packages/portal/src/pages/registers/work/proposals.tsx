@@ -83,6 +83,14 @@ function Difference({ words: { proposed, terms }, difference }: DifferenceProps)
         <Hash hex={difference.party} />
       </>
     );
+  if (difference.about === "name")
+    return (
+      <>
+        <strong>{proposed.called}</strong>: <bdi>{difference.name || "—"}</bdi>
+        <br />
+        <Hash hex={difference.party} />
+      </>
+    );
   const { about, name, how } = difference;
   const names = about === "steps" ? terms.steps : about === "entries" ? terms.entries : proposed.members;
   return (

@@ -1,0 +1,51 @@
+/** `attestry register mine`, `certificate`: a person's own records and documents, by their key. */
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { addSigner, common, recordCommand } from "./notary.ts";
+import { addReaderKey, type ReadingOptions, readerWithKey, readerWithPass } from "./pass.ts";
+
+export interface DocumentOptions extends ReadingOptions {
+  readonly out: string;
+  readonly lang: string;
+}
+
+export function addOwn(command: Command): void {
+  const mine = addSigner(common(command.command("mine")));
+  mine.description("Lists the records in which your key has a share or an entry.");
+  action<ReadingOptions>(mine, async ({ output }, options, register) => {
+    const records = await (await readerWithPass(options, output)).ownRecords(register as string);
+    output.value({ records });
+    for (const { number, state, parcels } of records)
+      output.line(plain([number, state, ...parcels.map((parcel) => `parcel ${parcel.number}`)].join("  ")));
+    if (records.length === 0) output.line("No records found.");
+    return records.length === 0 ? 1 : 0;
+  });
+
+  const certificate = addReaderKey(recordCommand(command, "certificate"));
+  certificate.description(
+    "Writes a birth certificate, once the step certify is registered. Give the --key that signed that step, or a registrar's token.",
+  );
+  certificate.requiredOption("--out <file>", "where to write the PDF");
+  certificate.option("--lang <code>", "en or es", "en");
+  action<DocumentOptions>(certificate, ({ output }, options, register, number) =>
+    writeDocument("certificate", [register as string, number as string], options, output),
+  );
+}
+
+/** Writes a sealed PDF, which needs no proof file beside it. */
+export async function writeDocument(
+  kind: "certificate" | "ownExtract",
+  [register, number]: readonly [string, string],
+  options: DocumentOptions,
+  output: Output,
+): Promise<ExitCode> {
+  const { out, lang } = options;
+  if (lang !== "en" && lang !== "es") throw new AttestryError("USAGE", `--lang takes en or es, not "${lang}".`);
+  writeFileWhole(out, await (await readerWithKey(options, output))[kind](register, number, lang));
+  output.value({ file: out });
+  output.line(`Wrote ${plain(out)}`);
+  return 0;
+}

@@ -1,0 +1,49 @@
+/** What no approval can move on: an office that nobody can fill, and an entry that must first be ended. */
+import { fill, type Missing } from "./needs.ts";
+import type { Party } from "./record.ts";
+import type { Need, Rules } from "./rules.ts";
+
+/**
+ * The needs of a step that the present officials cannot meet: nobody holds the office, or only the applicant does, or
+ * only somebody who has to approve in another office.
+ */
+export function findVacancies(
+  { officials, apart }: Pick<Rules, "officials" | "apart">,
+  needs: readonly Need[],
+  applicant?: Party,
+): Need[] {
+  const holders = (office: string): readonly Party[] =>
+    (officials[office] ?? []).filter((party) => party !== applicant || !apart.includes(office));
+  const open = needs.filter(
+    (need) =>
+      need.every((word) => word in officials && word !== "keeper") &&
+      !need.some((office) => !apart.includes(office) && holders(office).length > 0),
+  );
+  const filled = new Set(fill(open.map((need) => need.flatMap(holders))).values());
+  return open.filter((_, at) => !filled.has(at));
+}
+
+/** What to do about them, as a sentence; empty if there are none. */
+export function describeVacancies(vacancies: readonly Need[]): string {
+  if (vacancies.length === 0) return "";
+  const offices = vacancies.map((need) => need.join(" or ")).join(", ");
+  return `Nobody can approve as ${offices}: nobody fills two offices, or one for their own application. An administrator must appoint somebody, or the applicant withdraw and let a party apply.`;
+}
+
+/** If only a step can lift this entry, not an approval: the steps made for ending it. Otherwise undefined. */
+export function stepsToEnd(
+  { entries, steps }: Pick<Rules, "entries" | "steps">,
+  { as, entry }: Missing,
+): string[] | undefined {
+  if (entry === undefined || !(as in entries) || entries[as]?.unless !== undefined) return undefined;
+  const allowing = (change: string): string[] =>
+    Object.keys(steps).filter((name) => steps[name]?.change.includes(change));
+  const own = allowing(`end ${as}`);
+  return own.length > 0 ? own : allowing("end");
+}
+
+/** Whether the offices under `amend` are all filled, but by too few people to ever approve another version. */
+export function locksItself({ amend, officials }: Pick<Rules, "amend" | "officials">): boolean {
+  const seats = amend.map((need) => need.flatMap((office) => officials[office] ?? []));
+  return seats.every((people) => people.length > 0) && fill(seats).size < seats.length;
+}

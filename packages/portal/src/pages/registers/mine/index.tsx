@@ -1,0 +1,92 @@
+/** "My titles": the records in which a person's passkey has a right, what awaits them, and alerts by mail. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { Problem } from "../../../parts/problem.tsx";
+import { useRemote } from "../../../remote.ts";
+import { useAction } from "../../../use-action.ts";
+import { findSigningPage, registers } from "../api.ts";
+import { Awaits } from "../awaits.tsx";
+import type { ApplicationWords } from "../context.ts";
+import { Elsewhere } from "../elsewhere.tsx";
+import { declareHref, passkeyHref } from "../hrefs.ts";
+import { NewPasskey } from "../own-passkey.tsx";
+import { currentPass, forgetPass, signPass } from "../pass.ts";
+import { canSignAt, ownPasskeys } from "../passkeys.ts";
+import { OwnRecords } from "./own-records.tsx";
+import "../../../style/registers.scss";
+
+export function Page({ words }: PageProps<ApplicationWords>): VNode {
+  const { mine, terms } = words;
+  const [passkeys, setPasskeys] = useState(ownPasskeys);
+  const [pass, setPass] = useState(currentPass);
+  const { value: signing, problem } = useRemote(findSigningPage, "signing");
+  const { busy, error, run } = useAction();
+  const toggle = (): Promise<boolean> =>
+    run(async () => {
+      if (pass === undefined) await signPass();
+      else forgetPass();
+      setPass(currentPass());
+    });
+  return (
+    <div class="registers">
+      <h1>{mine.title}</h1>
+      <p class="intro">{mine.intro}</p>
+      {problem && <Problem error={problem} />}
+      {signing && passkeys.length === 0 && (
+        <NewPasskey terms={terms} page={signing.page} onPasskey={() => setPasskeys(ownPasskeys())} />
+      )}
+      {passkeys.length > 0 && pass !== undefined && (
+        <>
+          <Awaits words={words} passkeys={passkeys} />
+          <Recognized key={pass} words={words} />
+        </>
+      )}
+      {error && <Failure words={terms.passkey} error={error} />}
+      {signing && passkeys.length > 0 && !canSignAt(signing.page) && (
+        <Elsewhere words={terms.elsewhere} page={signing.page} />
+      )}
+      {signing && passkeys.length > 0 && canSignAt(signing.page) && (
+        <div class="buttons">
+          <button
+            type="button"
+            class={pass ? "usa-button usa-button--outline" : "usa-button usa-button--big"}
+            disabled={busy}
+            onClick={toggle}
+          >
+            {pass ? mine.hide : terms.identify.go}
+          </button>
+        </div>
+      )}
+      <ul>
+        <li>
+          <a href={declareHref}>{mine.declare}</a>
+        </li>
+        <li>
+          <a href={passkeyHref}>{words.own.title}</a>
+        </li>
+      </ul>
+    </div>
+  );
+}
+
+function Recognized({ words }: { readonly words: ApplicationWords }): VNode {
+  const { value: all, problem } = useRemote(async () => {
+    const own = (await registers.registers()).map(async (register) => ({
+      register,
+      records: await registers.ownRecords(register.name),
+    }));
+    return Promise.all(own);
+  }, "own");
+  return (
+    <>
+      {problem && <Problem error={problem} />}
+      <p role="status">
+        {!all && !problem && words.loading}
+        {all?.every(({ records }) => records.length === 0) && words.mine.none}
+      </p>
+      {all?.map((own) => own.records.length > 0 && <OwnRecords key={own.register.name} words={words} {...own} />)}
+    </>
+  );
+}

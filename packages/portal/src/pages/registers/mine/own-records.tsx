@@ -1,0 +1,102 @@
+/** A person's records in one register, each with their right in it and the documents that they can get. */
+import { type FoundRecord, type RegisterSummary, recordStateOf } from "@attestry/core/client";
+import { isPublicRegister, type Rules } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Problem } from "../../../parts/problem.tsx";
+import { useRemote } from "../../../remote.ts";
+import { useShell } from "../../../shell.ts";
+import { fetchRules, registers } from "../api.ts";
+import { Certificate, hasCertificate, OwnDocument } from "../certificate.tsx";
+import type { ApplicationWords } from "../context.ts";
+import { applicationHref, applyHref, recordHref } from "../hrefs.ts";
+import { Next } from "../next.tsx";
+import { ownPasskeys } from "../passkeys.ts";
+import { createPeople } from "../people.ts";
+import { Entries, Holders, landText } from "../state.tsx";
+import { inRegister, say, titleOf } from "../terms.ts";
+
+export interface OwnRecordsProps {
+  readonly words: ApplicationWords;
+  readonly register: RegisterSummary;
+  readonly records: readonly FoundRecord[];
+}
+
+/** Each record takes a request, and a bank has many. */
+const pageLength = 10;
+
+export function OwnRecords({ words: usual, register, records }: OwnRecordsProps): VNode {
+  const { name } = register;
+  const words = inRegister(usual, name);
+  const [shown, setShown] = useState(pageLength);
+  const { value: rules } = useRemote(() => fetchRules(name), name);
+  return (
+    <section aria-labelledby={`own-${name}`}>
+      <h2 id={`own-${name}`}>{titleOf(words.terms, register)}</h2>
+      <ul class="found">
+        {rules &&
+          records.slice(0, shown).map((one) => <OwnRecord key={one.number} words={words} rules={rules} found={one} />)}
+      </ul>
+      {records.length > shown && (
+        <button type="button" class="usa-button usa-button--outline" onClick={() => setShown(shown + pageLength)}>
+          {words.mine.more(records.length - shown)}
+        </button>
+      )}
+    </section>
+  );
+}
+
+interface OwnRecordProps {
+  readonly words: ApplicationWords;
+  readonly rules: Rules;
+  readonly found: FoundRecord;
+}
+
+function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecordProps): VNode {
+  const { terms, mine } = words;
+  const { register } = rules;
+  const { language } = useShell();
+  const { value: record, problem } = useRemote(() => registers.record(register, number), number);
+  const people = createPeople({ record, own: ownPasskeys().map(({ party }) => party) });
+  const called = record?.fields.find(({ name, value }) => ["address", "place", "name"].includes(name) && value)?.value;
+  const facts = [
+    say(terms.states, state),
+    called,
+    parcels.length > 0 && terms.change.parcels(landText(parcels, language)),
+  ];
+  const mayOrder = register === "births" && rules.steps["certify"]?.from.includes(state);
+  return (
+    <li class="found__one own-record">
+      <h3>
+        <a href={recordHref(register, number)}>{words.record(number)}</a>
+      </h3>
+      <p>{facts.filter(Boolean).join(" · ")}</p>
+      {problem && <Problem error={problem} />}
+      {record && (
+        <>
+          {record.holders.length > 0 && <Holders terms={terms} people={people} state={recordStateOf(record)} />}
+          <Entries terms={terms} people={people} state={recordStateOf(record)} />
+          {record.applications.map((application) => (
+            <div key={application.application}>
+              <p>
+                {words.progress.waiting}:{" "}
+                <a href={applicationHref(register, application.application)}>{say(terms.steps, application.name)}</a>
+              </p>
+              <Next terms={terms} application={application} rules={rules} people={people} />
+            </div>
+          ))}
+          {register === "births" && state === "declared" && <p>{mine.declared}</p>}
+          {isPublicRegister(rules) && <OwnDocument terms={terms} record={record} kind="extract" />}
+          <Certificate terms={terms} record={record} />
+          {mayOrder && !hasCertificate(record) && (
+            <div class="buttons">
+              <a class="usa-button" href={applyHref(register, number, { step: "certify" })}>
+                {mine.order}
+              </a>
+            </div>
+          )}
+        </>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,65 @@
+/** Who must do what next, for an application that waits. */
+import type { ApplicationSummary } from "@attestry/core/client";
+import { findVacancies, type Missing, type Need, type Party, type Rules, stepsToEnd } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useShell } from "../../shell.ts";
+import { anyOf } from "./approvals.tsx";
+import type { People } from "./people.ts";
+import { say, type Terms } from "./terms.ts";
+
+export interface NextProps {
+  readonly terms: Terms;
+  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing">;
+  /** Undefined until they are loaded. */
+  readonly rules: Rules | undefined;
+  /** Without it, parties are described by their part in the step. */
+  readonly people?: People | undefined;
+  readonly applicant?: Party | undefined;
+}
+
+export function Next(props: NextProps): VNode {
+  const { language } = useShell();
+  return <p class="next">{describeNext(props, language)}</p>;
+}
+
+function describeNext(props: NextProps, language: string): string {
+  const { terms, application, rules, people, applicant } = props;
+  const { name, reason, missing = [] } = application;
+  if (reason === undefined) return terms.next.ledger;
+  const needs = rules?.steps[name]?.needs ?? [];
+  const endings = missing.map((one) => rules && stepsToEnd(rules, one));
+  const steps = [...new Set(endings.flatMap((some) => some ?? []))].map((step) => `“${say(terms.steps, step)}”`);
+  const approvals = missing.filter((_, at) => endings[at] === undefined);
+  const who = ({ as, party }: Missing): string => {
+    if (party !== undefined && people?.isYou(party)) return terms.people.you;
+    const choice = needs.find((need) => need.includes(as)) ?? [as];
+    const offices = choice.filter((word) => word === as || approvals.some((one) => one.as === word && !one.party));
+    return (party && people?.nameOf(party)) || officesText(terms, party === undefined ? offices : [as], language);
+  };
+  const vacancies = rules === undefined || missing.length === 0 ? [] : findVacancies(rules, needs, applicant);
+  return [
+    steps.length > 0 && reason === "RESTRICTED"
+      ? ""
+      : reason === "APPROVALS" && approvals.length > 0
+        ? ""
+        : say(terms.waits, reason),
+    steps.length > 0 ? terms.next.ending(new Intl.ListFormat(language, { type: "disjunction" }).format(steps)) : "",
+    approvals.length > 0 ? terms.next.approvals([...new Set(approvals.map(who))].join("; ")) : "",
+    describeVacancies(terms, vacancies, language),
+  ]
+    .filter((sentence) => sentence !== "")
+    .join(" ");
+}
+
+/** Empty if there are none. */
+export function describeVacancies(terms: Terms, vacancies: readonly Need[], language: string): string {
+  const offices = vacancies.map((need) => officesText(terms, need, language));
+  return offices.length === 0 ? "" : terms.next.vacant(offices.join("; "));
+}
+
+function officesText(terms: Terms, offices: Need, language: string): string {
+  return anyOf(
+    offices.map((office) => say(terms.needs, office)),
+    language,
+  );
+}

@@ -1,0 +1,56 @@
+/** A person's own records and documents. They are recognized by a pass, and need no account. */
+import { encodeBase64 } from "@attestry/core";
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { failures } from "../../http/schemas.ts";
+import { addressOf } from "../../notary/routes/certificates.ts";
+import type { Registers } from "../registers.ts";
+import { tags, viewerOf } from "./access.ts";
+import type { RegisterRouteContext } from "./context.ts";
+import { type ExtractBody, extractBody, searchAnswer } from "./schemas.ts";
+import { type RecordParams, type RegisterParams, recordParams, registerParams } from "./values.ts";
+
+const pdfAnswer = Type.Object({ pdf: Type.String() }, { description: "A sealed PDF, base64" });
+
+const documents = [
+  {
+    path: "own-extract",
+    operation: "ownExtract",
+    summary: "Issue an extract to somebody with a right in the record",
+    description:
+      "In a public register, to the key in the header `x-attestry-pass`. It has their own name, and what the rule file shows them.",
+  },
+  {
+    path: "certificate",
+    operation: "certificate",
+    summary: "Issue a birth certificate",
+    description:
+      "While the record's last step is `certify`: to those who signed it (header `x-attestry-pass`), and to registrars and auditors.",
+  },
+] as const;
+
+export function addOwnRecords(app: FastifyInstance, registers: Registers, { publicUrl }: RegisterRouteContext): void {
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/own-records", {
+    schema: {
+      tags,
+      summary: "List the caller's own records",
+      description: "Those in which the key in the header `x-attestry-pass` has a share or an entry; at most 1,000.",
+      params: registerParams,
+      response: { 200: searchAnswer, ...failures },
+    },
+    handler: async (request) => ({
+      records: await registers.ownRecords(request.params.register, await viewerOf(registers, request)),
+    }),
+  });
+
+  for (const { path, operation, ...about } of documents)
+    app.post<{ Params: RecordParams; Body: ExtractBody }>(`/v1/registers/:register/records/:number/${path}`, {
+      schema: { tags, ...about, params: recordParams, body: extractBody, response: { 200: pdfAnswer, ...failures } },
+      async handler(request) {
+        const { register, number } = request.params;
+        const options = { language: request.body.language ?? "en", base: publicUrl ?? addressOf(request) };
+        const pdf = await registers[operation](register, number, options, await viewerOf(registers, request));
+        return { pdf: encodeBase64(pdf) };
+      },
+    });
+}

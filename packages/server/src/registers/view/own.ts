@@ -1,0 +1,104 @@
+/** What a person without an account gets of their own records: the list of them, an extract, a birth certificate. */
+import { AttestryError } from "@attestry/core";
+import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
+import { isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
+import { isRecordParty, ownGrants } from "../audience/grants.ts";
+import type { Viewer } from "../audience/viewer.ts";
+import { findCertification, issueCertificate } from "../extracts/certificates.ts";
+import { type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
+import { openNames } from "../records/describe.ts";
+import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
+import { coversRecord, type Shown, viewFor } from "./view.ts";
+
+type DocumentOptions = Pick<IssueExtractOptions, "language" | "base">;
+type Issue = (register: string, number: string, options: DocumentOptions, viewer: Viewer) => Promise<Shown<Uint8Array>>;
+
+export interface OwnRecords {
+  /** The records in which the viewer's keys have a share or an entry, by number. Closed titles are left out. */
+  ownRecords(register: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
+  /**
+   * A sealed extract with what the viewer may see of a record in which they have a right.
+   * @throws POLICY_FORBIDDEN for anybody else, and in a register that is not public
+   */
+  ownExtract: Issue;
+  /** @throws POLICY_FORBIDDEN unless the record's last step is `certify`, and the viewer signed it or may see everything */
+  certificate: Issue;
+}
+
+/** The most records that are listed for one person. */
+const mostOwn = 1000;
+
+export function createOwnRecords(context: RegisterContext, notary: IssueExtractOptions["notary"]): OwnRecords {
+  const { reader } = context;
+
+  async function open(register: string, number: string, viewer: Viewer) {
+    const view = viewFor(context, register, viewer);
+    const record = await view.readRecord(number);
+    if (record === undefined || (await view.found(record)) === undefined) throw noRecord(register, number);
+    return { view, record };
+  }
+
+  return {
+    async ownRecords(register, viewer) {
+      const view = viewFor(context, register, viewer);
+      const keys = viewer.parties.map((party) => `party:${party}`);
+      const numbers = keys.length === 0 ? [] : await reader.findRecords(register, keys, mostOwn);
+      const { held } = view.rules;
+      const found: Shown<FoundRecord>[] = [];
+      for (const number of [...new Set(numbers)].sort()) {
+        const record = await view.readRecord(number);
+        if (record === undefined || !isRecordParty(viewer, [record])) continue;
+        const one = held.length === 0 || held.includes(record.state) ? await view.found(record) : undefined;
+        if (one !== undefined) found.push(one);
+      }
+      return found;
+    },
+
+    async ownExtract(register, number, options, viewer) {
+      const { view } = await open(register, number, viewer);
+      if (!isPublicRegister(view.rules))
+        throw new AttestryError("POLICY_FORBIDDEN", "This register is not public. Ask its office for an extract.");
+      const describe = async (): Promise<RegisterRecord> => {
+        const { record } = await open(register, number, viewer);
+        const described = isRecordParty(viewer, [record]) ? await view.record(record) : undefined;
+        // The proof has every step, so the viewer must be allowed to see them all.
+        if (described !== undefined && coversRecord([...view.grants, ...ownGrants(view.rules, viewer, [record])]))
+          return withOwnNames(context, viewer, record, described);
+        throw new AttestryError(
+          "POLICY_FORBIDDEN",
+          `Your key has no right in ${number}. Ask the office for an extract.`,
+        );
+      };
+      const issue = async (): Promise<Uint8Array> =>
+        (await issueExtract(context, register, number, { ...options, notary, describe })).pdf;
+      return view.ownDocument(issue);
+    },
+
+    async certificate(register, number, options, viewer) {
+      const { view, record } = await open(register, number, viewer);
+      const certification = await findCertification(context, record);
+      if (certification !== undefined) {
+        const issue = (): Promise<Uint8Array> => issueCertificate(context, certification, { ...options, notary });
+        if (viewer.roles.length > 0) return view.everything(issue);
+        if (viewer.parties.some((party) => certification.signers.includes(party))) return view.ownDocument(issue);
+      }
+      const message = `No certificate of ${number} is ready for you. Apply for the step "certify" of a birth, and wait for the office's approval.`;
+      throw new AttestryError("POLICY_FORBIDDEN", message);
+    },
+  };
+}
+
+/** Adds the viewer's own name, which an extract needs even if the rule file shows parties no names. */
+async function withOwnNames(
+  context: ReadContext,
+  { parties }: Viewer,
+  record: RecordState,
+  described: RegisterRecord,
+): Promise<RegisterRecord> {
+  const { nameOf } = (await openNames(await context.secrets(), [record]))(record);
+  const named = <T extends { readonly party?: Party | undefined; readonly name?: string | undefined }>(one: T): T => {
+    const name = one.name ?? (parties.includes(one.party ?? "") ? nameOf(one.party) : undefined);
+    return name === undefined ? one : { ...one, name };
+  };
+  return { ...described, holders: described.holders.map(named), entries: described.entries.map(named) };
+}
