@@ -24,6 +24,8 @@ export interface MailServer {
   isDown: boolean;
   /** Resolves with the mail of that number, from 1. */
   mail(number: number): Promise<Mail>;
+  /** Resolves with the first mail to that address whose body matches. */
+  mailTo(address: string, body: RegExp): Promise<Mail>;
   /** Resolves when the next connection has been refused. */
   refusal(): Promise<unknown>;
   /** Writes `notices.json` and the password's file. @param change members of `mail` */
@@ -55,7 +57,9 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
     async onData(stream, { envelope }, done) {
       const [head = "", ...rest] = (await text(stream)).split("\r\n\r\n");
       const headers = head.replace(/\r\n\s+/g, " ").split("\r\n");
-      const body = rest.join("\n\n").replaceAll("=\r\n", "").replaceAll("\r\n", "\n");
+      const raw = rest.join("\n\n").replaceAll("=\r\n", "").replaceAll("\r\n", "\n");
+      const isQuoted = headers.includes("Content-Transfer-Encoding: quoted-printable");
+      const body = isQuoted ? decodeURIComponent(raw.replaceAll("%", "%25").replaceAll(/=([\dA-F]{2})/g, "%$1")) : raw;
       received.push({ to: envelope.rcptTo.map(({ address }) => address), headers, body });
       done();
       events.emit("mail");
@@ -72,6 +76,12 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
     async mail(number) {
       while (received.length < number) await once(events, "mail");
       return received[number - 1] as Mail;
+    },
+    async mailTo(address, body) {
+      for (let number = 1; ; number++) {
+        const mail = await server.mail(number);
+        if (mail.to.includes(address) && body.test(mail.body)) return mail;
+      }
     },
     refusal: () => once(events, "refusal"),
     configure(data, change) {

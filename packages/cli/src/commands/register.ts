@@ -117,7 +117,7 @@ function addShow(command: Command): void {
   });
   const extract = addReaderKey(recordCommand(command, "extract"));
   extract.description(
-    "Writes a certified extract as a PDF, and its proof beside it. attestry verify checks both. With --key it writes your own extract: the PDF alone, with what you may see.",
+    "Writes a certified extract as a PDF, and its proof beside it. With --key it writes your own extract: the PDF alone, with what you may see. attestry verify checks them.",
   );
   extract.requiredOption("--out <file>", "where to write the PDF");
   extract.option("--lang <code>", "en or es", "en");

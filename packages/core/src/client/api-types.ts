@@ -725,6 +725,8 @@ export interface RegisterSummary {
   readonly steps: readonly string[];
   readonly offices: readonly string[];
   readonly decidedBy: string;
+  /** Whether the notary sends alerts by mail */
+  readonly mailsAlerts?: boolean;
 }
 
 /** A value that a hash in a step stands for; `salt` has 16 bytes, base64url */

@@ -95,6 +95,15 @@ export interface RegisterClient {
   follow(register: string, url: string, record?: string): Promise<NewFollow>;
   unfollow(register: string, follow: NewFollow): Promise<void>;
   /**
+   * Has the notary mail a link that confirms the address.
+   * @param record omitted: whatever concerns the key of the pass, in every register
+   */
+  followByMail(register: string, address: string, language?: "en" | "es", record?: string): Promise<void>;
+  /** @param token what follows `#confirm=` in that link */
+  confirmMail(token: string): Promise<void>;
+  /** @param token what follows `#stop=` in the link of every alert */
+  stopMail(token: string): Promise<void>;
+  /**
    * @param file SHA-256 of the extract
    * @throws NOT_FOUND when this notary has not issued it
    */
@@ -216,6 +225,11 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     async unfollow(register, { id, secret }) {
       await postJson(send, at(register, `/follows/${encodeURIComponent(id)}/end`), { secret });
     },
+    async followByMail(register, address, language, record) {
+      await postJson(send, at(register, "/mail-alerts"), { address, language, record });
+    },
+    confirmMail: async (token) => void (await postJson(send, "/v1/mail-alerts/confirmation", { token })),
+    stopMail: async (token) => void (await postJson(send, "/v1/mail-alerts/end", { token })),
     extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
     versionStatus: (register, number, version, paper) =>
       getJson(

@@ -174,6 +174,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     // A notary that only serves changes no rules, so it ends no pending application.
     endPendingApplications: options.endPendingApplications === true || options.serveOnly === true,
     alertNetworks: options.alertNetworks,
+    mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
     passphrase,
     now,

@@ -17,6 +17,17 @@ export interface Message {
   readonly to?: string | undefined;
 }
 
+/** A mail to one member of the public. */
+export interface Letter {
+  readonly to: string;
+  /** Contains only the product's own text. */
+  readonly subject: string;
+  /** These may quote users. */
+  readonly paragraphs: readonly string[];
+  /** The address of a page that ends such mails (RFC 2369). */
+  readonly stop?: string;
+}
+
 /** Milliseconds for each phase of a delivery. */
 const timeout = 15_000;
 
@@ -34,7 +45,24 @@ export async function deliver(config: NoticeConfig, channel: Channel, message: M
 /** Without line breaks, and without characters that reorder or hide text. */
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ");
 
-async function sendMail(config: MailConfig, { subject, lines, more, advice, to }: Message): Promise<void> {
+function sendMail(config: MailConfig, { subject, lines, more, advice, to }: Message): Promise<void> {
+  const list = [...lines.map((line) => `- ${oneLine(line)}`), ...(more > 0 ? [`- and ${more} more`] : [])];
+  return transmit(config, to === undefined ? config.to : [to], subject, `${list.join("\n")}\n\n${advice}\n`);
+}
+
+/** Resolves when the mail server has accepted it. @throws UNAVAILABLE_SERVER */
+export function sendLetter(config: MailConfig, { to, subject, paragraphs, stop }: Letter): Promise<void> {
+  const headers = stop === undefined ? {} : { "List-Unsubscribe": `<${stop}>` };
+  return transmit(config, [to], subject, `${paragraphs.map(oneLine).join("\n\n")}\n`, headers);
+}
+
+async function transmit(
+  config: MailConfig,
+  to: readonly string[],
+  subject: string,
+  text: string,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<void> {
   const { createTransport } = await import("nodemailer");
   const { host, port, login, ca } = config;
   const transport = createTransport({
@@ -50,14 +78,13 @@ async function sendMail(config: MailConfig, { subject, lines, more, advice, to }
     disableFileAccess: true,
     disableUrlAccess: true,
   });
-  const list = [...lines.map((line) => `- ${oneLine(line)}`), ...(more > 0 ? [`- and ${more} more`] : [])];
   try {
     await transport.sendMail({
       from: config.from,
-      to: (to === undefined ? config.to : [to]).map((address) => ({ name: "", address })),
+      to: to.map((address) => ({ name: "", address })),
       subject: oneLine(subject),
-      text: `${list.join("\n")}\n\n${advice}\n`,
-      headers: { "Auto-Submitted": "auto-generated" }, // RFC 3834: no out-of-office replies
+      text,
+      headers: { ...headers, "Auto-Submitted": "auto-generated" }, // RFC 3834: no out-of-office replies
     });
   } catch (error) {
     throw new AttestryError("UNAVAILABLE_SERVER", `The mail server ${host}:${port} ${whyNotSent(error)}`);

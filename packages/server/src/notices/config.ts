@@ -13,6 +13,8 @@ export interface MailConfig {
   readonly from: string;
   /** The people on duty. */
   readonly to: readonly string[];
+  /** Whether people may ask for the registers' alerts by mail. */
+  readonly sendsAlerts?: boolean;
   readonly login?: { readonly user: string; readonly password: string };
   /** PEM authorities of the server's certificate, in place of the usual ones. */
   readonly ca?: string;
@@ -67,8 +69,9 @@ function membersOf(value: unknown, known: readonly string[], path: string): Reco
 }
 
 async function parseMail(value: unknown, path: string): Promise<MailConfig> {
-  const known = ["server", "from", "to", "user", "passwordFile", "caFile"];
-  const { server, from, to, user, passwordFile, caFile } = membersOf(value, known, path);
+  const known = ["server", "from", "to", "user", "passwordFile", "caFile", "alerts"];
+  const { server, from, to, user, passwordFile, caFile, alerts = false } = membersOf(value, known, path);
+  if (typeof alerts !== "boolean") throw wrong(path, '"alerts" must be true or false.');
   const recipients: unknown[] = [to].flat();
   if (!isMailAddress(from)) throw wrong(path, '"from" must be an address such as "notary@example.gov".');
   if (recipients.length === 0 || !recipients.every(isMailAddress))
@@ -81,6 +84,7 @@ async function parseMail(value: unknown, path: string): Promise<MailConfig> {
     ...parseServer(server, path),
     from,
     to: recipients,
+    ...(alerts && { sendsAlerts: true }),
     ...(caFile !== undefined && { ca: readText(fileOf("caFile", caFile)) }),
   };
   if (user === undefined && passwordFile === undefined) return mail;

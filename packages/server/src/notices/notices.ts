@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
-import { type Channel, channelsOf, deliver } from "./channels.ts";
+import { type Channel, channelsOf, deliver, type Letter, sendLetter } from "./channels.ts";
 import { isMailAddress, readNoticeConfig } from "./config.ts";
 import { type Bundle, type OutboxTimes, openOutbox } from "./outbox.ts";
 
@@ -23,7 +23,16 @@ export interface TestResult {
   readonly problem?: string;
 }
 
+/** Mail to the public. It does not pass through the outbox, so that no address is written to the disk. */
+export interface PublicMail {
+  /** Whether the operator has turned it on. */
+  isOn(): boolean;
+  /** Resolves when the mail server has accepted it. @throws UNAVAILABLE_SERVER, also while it is turned off */
+  send(letter: Letter): Promise<void>;
+}
+
 export interface Notices {
+  readonly publicMail: PublicMail;
   /** The channels that were configured at the start, or at the last test. */
   channels(): Channel[];
   /**
@@ -63,6 +72,13 @@ export async function openNotices({ folder, origin, logger, times }: NoticeParts
     more: 0,
   });
   return {
+    publicMail: {
+      isOn: () => config.mail?.sendsAlerts === true,
+      async send(letter) {
+        if (!config.mail?.sendsAlerts) throw new AttestryError("UNAVAILABLE_SERVER", "Alerts by mail are turned off.");
+        await sendLetter(config.mail, letter);
+      },
+    },
     channels: () => channelsOf(config),
     async send(notice) {
       if (notice.to !== undefined && !isMailAddress(notice.to))

@@ -7,7 +7,9 @@ import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import { poll } from "../db/shared/poll.ts";
 import { openStorage } from "../db/storage.ts";
 import type { Notary } from "../notary/notary.ts";
+import type { PublicMail } from "../notices/notices.ts";
 import { isLoopback } from "../system/loopback.ts";
+import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
 import { advanceAlone, reconsider, reconsiderWaiting } from "./applications/advance.ts";
 import { checkNewest, startRegisters } from "./derive/start.ts";
@@ -39,6 +41,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   readonly endPendingApplications?: boolean | undefined;
   /** Private networks that webhooks may be sent to, besides the internet. */
   readonly alertNetworks?: readonly string[] | undefined;
+  /** Sends alerts by mail. Default: there are none. */
+  readonly mail?: PublicMail | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
@@ -66,6 +70,7 @@ export async function openRegisters({
   ledgerRegisters = [],
   endPendingApplications = false,
   alertNetworks = [],
+  mail,
   now,
   logger,
   strangerLimits,
@@ -122,7 +127,8 @@ export async function openRegisters({
   };
   const renewals = createRuleRenewals(context, logger);
   let base = publicUrl ?? "";
-  const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, logger });
+  const mailAlerts = createMailAlerts({ context, store, mail, base: () => base, logger });
+  const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, mail: mailAlerts, logger });
   // Closed in reverse order: first what starts transactions, then the transactions, then the alerts that they trigger.
   opening.defer(() => alerts.close());
   opening.defer(() => state.idle());
@@ -152,6 +158,7 @@ export async function openRegisters({
   const opened = opening.move();
   return {
     ...createRegisters(context, notary, alerts),
+    mailAlerts,
     connectLedger: (registers, host) =>
       connectLedger({ context, log: partyOf(notary.signForLedger.publicKey), logger }, registers, host),
     async reachedAt(url) {

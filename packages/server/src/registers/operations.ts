@@ -34,7 +34,7 @@ export function createRegisters(
   context: RegisterContext,
   notary: IssueExtractOptions["notary"],
   { follow, unfollow }: Alerts,
-): Omit<Registers, "close" | "reachedAt" | "connectLedger"> {
+): Omit<Registers, "close" | "reachedAt" | "connectLedger" | "mailAlerts"> {
   const { reader, rules: book } = context;
   const view = (register: string, viewer: Viewer): View => viewFor(context, register, viewer);
 

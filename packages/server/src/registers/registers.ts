@@ -21,6 +21,7 @@ import type {
 } from "@attestry/core/client";
 import type { Party, WrittenApproval } from "@attestry/core/register";
 import type { RegisterHost } from "../anchoring/ledger-config.ts";
+import type { MailAlerts } from "./alerts/mail.ts";
 import type { Alerts } from "./alerts/webhooks.ts";
 import type { SignedAnswer, setAside } from "./applications/answers.ts";
 import type { Viewer } from "./audience/viewer.ts";
@@ -99,6 +100,7 @@ export interface Registers extends OwnRecords {
   news(register: string, which: NewsQuery, base: string, viewer: Viewer): Promise<Shown<RegisterNews>[]>;
   follow: Alerts["follow"];
   unfollow: Alerts["unfollow"];
+  readonly mailAlerts: Omit<MailAlerts, "deliver">;
 
   /** @param file SHA-256 of an extract */
   extractStatus(file: string, viewer: Viewer): Promise<Shown<VersionStatus> & ExtractStatus>;

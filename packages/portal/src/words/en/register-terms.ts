@@ -308,6 +308,38 @@ export const terms = {
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
     ledger: "Everybody has approved, and nobody has to act. The notary is sending it to the register’s ledger.",
   },
+  mail: {
+    heading: "Alerts by email",
+    own: "Get an email when your approval is needed, and when somebody applies for a change to your titles.",
+    record: "Get an email when somebody applies for a change to this record, while there is still time to object.",
+    address: "Your email address",
+    hint: "It is stored encrypted, and used only for these alerts. Each has a link that stops them.",
+    go: "Send me alerts",
+    sent: "An email is on its way. Open the link in it to confirm your address.",
+    errors: {
+      MALFORMED_REQUEST: "Write the address like name@example.org.",
+      POLICY_UNAUTHORISED: "Reload the page, and show your passkey again.",
+      POLICY_RATE: "Too many emails were asked for. Look in your spam folder, or try again tomorrow.",
+      UNAVAILABLE_SERVER: "The email could not be sent. Check the address, or try again later.",
+    },
+    confirm: {
+      text: "Confirm that you want alerts at the address that this link was sent to.",
+      go: "Confirm my address",
+      done: "Your address is confirmed",
+      doneText: "Every alert has a link that stops them.",
+      errors: {
+        NOT_FOUND: "This link is incomplete or has expired. Ask for alerts again.",
+        POLICY_TOO_LARGE: "There are too many subscriptions. Try again in an hour.",
+      },
+    },
+    stop: {
+      text: "You will no longer be told when somebody applies for a change, or when your approval is needed.",
+      go: "Stop the alerts",
+      done: "The alerts have stopped",
+      doneText: "Your address was deleted with them.",
+      errors: { NOT_FOUND: "These alerts have stopped already, or the link is incomplete." },
+    },
+  },
   documents: {
     extract: "Get an extract (PDF)",
     certificate: "Get the birth certificate (PDF)",

@@ -311,6 +311,39 @@ export const terms: typeof en = {
     ledger:
       "Todos lo han aprobado y nadie tiene que hacer nada. El servicio lo está enviando a la cadena de bloques del registro.",
   },
+  mail: {
+    heading: "Avisos por correo electrónico",
+    own: "Reciba un correo cuando se necesite su aprobación y cuando alguien solicite un cambio en sus títulos.",
+    record:
+      "Reciba un correo cuando alguien solicite un cambio en esta inscripción, cuando todavía hay tiempo de oponerse.",
+    address: "Su dirección de correo electrónico",
+    hint: "Se guarda cifrada y solo se usa para estos avisos. Cada uno trae un enlace para cancelarlos.",
+    go: "Enviarme avisos",
+    sent: "Le hemos enviado un correo. Abra el enlace que contiene para confirmar su dirección.",
+    errors: {
+      MALFORMED_REQUEST: "Escriba la dirección como nombre@example.org.",
+      POLICY_UNAUTHORISED: "Recargue la página y muestre de nuevo su llave de acceso.",
+      POLICY_RATE: "Se han pedido demasiados correos. Mire en el correo no deseado, o inténtelo mañana.",
+      UNAVAILABLE_SERVER: "No se pudo enviar el correo. Compruebe la dirección, o inténtelo más tarde.",
+    },
+    confirm: {
+      text: "Confirme que desea recibir avisos en la dirección a la que se envió este enlace.",
+      go: "Confirmar mi dirección",
+      done: "Su dirección está confirmada",
+      doneText: "Cada aviso trae un enlace para cancelarlos.",
+      errors: {
+        NOT_FOUND: "Este enlace está incompleto o ha vencido. Pida los avisos de nuevo.",
+        POLICY_TOO_LARGE: "Hay demasiadas suscripciones. Inténtelo de nuevo en una hora.",
+      },
+    },
+    stop: {
+      text: "Ya no se le avisará cuando alguien solicite un cambio ni cuando se necesite su aprobación.",
+      go: "Cancelar los avisos",
+      done: "Los avisos se han cancelado",
+      doneText: "Su dirección se borró con ellos.",
+      errors: { NOT_FOUND: "Estos avisos ya se cancelaron, o el enlace está incompleto." },
+    },
+  },
   documents: {
     extract: "Obtener un extracto (PDF)",
     certificate: "Obtener el certificado de nacimiento (PDF)",

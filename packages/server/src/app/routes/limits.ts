@@ -147,6 +147,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       `${register}/orders/:number/withdrawal`,
       `${register}/rules/proposals/:proposal/approvals`,
       `${register}/follows/:follow/end`,
+      "/v1/mail-alerts/end",
     ),
     body: 64 * KiB,
     requests: rate(10, 600),
@@ -174,8 +175,8 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   },
   // Each request makes the notary call an address that the client chose.
   follow: {
-    what: "subscribing a webhook, with its challenge",
-    routes: post(`${register}/follows`),
+    what: "subscribing a webhook, with its challenge, or a mail address",
+    routes: post(`${register}/follows`, `${register}/mail-alerts`, "/v1/mail-alerts/confirmation"),
     body: 16 * KiB,
     requests: rate(0.2, 50),
     bytes: rate(KiB, 128 * KiB),

@@ -15,9 +15,11 @@ import { noRecord, type ReadContext, type RegisterContext } from "../state/conte
 import { alertsCheckedFor, followedRecordsOf, sentContent } from "../state/due-alerts.ts";
 import { newsOf } from "../state/reader.ts";
 import { followsAny, wholeRegister } from "../state/subscriptions.ts";
-import type { Delivery, RegisterStore, Subscription } from "../store.ts";
+import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store.ts";
 import { checkSeesAllNews } from "../view/queries.ts";
 import { viewFor } from "../view/view.ts";
+import type { MailAlerts } from "./mail.ts";
+import { isMailbox } from "./mailbox.ts";
 import { type OwnNetworks, type Posted, postToStranger } from "./public-address.ts";
 import { createQueueCheck, firstCheckAfter } from "./queue-check.ts";
 import { checkRoom, type WantedSubscription } from "./room.ts";
@@ -47,6 +49,8 @@ export interface AlertsContext {
   readonly own: OwnNetworks;
   /** The notary's public address. */
   readonly base: () => string;
+  /** Delivers the alerts of the same queue that go by mail. */
+  readonly mail: Pick<MailAlerts, "deliver">;
   readonly logger: Logger;
 }
 
@@ -61,7 +65,7 @@ const longestTry = 30;
 /** Concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const atOnce = 256;
 
-export function createAlerts({ context, store, own, base, logger }: AlertsContext): Alerts {
+export function createAlerts({ context, store, own, base, mail, logger }: AlertsContext): Alerts {
   const { reader, issuer, now } = context;
   const stopping = new AbortController();
   let timer: NodeJS.Timeout | undefined;
@@ -108,6 +112,19 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
     return postToStranger(url, { headers, body, own, signal });
   }
 
+  /** The status that the webhook answers; 0 if it does not. */
+  async function notify({ id, url }: Subscription, item: NewsItem): Promise<number> {
+    // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
+    const shown = await viewFor(context, item.register, anybody).news(item, base());
+    try {
+      return shown === undefined ? 204 : (await post(url, id, `${id}.${item.id}`, shown)).status;
+    } catch (error) {
+      if (!stopping.signal.aborted)
+        logger.info({ err: error, follow: id }, "a register webhook could not be delivered");
+      return 0;
+    }
+  }
+
   /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
   async function deliver(delivery: Delivery): Promise<void> {
     const { follow, news, attempts } = delivery;
@@ -121,20 +138,15 @@ export function createAlerts({ context, store, own, base, logger }: AlertsContex
       issuer.state.log.mismatches.report("registers", "a subscription to alerts");
       return store.delivered(delivery, now());
     }
-    // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
-    const shown = await viewFor(context, to.register, anybody).news(item, base());
-    let status = shown === undefined ? 204 : 0;
-    try {
-      if (shown !== undefined) ({ status } = await post(to.url, follow, `${follow}.${news}`, shown));
-    } catch (error) {
-      if (stopping.signal.aborted) return;
-      logger.info({ err: error, follow }, "a register webhook could not be delivered");
-    }
+    const isMail = isMailbox(to.url);
+    const status = await (isMail ? mail.deliver(to, application, item, stopping.signal) : notify(to, item));
+    if (status === 0 && stopping.signal.aborted) return;
     const time = now();
-    const isGone = status === 410 || (attempts >= leastAttempts && item.time < time - retriedFor);
-    if (status >= 200 && status < 300)
+    const isGivenUp = attempts >= leastAttempts && item.time < time - retriedFor;
+    // A mail that fails is the fault of the notary's own mail server, so the subscription goes on.
+    if ((status >= 200 && status < 300) || (isMail && isGivenUp))
       await store.delivered(delivery, time, await issuer.seal(sentContent(follow, item, time)));
-    else if (isGone) await context.transact((tx) => tx.endSubscription(to.register, follow));
+    else if (status === 410 || isGivenUp) await context.transact((tx) => tx.endSubscription(to.register, follow));
     else await store.delay(delivery, time + (pauses[attempts] ?? longestPause));
   }
 

@@ -22,6 +22,7 @@ import {
   valueName,
 } from "../state/facts.ts";
 import { subscriptionReader, wholeRegister } from "../state/subscriptions.ts";
+import { partyTargetsOf } from "../store/subscriptions.ts";
 import { type ItemKind, keysOf, parcelsOpenedBy } from "../store.ts";
 import { doubtful, type Examiner } from "./examiner.ts";
 import { listImported } from "./imported.ts";
@@ -159,6 +160,7 @@ async function findAbsent(
 async function* examineApplications(on: Examiner, register: string, ids: readonly string[]): AsyncGenerator<Lack> {
   const logged = (yield* misfits(on, "application", register, ids)).map(parseApplication);
   yield* misfits(on, "objections", register, ids);
+  yield* examineFollowers(on, register, [...new Set(logged.flatMap(({ step }) => partyTargetsOf(step)))]);
   const opening = logged.filter(({ state }) => state === "waiting" || state === "submitted");
   yield* misfits(on, "claims", register, opening.flatMap(({ step }) => parcelsOpenedBy(step))); // biome-ignore format: one line
   const received = (await on.store.rows.find("applications", { register, number: ids.map(Number) })).filter(

@@ -38,7 +38,10 @@ export function addRegisterRecords(
 ): void {
   app.get("/v1/registers", {
     schema: { tags, summary: "The registers, with the rules in force", response: { 200: registerList, ...failures } },
-    handler: async (request) => ({ registers: await registers.list(accountOf(request)) }),
+    async handler(request) {
+      const mail = registers.mailAlerts.isOn() && { mailsAlerts: true };
+      return { registers: (await registers.list(accountOf(request))).map((one) => ({ ...one, ...mail })) };
+    },
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/rules", {

@@ -11,6 +11,7 @@ import { type BehindParts, doubtAbsence, markWhenBehind } from "./behind.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
+import { addMailAlerts } from "./mail.ts";
 import { addRegisterNews } from "./news.ts";
 import { addRegisterOrders } from "./orders.ts";
 import { addOwnRecords } from "./own.ts";
@@ -28,6 +29,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addOwnRecords(app, registers, context);
   addRegisterApplications(app, registers);
   addRegisterNews(app, registers, context);
+  addMailAlerts(app, registers);
   addRegisterOrders(app, registers);
   addRegisterDuties(app, registers, context);
   addRegisterRules(app, registers, context);

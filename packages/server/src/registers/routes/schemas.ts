@@ -123,6 +123,7 @@ export const registerSummaries: TSchema = Type.Array(
     steps: Type.Array(Type.String()),
     offices: Type.Array(Type.String()),
     decidedBy: Type.String(),
+    mailsAlerts: Type.Optional(Type.Boolean({ description: "Whether the notary sends alerts by mail" })),
   }),
 );
 export const registerList: TSchema = Type.Object({ registers: registerSummaries });

@@ -6,6 +6,7 @@
 import { recordsOf } from "@attestry/core/register";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";
 import type { RegisterTables } from "../store/schema.ts";
+import { partyTargetsOf } from "../store/subscriptions.ts";
 import type { Delivery, NewsItem, RegisterStore } from "../store.ts";
 import type { Application } from "./application.ts";
 import { newsOf } from "./reader.ts";
@@ -37,9 +38,9 @@ export async function isQueuedOrSent(
   return sent_at === 0 ? seal === "" : isSealed(sentContent(follow, event, sent_at), seal);
 }
 
-/** The records whose followers are told of an application. */
+/** The records and parties whose followers are told of an application. */
 export function followedRecordsOf({ step }: Application): string[] {
-  return [wholeRegister, ...recordsOf(step)];
+  return [wholeRegister, ...recordsOf(step), ...partyTargetsOf(step)];
 }
 
 /**

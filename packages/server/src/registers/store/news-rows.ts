@@ -1,6 +1,9 @@
 /** Writes an application's event in the same transaction as its state, so that a crash loses none. */
-import { insertRows } from "../../db/sql/rows.ts";
+import { parseStep } from "@attestry/core/register";
+import { take } from "../../db/sql/dialect.ts";
+import { inPieces, insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
+import { partyTargetsOf } from "./subscriptions.ts";
 import type { Application, Delivery, NewsItem } from "./values.ts";
 
 /**
@@ -10,7 +13,7 @@ import type { Application, Delivery, NewsItem } from "./values.ts";
 export async function addNews(
   on: RegisterSql,
   state: NewsItem["state"],
-  { register, record, number, reason, signedAt = 0, decidedAt = 0 }: Application,
+  { register, record, number, step, reason, signedAt = 0, decidedAt = 0 }: Application,
 ): Promise<void> {
   const { db } = on;
   const earlier = db.selectFrom("news").select("state").where("register", "=", register);
@@ -21,10 +24,13 @@ export async function addNews(
   const news = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
   await insertRows(on, "news", [news]);
 
+  const followed = db.selectFrom("followed").select("follow").where("register", "=", register);
+  if ((await take(on.dialect, followed.orderBy("record"), 1).execute()).length === 0) return;
   const also = db.selectFrom("also_about").select("record").where("register", "=", register);
   const records = ["", record, ...(await also.where("number", "=", number).execute()).map((one) => one.record)];
-  const followed = db.selectFrom("followed").select("follow").where("register", "=", register);
-  const follows = new Set((await followed.where("record", "in", records).execute()).map(({ follow }) => follow));
+  const follows = new Set<string>();
+  for (const some of inPieces(on.dialect, [...records, ...partyTargetsOf(parseStep(step))]))
+    for (const { follow } of await followed.where("record", "in", some).execute()) follows.add(follow);
   await addDeliveries(on, [...follows].map((follow) => ({ follow, news: id }))); // biome-ignore format: one line
 }
 

@@ -1,8 +1,16 @@
 /** The rows of subscriptions to alerts. A row that has a seal is an earlier version's, and belongs to no item yet. */
+import { type Party, partiesIn, type Step } from "@attestry/core/register";
 import { inPieces, insertRows, putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql } from "./context.ts";
 import type { RegisterTables } from "./schema.ts";
 import type { Subscription } from "./values.ts";
+
+/** What a subscription follows, in place of a record's number, to be told of applications that name this party. */
+export const partyTarget = (party: Party): string => `key:${party}`;
+
+export function partyTargetsOf({ applicant, change }: Step): string[] {
+  return [...new Set([applicant, ...partiesIn(change)])].map(partyTarget);
+}
 
 type Followed = RegisterTables["followed"];
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
-import { createRegisterClient, judgePaper, judgePdf } from "@attestry/core/client";
+import { createRegisterClient, judgePaper, judgePdf, reachNotary } from "@attestry/core/client";
 import { parseRules } from "@attestry/core/register";
 import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
 import { clientOf, tokenWith } from "../../../test-kit/register.ts";
@@ -21,9 +21,13 @@ test("an owner and a parent get their own records and documents", { skip: noScan
   const { owner, mother, neighbour, stranger, clerk, officer, senior } = people;
   await county.admin.proposeOfficials("births", { clerk: [clerk.party] }, { [clerk.party]: "Olga Reyes" });
   await populate(county, people);
-  const context = { pins: { list: () => [], add() {} }, trust: trustIn(server.notary) };
+  const context = {
+    pins: { list: () => [], add() {} },
+    trust: trustIn(server.notary),
+    reach: () => reachNotary({ url: server.url }),
+  };
   const judge = async (pdf: Uint8Array): Promise<string> =>
-    (await judgePdf({ url: server.url, digest: sha256(pdf) }, context, async (use) => use(pdf))).outcome;
+    (await judgePdf({ digest: sha256(pdf) }, context, async (use) => use(pdf))).outcome;
 
   await t.test("an extract has the owner's name, and no value that the rules keep from them", async () => {
     const holders = [owner, neighbour].map(({ party }, at) => ({

@@ -7,6 +7,7 @@ import type { Viewer } from "../audience/viewer.ts";
 import { findCertification, issueCertificate } from "../extracts/certificates.ts";
 import { type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
 import { openNames } from "../records/describe.ts";
+import { findOwnRecords } from "../records/own.ts";
 import { noRecord, type ReadContext, type RegisterContext } from "../state/context.ts";
 import { coversRecord, type Shown, viewFor } from "./view.ts";
 
@@ -25,12 +26,7 @@ export interface OwnRecords {
   certificate: Issue;
 }
 
-/** The most records that are listed for one person. */
-const mostOwn = 1000;
-
 export function createOwnRecords(context: RegisterContext, notary: IssueExtractOptions["notary"]): OwnRecords {
-  const { reader } = context;
-
   async function open(register: string, number: string, viewer: Viewer) {
     const view = viewFor(context, register, viewer);
     const record = await view.readRecord(number);
@@ -41,17 +37,8 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   return {
     async ownRecords(register, viewer) {
       const view = viewFor(context, register, viewer);
-      const keys = viewer.parties.map((party) => `party:${party}`);
-      const numbers = keys.length === 0 ? [] : await reader.findRecords(register, keys, mostOwn);
-      const { held } = view.rules;
-      const found: Shown<FoundRecord>[] = [];
-      for (const number of [...new Set(numbers)].sort()) {
-        const record = await view.readRecord(number);
-        if (record === undefined || !isRecordParty(viewer, [record])) continue;
-        const one = held.length === 0 || held.includes(record.state) ? await view.found(record) : undefined;
-        if (one !== undefined) found.push(one);
-      }
-      return found;
+      const found = await Promise.all((await findOwnRecords(context, register, viewer.parties)).map(view.found));
+      return found.filter((one) => one !== undefined);
     },
 
     async ownExtract(register, number, options, viewer) {

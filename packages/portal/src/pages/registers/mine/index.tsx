@@ -8,6 +8,7 @@ import { useRemote } from "../../../remote.ts";
 import { useAction } from "../../../use-action.ts";
 import { findSigningPage, registers } from "../api.ts";
 import { Awaits } from "../awaits.tsx";
+import { ByMail } from "../by-mail.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { Elsewhere } from "../elsewhere.tsx";
 import { declareHref, passkeyHref } from "../hrefs.ts";
@@ -41,6 +42,7 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
         <>
           <Awaits words={words} passkeys={passkeys} />
           <Recognized key={pass} words={words} />
+          {signing?.register && <ByMail words={terms.mail} register={signing.register} />}
         </>
       )}
       {error && <Failure words={terms.passkey} error={error} />}

@@ -1,6 +1,7 @@
-/** An Atom feed, for any feed reader, that reports applications before they are registered. */
+/** Alerts by mail, and an Atom feed for any feed reader. Both report applications before they are registered. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
+import { ByMail } from "../by-mail.tsx";
 import type { RegisterWords } from "../context.ts";
 import { feedHref } from "../hrefs.ts";
 import { Sending } from "../sending.tsx";
@@ -23,6 +24,7 @@ export function Follow({ words, register, number }: FollowProps): VNode {
   return (
     <section aria-labelledby="follow">
       <h2 id="follow">{follow.heading}</h2>
+      <ByMail words={terms.mail} register={register} record={number} />
       <p>{follow.text}</p>
       <p class="hand-over__link">
         <a href={href}>{href}</a>

@@ -1,0 +1,69 @@
+/**
+ * The page behind the links in mails: it confirms an address, or stops its alerts. Either takes a click, because mail
+ * scanners open links too.
+ */
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { useAction } from "../../../use-action.ts";
+import { registers } from "../api.ts";
+import type { RegisterWords } from "../context.ts";
+import { ownHref } from "../hrefs.ts";
+import { Notice } from "../notice.tsx";
+import "../../../style/registers.scss";
+
+function readLink(): { readonly kind: "confirm" | "stop"; readonly token: string } | undefined {
+  const [, kind, token = ""] = /^#(confirm|stop)=(.+)$/.exec(location.hash) ?? [];
+  return kind === "confirm" || kind === "stop" ? { kind, token } : undefined;
+}
+
+export function Page({ words }: PageProps<RegisterWords>): VNode {
+  const [link, setLink] = useState(readLink);
+  useEffect(() => {
+    // Other fragments, such as that of the link which skips the header, change nothing.
+    const follow = (): void => setLink((last) => readLink() ?? last);
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  return (
+    <div class="registers">
+      <h1>{words.terms.mail.heading}</h1>
+      {link ? <Action key={link.token} words={words} {...link} /> : <p>{words.terms.mail.confirm.errors.NOT_FOUND}</p>}
+      <p>
+        <a href={ownHref}>{words.search.mine}</a>
+      </p>
+    </div>
+  );
+}
+
+function Action({
+  words,
+  kind,
+  token,
+}: { readonly words: RegisterWords } & NonNullable<ReturnType<typeof readLink>>): VNode {
+  const { busy, error, run } = useAction();
+  const [isDone, setDone] = useState(false);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), [isDone]);
+  const said = words.terms.mail[kind];
+  const act = async (): Promise<void> =>
+    setDone(await run(() => (kind === "confirm" ? registers.confirmMail(token) : registers.stopMail(token))));
+  if (isDone)
+    return (
+      <Notice tone="good" heading={said.done} focus={heading}>
+        <p>{said.doneText}</p>
+      </Notice>
+    );
+  return (
+    <>
+      <p>{said.text}</p>
+      {error && <Failure words={said} error={error} />}
+      <div class="buttons">
+        <button type="button" class="usa-button usa-button--big" disabled={busy} onClick={act}>
+          {said.go}
+        </button>
+      </div>
+    </>
+  );
+}

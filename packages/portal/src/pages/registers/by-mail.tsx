@@ -1,0 +1,60 @@
+/** Asks for alerts by mail, if the notary sends them. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { useRemote } from "../../remote.ts";
+import { useShell } from "../../shell.ts";
+import { useAction } from "../../use-action.ts";
+import { registers } from "./api.ts";
+import type { Terms } from "./terms.ts";
+
+export interface ByMailProps {
+  readonly words: Terms["mail"];
+  readonly register: string;
+  /** Undefined: whatever concerns the passkey that this tab has shown. */
+  readonly record?: string;
+}
+
+export function ByMail({ words, register, record }: ByMailProps): VNode | null {
+  const { language } = useShell();
+  const { value: all } = useRemote(() => registers.registers(), "registers");
+  const { busy, error, run } = useAction();
+  const [address, setAddress] = useState("");
+  const [isSent, setSent] = useState(false);
+  if (!all?.some(({ mailsAlerts }) => mailsAlerts)) return null;
+  const send = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    setSent(await run(() => registers.followByMail(register, address.trim(), language, record)));
+  };
+  return (
+    <form class="by-mail" onSubmit={send}>
+      {record === undefined && <h2>{words.heading}</h2>}
+      <p>{record === undefined ? words.own : words.record}</p>
+      <div class="field">
+        <label class="field__label" for="mail">
+          {words.address}
+        </label>
+        <input
+          class="usa-input"
+          id="mail"
+          type="email"
+          autocomplete="email"
+          required
+          aria-describedby="mail-hint"
+          value={address}
+          onInput={(event) => setAddress(event.currentTarget.value)}
+        />
+        <p class="field__hint" id="mail-hint">
+          {words.hint}
+        </p>
+      </div>
+      {error && <Failure words={words} error={error} />}
+      <div class="buttons">
+        <button type="submit" class="usa-button usa-button--outline" disabled={busy}>
+          {words.go}
+        </button>
+      </div>
+      <p role="status">{isSent && words.sent}</p>
+    </form>
+  );
+}

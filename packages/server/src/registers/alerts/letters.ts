@@ -1,0 +1,70 @@
+/**
+ * The mails about registers, in each language. Mail is not confidential, so they contain no names and no free text, and
+ * a record's number only if its register is public.
+ */
+import type { CertificateLanguage } from "../../documents/words.ts";
+
+export type Occasion = "approval" | "lodged" | "registered" | "refused";
+
+export interface LetterWords {
+  readonly confirm: {
+    readonly subject: string;
+    readonly asked: (record: string | undefined) => string;
+    readonly open: string;
+    readonly otherwise: string;
+  };
+  readonly alerts: Readonly<Record<Occasion, { readonly subject: string; readonly text: string }>>;
+  readonly about: (application: number, record: string | undefined) => string;
+  readonly stop: string;
+}
+
+const en: LetterWords = {
+  confirm: {
+    subject: "Confirm your alerts",
+    asked: (record) =>
+      `Somebody asked that this address be told of applications ${record === undefined ? "that concern their passkey" : `on record ${record}`}.`,
+    open: "If that was you, confirm it within a day:",
+    otherwise: "If not, ignore this mail. Your address has not been stored.",
+  },
+  alerts: {
+    approval: {
+      subject: "Your approval is needed",
+      text: "An application awaits your approval. Read what it would change. If you did not expect it, refuse it.",
+    },
+    lodged: {
+      subject: "Somebody has applied for a change",
+      text: "Somebody has applied for a change. If it affects you and you did not expect it, object now.",
+    },
+    registered: { subject: "A change was registered", text: "The change that was applied for is now in the register." },
+    refused: { subject: "An application has ended", text: "It was refused or withdrawn. Nothing was changed." },
+  },
+  about: (application, record) => `Application ${application}${record === undefined ? "" : ` on record ${record}`}:`,
+  stop: "To stop these mails:",
+};
+
+const es: LetterWords = {
+  confirm: {
+    subject: "Confirme sus avisos",
+    asked: (record) =>
+      `Alguien pidió que se avise a esta dirección de las solicitudes ${record === undefined ? "que conciernen a su llave de acceso" : `sobre la inscripción ${record}`}.`,
+    open: "Si fue usted, confírmelo en el plazo de un día:",
+    otherwise: "Si no, ignore este correo. Su dirección no se ha guardado.",
+  },
+  alerts: {
+    approval: {
+      subject: "Se necesita su aprobación",
+      text: "Una solicitud espera su aprobación. Lea qué cambiaría. Si no la esperaba, rechácela.",
+    },
+    lodged: {
+      subject: "Alguien ha solicitado un cambio",
+      text: "Alguien ha solicitado un cambio. Si le afecta y no lo esperaba, opóngase ahora.",
+    },
+    registered: { subject: "Se ha inscrito un cambio", text: "El cambio solicitado ya consta en el registro." },
+    refused: { subject: "Una solicitud ha terminado", text: "Fue rechazada o retirada. No se cambió nada." },
+  },
+  about: (application, record) =>
+    `Solicitud ${application}${record === undefined ? "" : ` sobre la inscripción ${record}`}:`,
+  stop: "Para dejar de recibir estos correos:",
+};
+
+export const letterWords: Readonly<Record<CertificateLanguage, LetterWords>> = { en, es };

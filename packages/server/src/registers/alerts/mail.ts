@@ -1,0 +1,168 @@
+/**
+ * Subscriptions to alerts by mail. Nothing is stored until the address is confirmed: the request travels in the link of
+ * the first mail. Anybody can follow a public record; a pass subscribes to whatever concerns its key.
+ */
+import { createHash, randomBytes } from "node:crypto";
+import { AttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import { createRateLimiter } from "../../http/rate-limit.ts";
+import { isMailAddress } from "../../notices/config.ts";
+import type { PublicMail } from "../../notices/notices.ts";
+import { isOfficial } from "../audience/grants.ts";
+import { anybody, type Viewer } from "../audience/viewer.ts";
+import { findOwnRecords } from "../records/own.ts";
+import { noRecord, type RegisterContext, type Transaction } from "../state/context.ts";
+import { wholeRegister } from "../state/subscriptions.ts";
+import { partyTarget } from "../store/subscriptions.ts";
+import type { RegisterStore } from "../store.ts";
+import { checkSeesAllNews } from "../view/queries.ts";
+import { viewFor } from "../view/view.ts";
+import { letterWords } from "./letters.ts";
+import { createMailDelivery, type MailDelivery, pageOf } from "./mail-delivery.ts";
+import { isMailbox, type Mailbox, openMailbox, sealMailbox, subscriptionId } from "./mailbox.ts";
+
+export interface MailRequest extends Pick<Mailbox, "address" | "language"> {
+  /** Undefined: whatever concerns the viewer's keys. */
+  readonly record?: string | undefined;
+}
+
+export interface MailAlerts {
+  isOn(): boolean;
+  /**
+   * Mails a link that confirms the address.
+   * @throws NOT_FOUND, also without mail; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN, POLICY_RATE, UNAVAILABLE_SERVER
+   */
+  request(register: string, request: MailRequest, viewer: Viewer): Promise<void>;
+  /**
+   * Subscribes the address, unless it is subscribed already.
+   * @param network the IP address that asks
+   * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE
+   */
+  confirm(link: string, network?: string): Promise<void>;
+  /** Ends the subscriptions, and deletes the address with them. @throws NOT_FOUND if there are none */
+  stop(token: string): Promise<void>;
+  deliver: MailDelivery;
+}
+
+export interface MailAlertParts {
+  readonly context: RegisterContext;
+  readonly store: Pick<RegisterStore, "countFollows">;
+  readonly mail: PublicMail | undefined;
+  /** The notary's public address. */
+  readonly base: () => string;
+  readonly logger: Logger;
+}
+
+/** Seconds for which a link confirms. */
+const linkLifetime = 24 * 3600;
+/** The id whose secret encrypts those links. No subscription has it. */
+const linkId = "confirmation";
+
+export function createMailAlerts(parts: MailAlertParts): MailAlerts {
+  const { context, store, mail, base, logger } = parts;
+  const { reader, now } = context;
+  // Whoever knows an address can have it sent these mails.
+  const ofAddress = createRateLimiter({ perSecond: 5 / linkLifetime, burst: 5 }, () => now() * 1000);
+  const isOn = (): boolean => mail?.isOn() === true;
+
+  /** What the subscription follows in that register, and whether the subscriber has a right or an office there. */
+  async function findTargets(register: string, { parties, record }: Mailbox): Promise<[string[], boolean]> {
+    if (record !== undefined) return [record.register === register ? [record.number] : [], false];
+    const own = (await findOwnRecords(context, register, parties)).map(({ number }) => number);
+    if (isOfficial(context.rules.current(register).rules, { parties })) own.push(wholeRegister);
+    return [[...parties.map(partyTarget), ...own], own.length > 0];
+  }
+
+  async function isSubscribed(tx: Transaction, register: string, target: string, wanted: Mailbox): Promise<boolean> {
+    for (const { id, url } of await tx.reader.listSubscriptions(register, target)) {
+      const other = isMailbox(url) ? await openMailbox(await tx.secrets(), id, url) : undefined;
+      const isSameKind = (other?.record === undefined) === (wanted.record === undefined);
+      if (isSameKind && other?.address.toLowerCase() === wanted.address.toLowerCase()) return true;
+    }
+    return false;
+  }
+
+  async function checkRoom(tx: Transaction, register: string, target: string, network?: string): Promise<void> {
+    const { limits } = tx.allowance;
+    const followers = await tx.reader.listFollowers(register, [target]);
+    const hasRoom = followers.length < limits.followsOfRecord && (await store.countFollows()) < limits.follows;
+    if (hasRoom && tx.allowance.admitSubscription(register, network)) return;
+    throw new AttestryError(
+      "POLICY_TOO_LARGE",
+      "There are too many subscriptions. Try again in an hour, or use the feed.",
+    );
+  }
+
+  return {
+    isOn,
+    async request(register, { address, language, record: number }, { parties }) {
+      if (mail === undefined || !isOn())
+        throw new AttestryError(
+          "NOT_FOUND",
+          'This notary sends no alerts by mail. Its operator can set "alerts" in notices.json.',
+        );
+      if (!isMailAddress(address))
+        throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
+      if (number === undefined && parties.length === 0)
+        throw new AttestryError("POLICY_UNAUTHORISED", "Name a record, or show a pass.");
+      if (number !== undefined) checkSeesAllNews(viewFor(context, register, anybody));
+      if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
+        throw noRecord(register, number);
+      ofAddress.take(createHash("sha256").update(address.toLowerCase()).digest("hex"), 1);
+      const what = number === undefined ? { parties } : { parties: [], record: { register, number } };
+      const mailbox = { address, language, token: randomBytes(16).toString("base64url"), ...what, askedAt: now() };
+      const sealed = await sealMailbox(await context.secrets(), linkId, mailbox);
+      const { subject, asked, open, otherwise } = letterWords[language].confirm;
+      const link = pageOf(context, base(), register, language, "alerts", `#confirm=${sealed}`);
+      await mail
+        .send({ to: address, subject, paragraphs: [asked(number), open, link, otherwise] })
+        .catch((error: unknown) => {
+          logger.error({ err: error }, "a mail that confirms an address could not be sent");
+          throw new AttestryError(
+            "UNAVAILABLE_SERVER",
+            "The mail could not be sent. Check the address, or try again later.",
+          );
+        });
+    },
+
+    async confirm(link, network) {
+      const secrets = await context.secrets();
+      const mailbox = await openMailbox(secrets, linkId, link);
+      if (mailbox === undefined || mailbox.askedAt + linkLifetime < now())
+        throw new AttestryError("NOT_FOUND", "This link is incomplete or has expired. Ask for alerts again.");
+      const { registers } = context.rules;
+      const found = await Promise.all(registers.map((register) => findTargets(register, mailbox)));
+      const isEntitled = found.some(([, has]) => has);
+      await context.transact(async (tx) => {
+        const wanted: (readonly [string, string[]])[] = [];
+        for (const [at, register] of registers.entries()) {
+          const [records = []] = found[at] ?? [];
+          const [first] = records;
+          if (first === undefined || (await isSubscribed(tx, register, first, mailbox))) continue;
+          if (!isEntitled) await checkRoom(tx, register, first, network);
+          wanted.push([register, records]);
+        }
+        for (const [register, records] of wanted) {
+          const id = subscriptionId(mailbox.token, register);
+          await tx.addFollowing(register, [
+            { follow: { id, url: await sealMailbox(secrets, id, mailbox), time: now() }, records },
+          ]);
+        }
+      });
+    },
+
+    async stop(token) {
+      const own: (readonly [string, string])[] = [];
+      for (const register of context.rules.registers) {
+        const id = subscriptionId(token, register);
+        if ((await reader.readSubscription(register, id)) !== undefined) own.push([register, id]);
+      }
+      if (own.length === 0)
+        throw new AttestryError("NOT_FOUND", "These alerts have ended already, or the link is incomplete.");
+      await context.transact(async (tx) => {
+        for (const [register, id] of own) await tx.endSubscription(register, id);
+      });
+    },
+    deliver: createMailDelivery(parts),
+  };
+}

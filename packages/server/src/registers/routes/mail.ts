@@ -1,0 +1,61 @@
+/** Alerts by mail: asking for them, confirming the address, and stopping them. */
+import type { FastifyInstance } from "fastify";
+import { Type } from "typebox";
+import { failures } from "../../http/schemas.ts";
+import type { MailRequest } from "../alerts/mail.ts";
+import type { Registers } from "../registers.ts";
+import { tags, viewerOf } from "./access.ts";
+import { number, type RegisterParams, registerParams, strict } from "./values.ts";
+
+const requestBody = Type.Object(
+  {
+    address: Type.String({ maxLength: 320 }),
+    language: Type.Optional(Type.Union([Type.Literal("en"), Type.Literal("es")], { default: "en" })),
+    record: Type.Optional(number),
+  },
+  strict,
+);
+const tokenBody = Type.Object(
+  { token: Type.String({ maxLength: 4000, description: "What follows the `=` in the link's fragment" }) },
+  strict,
+);
+const response = { 200: Type.Object({}), ...failures };
+
+export function addMailAlerts(app: FastifyInstance, registers: Registers): void {
+  const { mailAlerts } = registers;
+  app.post<{ Params: RegisterParams; Body: Partial<MailRequest> & Pick<MailRequest, "address"> }>(
+    "/v1/registers/:register/mail-alerts",
+    {
+      schema: {
+        tags,
+        summary: "Ask for alerts by mail",
+        description:
+          "Mails a link that confirms the address. Follows one public record or, without `record`, whatever concerns the key in the header `x-attestry-pass`, in every register.",
+        params: registerParams,
+        body: requestBody,
+        response,
+      },
+      async handler(request) {
+        const { language = "en", ...body } = request.body;
+        await mailAlerts.request(request.params.register, { ...body, language }, await viewerOf(registers, request));
+        return {};
+      },
+    },
+  );
+
+  app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/confirmation", {
+    schema: { tags, summary: "Confirm an address for alerts by mail", body: tokenBody, response },
+    async handler({ body, ip }) {
+      await mailAlerts.confirm(body.token, ip);
+      return {};
+    },
+  });
+
+  app.post<{ Body: { readonly token: string } }>("/v1/mail-alerts/end", {
+    schema: { tags, summary: "Stop alerts by mail", body: tokenBody, response },
+    async handler({ body }) {
+      await mailAlerts.stop(body.token);
+      return {};
+    },
+  });
+}
