@@ -2,13 +2,13 @@
  * The driver for SQL Server and Azure SQL (`tedious` 20, TDS 7.4 and 8.0): sessions for the stores of
  * `@attestry/server`, which provide all the SQL. Its errors contain no password and no token.
  */
-import type { Answer, ConnectOptions, List, SqlServerConnection, SqlValue } from "@attestry/server/sqlserver";
+import type { Answer, ConnectOptions, List, SqlValue, StreamingConnection } from "@attestry/server/sqlserver";
 import type * as Tedious from "tedious";
 import { entraCredential } from "./account.ts";
 import { loadSdk } from "./sdk.ts";
 
 /** Logs in. @throws USAGE when `tedious` is not installed; otherwise an error with `number` or `code` */
-export async function connectSqlServer(options: ConnectOptions): Promise<SqlServerConnection> {
+export async function connectSqlServer(options: ConnectOptions): Promise<StreamingConnection> {
   const tedious = loadSdk<typeof Tedious>("tedious");
   const connection = new tedious.Connection(configure(options));
   const state = { isOpen: true };
@@ -69,7 +69,7 @@ function createSession(
   tedious: typeof Tedious,
   connection: Tedious.Connection,
   state: { isOpen: boolean },
-): SqlServerConnection {
+): StreamingConnection {
   const perform = (start: (request: Tedious.Request) => void, text: string): Promise<Answer> =>
     new Promise((resolve, reject) => {
       const rows: unknown[][] = [];
@@ -93,11 +93,52 @@ function createSession(
         connection.execSql(request);
       }, text),
     batch: (text) => perform((request) => connection.execSqlBatch(request), text),
+    stream: (text, most) => streamRows(tedious, connection, text, most),
     close(): void {
       state.isOpen = false;
       connection.close();
     },
   };
+}
+
+/** The characters after which a batch ends, so that wide rows need no more memory than narrow ones. */
+const batchLength = 250_000;
+
+/** A caller that stops early must close the connection. */
+async function* streamRows(
+  tedious: typeof Tedious,
+  connection: Tedious.Connection,
+  text: string,
+  most: number,
+): AsyncGenerator<unknown[][]> {
+  const rows: unknown[][] = [];
+  const outcome: { isDone?: true; error?: Error | null | undefined } = {};
+  let [length, wake] = [0, (): void => {}];
+  const isFull = (): boolean => rows.length >= most || length >= batchLength;
+  const request = new tedious.Request(text, (error) => {
+    Object.assign(outcome, { isDone: true, error });
+    wake();
+  });
+  request.setTimeout(0); // a throttled scan may take hours
+  request.on("row", (row: readonly Cell[]) => {
+    rows.push(row.map(toValue));
+    for (const { value } of row) length += typeof value === "string" ? value.length : 8;
+    if (!isFull()) return;
+    request.pause();
+    wake();
+  });
+  connection.execSqlBatch(request);
+  while (!outcome.isDone || outcome.error || rows.length > 0) {
+    if (outcome.error) throw firstOf(outcome.error);
+    if (outcome.isDone || isFull()) {
+      length = 0;
+      yield rows.splice(0, most);
+    } else
+      await new Promise<void>((resolve) => {
+        wake = resolve;
+        request.resume();
+      });
+  }
 }
 
 /** Several errors of one statement come as an aggregate without a number. The first has the reason. */

@@ -60,6 +60,7 @@ export const commands: readonly Entry[] = [
     summary: "keep registers of land, births and court orders",
     load: () => import("./commands/register.ts"),
   },
+  { name: "guard", summary: "guard a database that you already have", load: () => import("./commands/guard.ts") },
   { name: "custody", summary: "show who did what to a record", load: () => import("./commands/custody.ts") },
   { name: "backup", summary: "back up a notary while it runs", load: () => import("./commands/backup.ts") },
   { name: "restore", summary: "restore or move a notary from its backup", load: () => import("./commands/restore.ts") },

@@ -1,5 +1,6 @@
 /** Reads an office's tables and maps as records to import. The command line and the portal share it. */
 export type { Database } from "./files/geopackage.ts";
+export { openTable } from "./files/open.ts";
 export { encodeCell } from "./register/cell.ts";
 export { type Mapping, mappingJson, parseMapping } from "./register/mapping.ts";
 export { moneyProblems } from "./register/money.ts";

@@ -21,6 +21,8 @@ import type {
   StepOptions,
   VerifyFileOptions,
   VerifyFolderOptions,
+  VouchedChange,
+  VouchOptions,
 } from "./types.ts";
 
 export * from "@attestry/core";
@@ -100,6 +102,14 @@ export function readApplication(register: string, number: number, options: ReadO
  */
 export function approveStep(application: Application, options: ApproveOptions): Promise<Application> {
   return call(async () => (await import("./registers.ts")).approveStep(application, options));
+}
+
+/**
+ * Tells a guard that these changes of its database are the application's own. Call it before the commit; every change
+ * that nobody vouched for raises an alarm.
+ */
+export function vouch(changes: readonly VouchedChange[], options: VouchOptions): Promise<void> {
+  return call(async () => (await import("./vouch.ts")).vouch(changes, options));
 }
 
 /** Whatever goes wrong, the promise is rejected with an `AttestryError`. */

@@ -1,4 +1,4 @@
-/** The report on one hashed file, whatever it is: a document, a credential or a recording. */
+/** The report on one hashed file, whatever it is: a document, a credential, a guarded row or a recording. */
 import { existsSync } from "node:fs";
 import { pdfReader } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";
@@ -9,6 +9,7 @@ import { rehasher } from "../renew/rehash.ts";
 import { readCredentialFile, withCredential } from "../verify/credential.ts";
 import { withOwnProof } from "../verify/own-proof.ts";
 import { withRestoreHint } from "../verify/restore-hint.ts";
+import { verifyIfRow } from "../verify/row.ts";
 import { proofOfVersion, withSameName } from "../verify/same-name.ts";
 import { findSegments } from "../verify/segments.ts";
 import { type FileReport, type VerifyContext, verifyByLookUp, verifyWithProof } from "../verify/verification.ts";
@@ -42,6 +43,8 @@ async function judgeByProof(
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (location === undefined || !(location.required || existsSync(location.path))) {
+    const row = await verifyIfRow(path, given);
+    if (row !== undefined) return { ...row, hash: whole };
     const found = await verifyByLookUp(digest, verifying, location?.folder === undefined ? undefined : location.path);
     const note = path !== undefined && found.verdict === "not_found" ? openRecordingNote(path) : undefined;
     const told = note === undefined ? found : { ...found, warnings: [...found.warnings, note] };

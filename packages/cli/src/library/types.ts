@@ -241,3 +241,27 @@ export interface Application extends ApplicationState {
   /** What the step changes, a line for each change. */
   readonly changes: readonly string[];
 }
+
+/** One row that a statement of the application adds, changes or removes. */
+export interface VouchedChange {
+  /** As it was given to `attestry guard add`. */
+  readonly table: string;
+  /** The row's key; a list for a key of several columns. */
+  readonly key: string | number | bigint | readonly (string | number | bigint)[];
+  /** The new values by column, as `RETURNING *` gives them. */
+  readonly values?: Readonly<Record<string, unknown>> | undefined;
+  /** Further columns that may get any value, such as those that a trigger sets. */
+  readonly columns?: readonly string[] | undefined;
+  /** True if the row is removed. */
+  readonly removed?: boolean | undefined;
+}
+
+/** Where the guard is. */
+export interface VouchOptions {
+  /** The address that `attestry guard run` prints. */
+  readonly guard: string;
+  /** The token that `attestry guard add --vouch` printed. */
+  readonly token: string;
+  /** Milliseconds to wait for the guard. Default 10,000. */
+  readonly timeout?: number | undefined;
+}

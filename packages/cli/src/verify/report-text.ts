@@ -131,6 +131,7 @@ export function reportJson(file: string, report: FileReport): object {
     ...(source && { source: sourceJson(source) }),
     manifest: report.manifest,
     credential,
+    row: report.row,
     camera,
     checks: checks.map(checkJson),
     ...(statement && { statement: statementJson(statement) }),

@@ -19,6 +19,7 @@ import {
 } from "@attestry/core/client/judge";
 import type { ShownCredential } from "@attestry/core/credential";
 import type { ManifestReport } from "@attestry/core/manifest";
+import type { ReadRowProof } from "@attestry/core/row";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type NotedLogs } from "../settings/pins.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
@@ -62,6 +63,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly credential?: Pick<ShownCredential, "register" | "record" | "version" | "hidden"> & {
     readonly shown: ShownCredential["claims"];
   };
+  /** What the proof of a guarded row shows, if it is verified. */
+  readonly row?: ReadRowProof["row"];
   /** Of a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
   /** What a camera itself signed in a video. */

@@ -38,13 +38,21 @@ export interface ConnectOptions extends SqlServerSettings {
   readonly timeouts: { readonly connect: number; readonly request: number };
 }
 
-export type ConnectSqlServer = (options: ConnectOptions) => Promise<SqlServerConnection>;
+/** A session that can also read more rows than fit in memory, as a guard does. */
+export interface StreamingConnection extends SqlServerConnection {
+  /** A query's rows in batches of at most `most`. The server waits while a batch is used. @throws ConnectionError */
+  stream(text: string, most: number): AsyncIterable<unknown[][]>;
+}
+
+export type ConnectSqlServer<Connection = SqlServerConnection> = (options: ConnectOptions) => Promise<Connection>;
 
 /** @throws USAGE when the driver is not installed, with the command that installs it */
-export async function loadDriver(): Promise<ConnectSqlServer> {
+export async function loadDriver(): Promise<ConnectSqlServer<StreamingConnection>> {
   try {
     // Resolved at run time, so that the type checker does not need the package.
-    const azure = (await import(import.meta.resolve("@attestry/azure"))) as { connectSqlServer: ConnectSqlServer };
+    const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
+      connectSqlServer: ConnectSqlServer<StreamingConnection>;
+    };
     return azure.connectSqlServer;
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw cause;

@@ -1,0 +1,109 @@
+/** `attestry guard add`, and `release`. */
+import { AttestryError } from "@attestry/core";
+import { addGuard, releaseGuard } from "@attestry/guard";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
+import { dataFolder, wholeNumber } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { drivers } from "./drivers.ts";
+import { addGuardOptions, type GuardOptions, issuerOf, withGuard } from "./open.ts";
+import { count } from "./words.ts";
+
+interface Options extends GuardOptions, IdentityOptions {
+  readonly source: string;
+  readonly table: readonly string[];
+  readonly rule?: readonly string[];
+  readonly rowKey?: readonly string[];
+  readonly passwordFile?: string;
+  readonly encoding?: string;
+  readonly stream?: string;
+  readonly vouch?: boolean;
+  readonly keep?: boolean;
+  readonly rate?: string;
+  readonly replace?: boolean;
+  readonly restart?: boolean;
+}
+
+const repeated = (value: string, before: readonly string[] = []): string[] => [...before, value];
+
+export function configureAdd(guard: Command): void {
+  const add = guard
+    .command("add")
+    .summary("name a database and its tables")
+    .description("Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.")
+    .argument("<name>", "the guard's name; it is public in the log")
+    .requiredOption(
+      "--source <address>",
+      "postgres://USER@HOST/DATABASE, sqlserver://USER@HOST/DATABASE, sqlite:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
+    )
+    .requiredOption("--table <name>", "a table, or SCHEMA.TABLE; may be repeated", repeated)
+    .option(
+      "--rule <rule>",
+      "TABLE:append-only, TABLE:fixed:COLUMN, or TABLE:closed:COLUMN=VALUE (without a value: not null); may be repeated",
+      repeated,
+    )
+    .option(
+      "--row-key <column>",
+      "TABLE:COLUMN identifies a row, in place of the primary key; may be repeated",
+      repeated,
+    )
+    .option("--password-file <file>", "file with the database's password (or set PGPASSWORD or SQLCMDPASSWORD)")
+    .option("--encoding <name>", "of a CSV file that is not Unicode, such as windows-1252")
+    .option("--stream <publication>", "PostgreSQL: follow this publication's changes between scans")
+    .option("--vouch", "raise an alarm for each change that the application did not vouch for; prints its token")
+    .option("--keep", "keep the rows' values, so that earlier ones can be proved")
+    .option("--rate <rows>", "read at most so many rows a second")
+    .option("--replace", "give an existing guard these settings; its next scan raises an alarm")
+    .option("--restart", "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm");
+  addGuardOptions(addIdentityOptions(add), "print one JSON object with guard, tables and token").addHelpText(
+    "after",
+    examples(
+      ["attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only", "a SQLite file"],
+      ["attestry guard add land --source postgres://reader@db/land --table parcels --stream guard", "with the stream"],
+      ["attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account", "a nightly export"],
+    ),
+  );
+  action<Options>(add, (context, options, name) => addOne(context, options, String(name)));
+
+  const release = guard
+    .command("release")
+    .summary("drop a guard's replication slot")
+    .description("Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.")
+    .argument("<name>", "the guard's name");
+  addGuardOptions(release, "print one JSON object with guard and released").addHelpText(
+    "after",
+    examples(["attestry guard release land", "when the guard is to run no more"]),
+  );
+  action<GuardOptions>(release, async ({ output }, options, name) => {
+    const released = await withGuard(options, name, releaseGuard);
+    output.value({ guard: name, released });
+    output.line(released ? `The guard ${name} has no slot any more.` : `The guard ${name} follows no stream.`);
+    return 0;
+  });
+}
+
+async function addOne({ output }: Context, options: Options, name: string): Promise<ExitCode> {
+  const { source, passwordFile, encoding, vouch, keep, replace, restart } = options;
+  if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
+  const { layouts, token } = await addGuard(
+    {
+      ...{ name, source, passwordFile, encoding, vouch, keep, data: dataFolder(options.data) },
+      tables: options.table,
+      keys: options.rowKey,
+      rules: options.rule,
+      publication: options.stream,
+      rate: options.rate === undefined ? undefined : wholeNumber(options.rate, "--rate", 1, 100_000_000),
+      existing: replace ? "replace" : restart ? "restart" : undefined,
+    },
+    drivers,
+    await issuerOf(options, output),
+  );
+  output.value({ guard: name, tables: layouts, token });
+  for (const { name: table, columns, key } of layouts)
+    output.line(plain(`${table}: ${count(columns.length, "column")}, with the key ${key.join(", ")}`));
+  if (token !== undefined) output.line(`The application's token, which is shown only now: ${token}`);
+  output.line(`The guard ${name} is ready. Next: attestry guard scan ${name}`);
+  return 0;
+}

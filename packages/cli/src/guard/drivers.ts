@@ -1,0 +1,59 @@
+/** What a guard reads with. Each library is loaded only for a source that needs it. */
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { Drivers, PostgresConnection, SqlServerSession } from "@attestry/guard";
+import { readBytes } from "../settings/settings.ts";
+
+/** Milliseconds. A request that takes longer than the second has a dead connection. */
+const timeouts = { connect: 15_000, request: 1_800_000 };
+
+export const drivers: Drivers = {
+  async postgres(address): Promise<PostgresConnection> {
+    const { parseDatabaseUrl } = await import("@attestry/server/postgres-address");
+    const { loadAddOn } = await import("@attestry/server/add-ons");
+    const { host, port, database, user, password, tls } = parseDatabaseUrl(address);
+    const client = new (loadAddOn<typeof import("pg")>("postgres", "pg").Client)({
+      host,
+      port,
+      database,
+      user,
+      password,
+      ssl: tls === false ? false : { ...tls, host, rejectUnauthorized: true },
+      application_name: "attestry guard",
+      keepAlive: true,
+      connectionTimeoutMillis: timeouts.connect,
+      query_timeout: timeouts.request,
+      types: { getTypeParser: () => (text: string) => text },
+    });
+    client.on("error", () => {}); // the next query reports it
+    await client.connect().catch(async (error: unknown) => {
+      await client.end();
+      throw error;
+    });
+    return {
+      query: async (text, values = []) => (await client.query({ text, values: [...values], rowMode: "array" })).rows,
+      close: () => client.end(),
+    };
+  },
+
+  async sqlServer(address): Promise<SqlServerSession> {
+    const { parseSqlServerUrl } = await import("@attestry/server/sqlserver-address");
+    const { loadDriver } = await import("@attestry/server/sqlserver");
+    const settings = parseSqlServerUrl(address);
+    return (await loadDriver())({ ...settings, timeouts });
+  },
+
+  async readExport(path, options) {
+    const { openTable } = await import("@attestry/intake");
+    const { openDatabase } = await import("../register/sqlite.ts");
+    const bytes = readBytes(path);
+    try {
+      return await openTable(bytes, { ...options, openDatabase });
+    } catch (error) {
+      if (!isAttestryError(error) || !error.message.includes("--sheet")) throw error;
+      const refusal = new AttestryError(error.code, error.message.replace("--sheet", "--table"));
+      if (!options.isOnlyTable) throw refusal;
+      // A workbook with one table need not name its sheet after it.
+      return openTable(bytes, { ...options, sheet: undefined, openDatabase }).catch(() => Promise.reject(refusal));
+    }
+  },
+};

@@ -1,0 +1,44 @@
+/** What the guard's commands share: their options, the guard, and its signer. */
+import { type Guard, type Issuer, openGuard } from "@attestry/guard";
+import type { Command } from "commander";
+import { explainRefusal } from "../notarize/registration.ts";
+import { contactNotary } from "../settings/contact.ts";
+import { type IdentityOptions, openIdentity } from "../settings/identity.ts";
+import { dataFolder, serverUrl } from "../settings/settings.ts";
+import type { Output } from "../terminal/output.ts";
+import { drivers } from "./drivers.ts";
+
+export interface GuardOptions {
+  readonly server?: string;
+  readonly data?: string;
+}
+
+export function addGuardOptions(command: Command, json: string): Command {
+  return command
+    .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--data <dir>", "folder with the guard's state and key (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--json", json);
+}
+
+export async function withGuard<T>(
+  options: GuardOptions,
+  name: unknown,
+  work: (guard: Guard) => Promise<T>,
+): Promise<T> {
+  const guard = openGuard(dataFolder(options.data), String(name), drivers);
+  try {
+    return await work(guard);
+  } finally {
+    guard.state.close();
+  }
+}
+
+export async function notaryOf(options: GuardOptions): Promise<Issuer["notary"]> {
+  return (await contactNotary(serverUrl(options.server), dataFolder(options.data))).notary;
+}
+
+export async function issuerOf(options: GuardOptions & IdentityOptions, output: Output): Promise<Issuer> {
+  const target = { server: serverUrl(options.server), data: dataFolder(options.data), notary: await notaryOf(options) };
+  const identity = await openIdentity(options, target, output);
+  return { ...identity, notary: target.notary, explainRefusal: (error) => explainRefusal(identity, error) };
+}

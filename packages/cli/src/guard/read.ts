@@ -1,0 +1,108 @@
+/** `attestry guard prove`, `changes` and `list`: what a guard's state has. */
+import { listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { writeFileWhole } from "../files/write-file.ts";
+import { examples } from "../help.ts";
+import { dataFolder, wholeNumber } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+import { addGuardOptions, type GuardOptions, notaryOf, withGuard } from "./open.ts";
+import { alarmLine, changeLine, summaryLine } from "./words.ts";
+
+function scanNumber(text: string | undefined, option: string): number | undefined {
+  return text === undefined ? undefined : wholeNumber(text, option, 1, Number.MAX_SAFE_INTEGER);
+}
+
+export function configureProve(guard: Command): void {
+  const prove = guard
+    .command("prove")
+    .summary("write the proof of a row")
+    .description("Writes chosen columns of one row, with the proof that a scan saw them. attestry verify checks it.")
+    .argument("<name>", "the guard's name")
+    .argument("<table>", "the table")
+    .argument("<key>", "the row's key; for several columns, their values with commas, or as a JSON array")
+    .option(
+      "--columns <names>",
+      "the columns to show beside the key, with commas (default: all)",
+      (names: string, before: readonly string[] = []) => [...before, names],
+    )
+    .option("--scan <number>", "as of this scan (default: the newest)")
+    .requiredOption("--out <file>", "the file to write; its name ends in .json");
+  addGuardOptions(prove, "print one JSON object with the row and the file").addHelpText(
+    "after",
+    examples(["attestry guard prove county deeds 42 --columns owner --out row.json", "the owner, without the price"]),
+  );
+  type Options = GuardOptions & { readonly columns?: readonly string[]; readonly scan?: string; readonly out: string };
+  action<Options>(prove, ({ output }, options, name, table, key) =>
+    withGuard<ExitCode>(options, name, async (opened) => {
+      const { columns, out } = options;
+      const question = { table: String(table), key: String(key), columns, scan: scanNumber(options.scan, "--scan") };
+      const { row, text } = await proveRow(opened, await notaryOf(options), question);
+      writeFileWhole(out, Buffer.from(text));
+      output.value({ file: out, ...row });
+      const shown = Object.keys(row.values).join(", ");
+      output.line(plain(`${out} shows ${shown} as of scan ${row.scan}. Check it: attestry verify ${quoted(out)}`));
+      return 0;
+    }),
+  );
+}
+
+export function configureLists(guard: Command): void {
+  const changes = guard
+    .command("changes")
+    .summary("list the rows that scans found changed")
+    .description("Lists each row that was added, changed or removed. The list is checked against the log.")
+    .argument("<name>", "the guard's name")
+    .option("--from <number>", "the first scan (default: the last one)")
+    .option("--to <number>", "the last scan (default: the newest)")
+    .option("--alarms", "only alarms");
+  addGuardOptions(changes, "print one JSON object for each change or alarm, each on its own line").addHelpText(
+    "after",
+    examples(["attestry guard changes county --from 1 --alarms", "every alarm so far"]),
+  );
+  type Options = GuardOptions & { readonly from?: string; readonly to?: string; readonly alarms?: boolean };
+  action<Options>(changes, ({ output }, options, name) =>
+    withGuard<ExitCode>(options, name, async ({ state }) => {
+      const notary = await notaryOf(options);
+      const to = (await loggedScan(state, notary, scanNumber(options.to, "--to"))).number;
+      for (let number = scanNumber(options.from, "--from") ?? to; number <= to; number++) {
+        const scan = await loggedScan(state, notary, number);
+        const result = summarise(state, number, number);
+        output.line(summaryLine(result));
+        for (const alarm of result.alarms.filter(({ key }) => key === null)) {
+          output.value(alarm);
+          output.line(alarmLine(alarm));
+        }
+        for (const change of readChanges(state, scan)) {
+          if (options.alarms && change.reasons.length === 0) continue;
+          output.value(change);
+          output.line(changeLine(change));
+        }
+      }
+      return 0;
+    }),
+  );
+
+  const list = guard
+    .command("list")
+    .summary("show this machine's guards")
+    .description("Shows each guard of the data folder, with its source and its last scan. It asks no notary.");
+  addGuardOptions(list, "print one JSON object for each guard").addHelpText(
+    "after",
+    examples(["attestry guard list", "all of them"]),
+  );
+  action<GuardOptions>(list, async ({ output }, options) => {
+    const names = listGuards(dataFolder(options.data));
+    if (names.length === 0) output.note("There is no guard here. Add one: attestry guard add");
+    for (const name of names)
+      await withGuard(options, name, async ({ state }) => {
+        const { source, tables, publication } = state.settings();
+        const number = readLastScan(state)?.number;
+        const last = number === undefined ? undefined : summarise(state, number, number);
+        output.value({ guard: name, source, tables, publication, last });
+        output.line(last === undefined ? `${name}: no scan yet.` : summaryLine(last));
+        output.line(plain(`  ${source}: ${tables.map((table) => table.name).join(", ")}`));
+      });
+    return 0;
+  });
+}

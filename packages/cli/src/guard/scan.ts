@@ -1,0 +1,101 @@
+/** `attestry guard scan`, and `run`. */
+import { AttestryError } from "@attestry/core";
+import { type Guard, type ListenOptions, listenForVouchers, runGuard, scanGuard } from "@attestry/guard";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { asAttestryError } from "../errors.ts";
+import { examples } from "../help.ts";
+import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
+import { isLoopback, readPem, wholeNumber } from "../settings/settings.ts";
+import { printError } from "../terminal/output.ts";
+import { addGuardOptions, type GuardOptions, issuerOf, withGuard } from "./open.ts";
+import { showResult } from "./words.ts";
+
+interface RunOptions extends GuardOptions, IdentityOptions {
+  readonly every: string;
+  readonly poll: string;
+  readonly host: string;
+  readonly port: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+}
+
+export function configureScan(guard: Command): void {
+  const scan = guard
+    .command("scan")
+    .summary("read the tables, name what changed, and register their state")
+    .description("Reads the tables in one snapshot, names what changed since the last scan, and registers their state.")
+    .argument("<name>", "the guard's name");
+  addGuardOptions(
+    addIdentityOptions(scan),
+    "print one JSON object with rows, added, changed, removed, alarms, …",
+  ).addHelpText(
+    "after",
+    `${examples(["attestry guard scan county", "once, or from a nightly job"])}
+Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log · 2 wrong usage · 3 nothing could be read or registered\n`,
+  );
+  action<GuardOptions & IdentityOptions>(scan, ({ output }, options, name) =>
+    withGuard(options, name, async (opened) => {
+      let exit: ExitCode = 0;
+      await scanGuard(opened, await issuerOf(options, output), { kind: "scan" }, (result) => {
+        showResult(result, output);
+        exit = result.alarmCount > 0 ? 1 : 0;
+      });
+      return exit;
+    }),
+  );
+
+  const run = guard
+    .command("run")
+    .summary("scan at intervals, follow the stream, and take vouchers")
+    .description("Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.")
+    .argument("<name>", "the guard's name")
+    .option("--every <seconds>", "time from one scan to the next", "3600")
+    .option("--poll <seconds>", "time between two looks at the stream", "10")
+    .option("--host <address>", "with --vouch: the address at which the application reaches the guard", "127.0.0.1")
+    .option("--port <number>", "with --vouch: its port", "8070")
+    .option("--tls-cert <file>", "certificate (PEM); needed unless the address is this machine's alone")
+    .option("--tls-key <file>", "its private key (PEM)");
+  addGuardOptions(
+    addIdentityOptions(run),
+    "print one JSON object for the start, and for each scan or failure",
+  ).addHelpText("after", examples(["attestry guard run land --every 900", "scans four times an hour"]));
+  action<RunOptions>(run, (context, options, name) =>
+    withGuard(options, name, (opened) => serve(context, options, opened)),
+  );
+}
+
+async function serve({ output, untilInterrupted }: Context, options: RunOptions, guard: Guard): Promise<ExitCode> {
+  const every = wholeNumber(options.every, "--every", 1, 14 * 86_400);
+  const poll = wholeNumber(options.poll, "--poll", 1, 3600);
+  const { name, vouchToken } = guard.state.settings();
+  const listening = vouchToken === undefined ? undefined : listenOptions(options);
+  const issuer = await issuerOf(options, output);
+  const listener = listening && (await listenForVouchers(guard.state, listening));
+  const stop = new AbortController();
+  untilInterrupted().then(() => stop.abort());
+  output.value({ guard: name, every, url: listener?.url });
+  output.line(`The guard ${name} scans every ${every} s${listener ? `, and takes vouchers at ${listener.url}` : ""}.`);
+  try {
+    await runGuard(guard, issuer, {
+      ...{ every, poll, signal: stop.signal },
+      onResult: (result) => showResult(result, output),
+      onFailure: (error) => printError(asAttestryError(error), output),
+    });
+    return 0;
+  } finally {
+    await listener?.close();
+  }
+}
+
+function listenOptions({ host, port, tlsCert, tlsKey }: RunOptions): ListenOptions {
+  const address = { host, port: wholeNumber(port, "--port", 0, 65_535) };
+  if (tlsCert !== undefined && tlsKey !== undefined)
+    return { ...address, tls: { cert: readPem(tlsCert), key: readPem(tlsKey) } };
+  const url = `http://${host.includes(":") ? `[${host}]` : host}`;
+  if ((tlsCert ?? tlsKey) === undefined && URL.canParse(url) && isLoopback(url)) return address;
+  throw new AttestryError(
+    "USAGE",
+    "Vouchers carry a token and values, so other machines need TLS: use --tls-cert and --tls-key.",
+  );
+}

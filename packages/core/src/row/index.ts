@@ -1,0 +1,24 @@
+/** `@attestry/core/row`: what a guard registers, and the proofs of its rows (docs/format/guard.md). */
+export {
+  encodeRowProof,
+  hashCell,
+  isRowProof,
+  maxRowProofLength,
+  type ReadRowProof,
+  readRowProof,
+  type ShownRow,
+  saltLength,
+} from "./proof.ts";
+export { encodeScanReport, type Finding, parseScanReport, type RowCounts, type ScanReport } from "./report.ts";
+export {
+  type Column,
+  encodeScan,
+  encodeTableDescription,
+  guardSubject,
+  hashDocument,
+  parseScan,
+  parseTableDescription,
+  type Scan,
+  scanContentType,
+  type TableDescription,
+} from "./scan.ts";

@@ -1,0 +1,152 @@
+/**
+ * The proof of a row (docs/format/guard.md): readable values of some columns, and the hashes that lead from them to a
+ * scan's statement. The verdict is that of `verify()` on the statement's proof file and the digest from `readRowProof`.
+ */
+import {
+  concatBytes,
+  decodeBase64Url,
+  decodeHex,
+  decodeUtf8,
+  encodeBase64Url,
+  encodeUtf8,
+  equalBytes,
+} from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { isAttestryError } from "../errors.ts";
+import { checkMapPath, encodeMapPath, type MapPath, parseMapPath } from "../map/tree.ts";
+import { parseProofFile } from "../statement/proof-file.ts";
+import { guardSubject, hashDocument, parseScan, parseTableDescription, scanContentType } from "./scan.ts";
+import { asCount, asList, asMembers, asString, type Members, malformed, orNull, parseDocument } from "./shape.ts";
+
+const code = "MALFORMED_PROOF_FILE";
+const format = "attestry-row/1";
+
+/** Bytes of a cell's salt. */
+export const saltLength = 16;
+/** The most bytes of a row's proof that verifiers read. */
+export const maxRowProofLength: number = 32 * 1024 * 1024;
+
+/** SHA-256(02 ‖ salt ‖ 00) for null, and SHA-256(02 ‖ salt ‖ 01 ‖ text) otherwise. */
+export function hashCell(salt: Uint8Array, text: string | null): Uint8Array {
+  return sha256(concatBytes(Uint8Array.of(2), salt, Uint8Array.of(text === null ? 0 : 1), encodeUtf8(text ?? "")));
+}
+
+/** What the proof of a row says. */
+export interface ShownRow {
+  readonly guard: string;
+  /** The scan's number, and its time by the guard's clock. */
+  readonly scan: number;
+  readonly time: string;
+  readonly table: string;
+  /** By the column's name. The key's columns are always among them. */
+  readonly values: Readonly<Record<string, string | null>>;
+}
+
+export interface RowEvidence {
+  /** For each column of the table: its salt if it is shown, and its hash otherwise. */
+  readonly cells: readonly Uint8Array[];
+  /** The SHA-256 of all salts of the row, with which its value ends. */
+  readonly salts: Uint8Array;
+  readonly path: MapPath;
+  /** The texts of the table's description and of the scan's document. */
+  readonly table: string;
+  readonly scan: string;
+  /** The proof file of the scan's statement. */
+  readonly proof: Uint8Array;
+}
+
+export function encodeRowProof(row: ShownRow, { cells, salts, path, table, scan, proof }: RowEvidence): string {
+  const evidence = {
+    cells: cells.map((cell) => encodeBase64Url(cell)),
+    salts: encodeBase64Url(salts),
+    path: encodeBase64Url(encodeMapPath(path)),
+    table: encodeBase64Url(encodeUtf8(table)),
+    scan: encodeBase64Url(encodeUtf8(scan)),
+    proof: encodeBase64Url(proof),
+  };
+  return `${JSON.stringify({ format, ...row, evidence }, undefined, 2)}\n`;
+}
+
+/** Whether the text claims to be the proof of a row, of any version. */
+export function isRowProof(text: string): boolean {
+  if (!text.includes('"attestry-row/')) return false;
+  try {
+    return String(JSON.parse(text).format).startsWith("attestry-row/");
+  } catch {
+    return false;
+  }
+}
+
+export interface ReadRowProof {
+  /** Proved only if the verdict says so. */
+  readonly row: ShownRow & { readonly key: readonly string[]; readonly hidden: number };
+  /** For `verify()`: the proof file, and a digest that is the statement's only if the row is as the scan had it. */
+  readonly proof: Uint8Array;
+  readonly digest: Uint8Array;
+}
+
+/** Reads the proof of a row strictly, and follows its hashes; checks no signature. @throws MALFORMED_* */
+export function readRowProof(text: string): ReadRowProof {
+  const members = only(parseDocument(text, format), ["format", "guard", "scan", "time", "table", "values", "evidence"]);
+  const values = Object.entries(asMembers(members["values"], "the values"));
+  const row: ShownRow = {
+    guard: asString(members["guard"], "the guard"),
+    scan: asCount(members["scan"], "the scan's number"),
+    time: asString(members["time"], "the time"),
+    table: asString(members["table"], "the table"),
+    values: Object.fromEntries(values.map(([name, value]) => [name, orNull(value, "a value", asString)])),
+  };
+  const evidence = parseRowEvidence(members["evidence"]);
+  const { key, columns } = parseTableDescription(evidence.table);
+  const digest = isOfScan(row, evidence) ? sha256(encodeUtf8(evidence.scan)) : new Uint8Array(32);
+  return { row: { ...row, key, hidden: columns.length - values.length }, proof: evidence.proof, digest };
+}
+
+function parseRowEvidence(value: unknown): RowEvidence {
+  const members = only(asMembers(value, "the evidence"), ["cells", "salts", "path", "table", "scan", "proof"]);
+  const asBytes = (text: unknown, what: string): Uint8Array => decodeBase64Url(asString(text, what), code);
+  return {
+    cells: asList(members["cells"], "the cells", asBytes),
+    salts: asBytes(members["salts"], "the hash of the salts"),
+    path: parseMapPath(asBytes(members["path"], "the path")),
+    table: decodeUtf8(asBytes(members["table"], "the table's description"), code),
+    scan: decodeUtf8(asBytes(members["scan"], "the scan"), code),
+    proof: asBytes(members["proof"], "the proof file"),
+  };
+}
+
+/** A person reads the file, so it must not have anything that is not checked. */
+function only(members: Members, names: readonly string[]): Members {
+  if (Object.keys(members).every((name) => names.includes(name))) return members;
+  throw malformed("The proof of the row has an unknown member.");
+}
+
+function isOfScan(row: ShownRow, evidence: RowEvidence): boolean {
+  const scan = parseScan(evidence.scan);
+  // Without this, whoever gets a signer to notarize a file of their choice would have a scan by that signer.
+  const { subject, contentType } = parseProofFile(evidence.proof).statement;
+  if (subject !== guardSubject(scan.guard) || contentType !== scanContentType) return false;
+  if (row.guard !== scan.guard || row.scan !== scan.number || row.time !== scan.time) return false;
+  return scan.tables.includes(hashDocument(evidence.table)) && isOfTable(row, evidence);
+}
+
+function isOfTable({ table: name, values }: ShownRow, { table, cells, salts, path }: RowEvidence): boolean {
+  const { columns, key, root, ...described } = parseTableDescription(table);
+  const shown = new Map(Object.entries(values));
+  if (described.name !== name || cells.length !== columns.length || path.leaf === undefined) return false;
+  if (salts.length !== 32 || !key.every((column) => shown.has(column))) return false;
+  if (columns.filter((column) => shown.has(column.name)).length !== shown.size) return false;
+  const hashes: Uint8Array[] = [];
+  for (const [at, column] of columns.entries()) {
+    const [cell, text] = [cells[at] as Uint8Array, shown.get(column.name)];
+    if (cell.length !== (text === undefined ? 32 : saltLength)) return false;
+    hashes.push(text === undefined ? cell : hashCell(cell, text));
+  }
+  try {
+    const valueHash = checkMapPath(decodeHex(root), path.leaf.key, path);
+    return valueHash !== undefined && equalBytes(valueHash, sha256(concatBytes(...hashes, salts)));
+  } catch (error) {
+    if (isAttestryError(error)) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,102 @@
+/** The guard's statements in the log: each names the one before, and the newest must be the one that the state has. */
+import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
+import type { NotaryClient } from "@attestry/core/client";
+import { guardSubject, scanContentType } from "@attestry/core/row";
+import { usage } from "./settings.ts";
+import { readLastScan, readScan, type StoredScan, storeEntry } from "./state/scans.ts";
+import { damaged, type State } from "./state/state.ts";
+
+/** Who signs the guard's statements, and where they are registered. */
+export interface Issuer {
+  readonly notary: NotaryClient;
+  readonly signer: Signer;
+  /** CWT `iss`. */
+  readonly issuer: string;
+  readonly chain?: readonly Uint8Array[] | undefined;
+  /** Adds advice for the user to a refusal. */
+  explainRefusal?(error: AttestryError): AttestryError;
+}
+
+export async function signScan(
+  { notary, signer, issuer, chain }: Issuer,
+  name: string,
+  hash: string,
+): Promise<Uint8Array> {
+  const claims = { issuer, subject: guardSubject(name), digest: decodeHex(hash), contentType: scanContentType };
+  // A long scan must not be lost because the notary is away at its end.
+  const after = await notary.newestCheckpoint().catch(() => undefined);
+  const issuedAt = Math.floor(Date.now() / 1000);
+  return signStatement({ ...claims, issuedAt, ...(after && { after }) }, signer, { ...(chain && { chain }) });
+}
+
+/** The hash of the newest scan that the log has of this issuer's guard. */
+export async function newestInLog(
+  { notary, issuer }: Pick<Issuer, "notary" | "issuer">,
+  name: string,
+): Promise<string | undefined> {
+  for (let cursor: string | undefined; ; ) {
+    const { entries, next } = await notary.find({
+      subject: guardSubject(name),
+      issuer,
+      limit: 1,
+      ...(cursor && { cursor }),
+    });
+    const [entry] = entries;
+    if (entry?.contentType === scanContentType) return entry.hash;
+    if (entry === undefined || next === undefined) return undefined;
+    cursor = next;
+  }
+}
+
+/**
+ * Checks that the state has the log's newest scan.
+ * @returns the scans after that one, oldest first: a crash came before they were registered, or the log lost them
+ * @throws VERIFY_AUDIT
+ */
+export async function compareWithLog(state: State, notary: NotaryClient, issuer: string): Promise<StoredScan[]> {
+  const { name, follows } = state.settings();
+  const newest = await newestInLog({ notary, issuer }, name);
+  const missing: StoredScan[] = [];
+  for (let scan = readLastScan(state); scan !== undefined; ) {
+    if (scan.hash === newest) return scan.entry === undefined ? [scan, ...missing] : missing;
+    missing.unshift(scan);
+    const before: StoredScan | undefined = scan.number === 1 ? undefined : readScan(state, scan.number - 1);
+    if (before !== undefined && before.hash !== scan.previous) throw damaged(`scan ${before.number} was replaced`);
+    scan = before;
+  }
+  if (newest === undefined || newest === (missing[0]?.previous ?? follows)) return missing;
+  throw damaged("the log has a newer scan of this guard. The state is an older copy, or a second copy is running");
+}
+
+/** Makes the log and the state agree. @returns the newest scan @throws VERIFY_AUDIT, and the notary's refusal */
+export async function registerScans(state: State, issuer: Issuer): Promise<StoredScan | undefined> {
+  const missing = await compareWithLog(state, issuer.notary, issuer.issuer);
+  const signedBy = readLastScan(state)?.issuer ?? issuer.issuer;
+  if (signedBy !== issuer.issuer)
+    throw usage(`This guard's scans are signed by ${signedBy}, not by ${issuer.issuer}. Use a key of that issuer.`);
+  for (const { number, statement } of missing) {
+    const [registration] = await issuer.notary.register([statement]);
+    if (registration === undefined) throw new Error("The notary gave no answer for the statement.");
+    if ("error" in registration) throw issuer.explainRefusal?.(registration.error) ?? registration.error;
+    storeEntry(state, number, registration.index);
+  }
+  return readLastScan(state);
+}
+
+/** A scan that leads to the log's newest. @param number default: the newest that is registered @throws USAGE, VERIFY_AUDIT */
+export async function loggedScan(
+  state: State,
+  notary: NotaryClient,
+  number?: number,
+): Promise<StoredScan & { readonly entry: number }> {
+  const last = readLastScan(state);
+  const [pending] = last === undefined ? [] : await compareWithLog(state, notary, last.issuer);
+  const newest = pending === undefined ? (last?.number ?? 0) : pending.number - 1;
+  const wanted = number ?? newest;
+  if (newest === 0) throw usage(`No scan is registered yet. Make one: attestry guard scan ${state.settings().name}`);
+  if (wanted < 1 || wanted > newest) throw usage(`There is no scan ${wanted}. The newest is ${newest}.`);
+  const scan = readScan(state, wanted);
+  const logged = scan.entry === undefined ? undefined : await notary.entry(scan.entry);
+  if (logged?.hash !== scan.hash || logged.issuer !== last?.issuer) throw damaged(`scan ${wanted} is not the log's`);
+  return { ...scan, entry: logged.index };
+}

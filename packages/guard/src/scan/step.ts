@@ -1,0 +1,135 @@
+/**
+ * One step of a guard: a scan, or the stream's changes since the last step. The rows, the list of changes, the place in
+ * the stream and the signed statement become durable in one transaction; what cannot be undone comes after that.
+ */
+import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
+import type { Settings } from "../settings.ts";
+import { type Drivers, openSnapshot } from "../sources/open.ts";
+import type { Layout, Snapshot } from "../sources/source.ts";
+import { changeWriter } from "../state/changes.ts";
+import { type StoredScan, storeScan } from "../state/scans.ts";
+import type { State } from "../state/state.ts";
+import { openStream, type Place, type Stream, type StreamResult } from "../stream/slot.ts";
+import { openMatcher } from "../vouch/match.ts";
+import { compareTable } from "./compare.ts";
+import { follower } from "./follow.ts";
+import { makeReport } from "./report.ts";
+import { type Spilled, spillTable } from "./spill.ts";
+import { openTableStep, type Step, type TableStep } from "./table.ts";
+
+export interface StepOptions {
+  /** `stream` becomes a scan if the stream alone cannot tell the state. */
+  readonly kind: Scan["kind"];
+  /** Seconds between the scans of a service. */
+  readonly every?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface StepContext {
+  readonly state: State;
+  readonly drivers: Drivers;
+  /** Checked against the log. */
+  readonly last: StoredScan | undefined;
+  /** Gives the signed statement of a scan's hash. */
+  sign(hash: string): Promise<Uint8Array>;
+}
+
+/** Stores a scan, unless the stream was to be followed and had nothing. The caller holds the guard's lock. */
+export async function takeStep(context: StepContext, options: StepOptions): Promise<void> {
+  const { state, drivers, last } = context;
+  const settings = state.settings();
+  const { publication } = settings;
+  const opened = new AsyncDisposableStack();
+  try {
+    const stream =
+      publication === undefined
+        ? undefined
+        : await openStream({ ...settings, publication }, drivers, state.read<Place>("place"));
+    opened.defer(async () => stream?.close());
+    const snapshot = await openSnapshot(settings, drivers, state.scratch);
+    opened.defer(snapshot.close);
+    const matcher = settings.vouchToken === undefined ? undefined : openMatcher(state);
+    opened.defer(() => matcher?.close());
+    state.db.exec("BEGIN IMMEDIATE");
+    opened.defer(() => void (state.db.isTransaction && state.db.exec("ROLLBACK")));
+    const [number, keep] = [(last?.number ?? 0) + 1, settings.keep === true];
+    const step: Step = { state, number, keep, matcher, write: changeWriter(state), alarms: [], notices: [] };
+    const place = await examine(context, step, { settings, snapshot, stream }, options);
+    state.write("place", place);
+    state.db.exec("COMMIT");
+    matcher?.forgetUsed(snapshot.time);
+    // If this fails, the next step advances the slot, and skips what it has seen.
+    if (place !== undefined) await stream?.advance(place).catch(() => {});
+  } finally {
+    await opened.disposeAsync();
+  }
+}
+
+interface Opened {
+  readonly settings: Settings;
+  readonly snapshot: Snapshot;
+  readonly stream: Stream | undefined;
+}
+
+async function examine(
+  { state, last, sign }: StepContext,
+  step: Step,
+  { settings, snapshot, stream }: Opened,
+  { kind: wanted, every, signal }: StepOptions,
+): Promise<Place | undefined> {
+  const { layouts, mark } = snapshot;
+  const settingsHash = hashDocument(JSON.stringify(settings));
+  const note = (list: Step["alarms"], reason: string): void =>
+    void list.push({ reason, table: null, columns: [], rows: 0 });
+  if (last === undefined && settings.follows !== undefined) note(step.alarms, "restarted");
+  if (last !== undefined && last.settings !== settingsHash) note(step.alarms, "settings-changed");
+  const isAsBefore = last?.settings === settingsHash && definitionOf(last.tables) === definitionOf(layouts);
+  const kind = isAsBefore && stream !== undefined && stream.gap === undefined ? wanted : "scan";
+  const tables = layouts.map((layout, at) => {
+    const before = last?.tables.find(({ name }) => name === layout.name);
+    return openTableStep(step, layout, settings.tables[at]?.rules ?? [], before);
+  });
+  const spilled = new Map<TableStep, Iterable<Spilled>>();
+  if (kind === "scan")
+    for (const [at, table] of tables.entries())
+      spilled.set(table, await spillTable(state, at, snapshot, table, { rate: settings.rate, signal }));
+  await snapshot.close();
+
+  let read: StreamResult | undefined;
+  if (stream !== undefined && mark !== undefined)
+    read = await stream.read(
+      mark,
+      follower(step, new Map(tables.map((table, at) => [mark.relations[at] as number, table]))),
+    );
+  const gap = read?.gap ?? (kind === "scan" && stream?.publication.fault !== undefined ? "publication" : null);
+  if (gap !== null) note(step.alarms, `gap-${gap}`);
+  if (stream?.isBounded === false) note(step.notices, "slot-unbounded");
+  for (const [table, rows] of spilled)
+    await compareTable(step, table, rows, { by: read?.isComplete ? "missed" : "scan", signal });
+
+  const described = tables.map((table) => table.finish());
+  const first = new Set(tables.flatMap(({ layout, columns }) => (columns === undefined ? layout.name : [])));
+  const report = makeReport(step, described, first, every ?? null);
+  const isQuiet = gap === null && report.tables.every(({ added, changed, removed }) => added + changed + removed === 0);
+  if (kind === "stream" && isQuiet) return read?.place;
+  const texts = { report: encodeScanReport(report), tables: described.map(encodeTableDescription) };
+  const document = encodeScan({
+    guard: settings.name,
+    number: step.number,
+    kind,
+    previous: last?.hash ?? settings.follows ?? null,
+    time: new Date(snapshot.time).toISOString(),
+    settings: settingsHash,
+    tables: texts.tables.map(hashDocument),
+    stream: read === undefined ? null : { position: read.place.done, gap },
+    report: hashDocument(texts.report),
+  });
+  storeScan(state, step.number, { ...texts, document }, await sign(hashDocument(document)));
+  return read?.place;
+}
+
+function definitionOf(layouts: readonly Layout[]): string {
+  return JSON.stringify(
+    layouts.map(({ name, key, columns }) => [name, key, columns.map((one) => [one.name, one.type])]),
+  );
+}

@@ -1,0 +1,62 @@
+/** Chooses the source by its address. The program that embeds the guard brings the drivers. */
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { AttestryError, decodeSavedText } from "@attestry/core";
+import { type Settings, usage } from "../settings.ts";
+import { openExported, type ReadExport } from "./exported.ts";
+import { openPostgres } from "./postgres.ts";
+import type { PostgresConnection } from "./postgres-session.ts";
+import type { Snapshot } from "./source.ts";
+import { openSqlServer, type SqlServerSession } from "./sql-server.ts";
+import { openSqlite } from "./sqlite.ts";
+
+/** An address that they get may have a password, which their errors must not repeat. */
+export interface Drivers {
+  postgres(address: string): Promise<PostgresConnection>;
+  sqlServer(address: string): Promise<SqlServerSession>;
+  readonly readExport: ReadExport;
+}
+
+type SourceSettings = Pick<Settings, "source" | "passwordFile" | "encoding" | "tables">;
+
+const file = /^(sqlite|csv|xlsx):(.+)$/s;
+
+export function isPostgres(source: string): boolean {
+  return /^postgres(ql)?:\/\//.test(source);
+}
+
+/** The address as it is stored: a file's path is absolute. @throws USAGE, which does not repeat the address */
+export function parseSource(text: string): string {
+  const [, kind, path] = file.exec(text) ?? [];
+  if (path !== undefined) return `${kind}:${resolve(path)}`;
+  const url = isPostgres(text) || text.startsWith("sqlserver://") ? URL.parse(text) : null;
+  if (url === null) {
+    const servers = "postgres://USER@HOST/DATABASE, sqlserver://USER@HOST/DATABASE";
+    throw usage(`--source takes ${servers}, sqlite:FILE, csv:FILE, csv:FOLDER or xlsx:FILE.`);
+  }
+  if (url.password === "" && !url.searchParams.has("password")) return text;
+  const cure = "Put it into a file and use --password-file, or set PGPASSWORD or SQLCMDPASSWORD.";
+  throw usage(`--source has a password, which everybody on this machine can see among the arguments. ${cure}`);
+}
+
+/** @param scratch a private folder for temporary files @throws USAGE, USAGE_FILE, UNAVAILABLE_STORAGE */
+export function openSnapshot(settings: SourceSettings, drivers: Drivers, scratch: string): Promise<Snapshot> {
+  const { source, tables } = settings;
+  const [, kind, path = ""] = file.exec(source) ?? [];
+  if (kind === "sqlite") return openSqlite(path, tables, scratch);
+  if (kind === "csv" || kind === "xlsx") return openExported(kind, path, settings, drivers.readExport);
+  if (isPostgres(source)) return openPostgres(async () => drivers.postgres(addressOf(settings)), tables);
+  return openSqlServer(async () => drivers.sqlServer(addressOf(settings)), tables);
+}
+
+/** The server's address with the password of the password file, which is read each time. @throws USAGE_FILE */
+export function addressOf({ source, passwordFile }: Pick<Settings, "source" | "passwordFile">): string {
+  if (passwordFile === undefined) return source;
+  const url = new URL(source);
+  try {
+    url.password = encodeURIComponent(decodeSavedText(readFileSync(passwordFile)).replace(/\r?\n$/, ""));
+  } catch (cause) {
+    throw new AttestryError("USAGE_FILE", `The password file ${passwordFile} cannot be read.`, { cause });
+  }
+  return url.href;
+}

@@ -1,0 +1,141 @@
+/** A SQLite file as a source. */
+import { randomUUID } from "node:crypto";
+import { closeSync, constants, openSync, readSync, rmSync, statSync } from "node:fs";
+import { copyFile } from "node:fs/promises";
+import { join } from "node:path";
+import { DatabaseSync, type SQLInputValue } from "node:sqlite";
+import { setTimeout as sleep } from "node:timers/promises";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import type { TableSettings } from "../settings.ts";
+import {
+  batchLength,
+  type Layout,
+  layoutOf,
+  lengthOf,
+  noSuchTable,
+  quoteName,
+  type Row,
+  type Snapshot,
+  unreadable,
+} from "./source.ts";
+
+/** @param scratch a private folder for a copy of the file */
+export async function openSqlite(path: string, tables: readonly TableSettings[], scratch: string): Promise<Snapshot> {
+  const time = Date.now();
+  // With a write-ahead log a reader stops nobody. Without one it stops every writer, so a copy is read.
+  const copy = readHeader(path)[18] === 2 ? undefined : join(scratch, `${randomUUID()}.db`);
+  let db: DatabaseSync | undefined;
+  async function close(): Promise<void> {
+    if (db?.isOpen) db.close();
+    if (copy !== undefined) rmSync(copy, { force: true });
+  }
+  try {
+    if (copy !== undefined) await copyAtRest(path, copy);
+    const opened = new DatabaseSync(copy ?? path, { readOnly: true, timeout: 5000 });
+    db = opened;
+    opened.exec("BEGIN");
+    return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
+  } catch (error) {
+    await close();
+    throw translate(error);
+  }
+}
+
+function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
+  function* select({ name, columns }: Layout, where = "", values: SQLInputValue[] = []): Generator<Row> {
+    try {
+      const names = columns.map((column) => quoteName(column.name)).join(", ");
+      const statement = db.prepare(`SELECT ${names} FROM ${quoteName(name)} ${where}`);
+      statement.setReadBigInts(true);
+      statement.setReturnArrays(true);
+      for (const row of statement.iterate(...values)) yield (row as unknown as unknown[]).map(textOf);
+    } catch (error) {
+      throw translate(error);
+    }
+  }
+  return {
+    async *rows(layout, most) {
+      let [batch, length]: [Row[], number] = [[], 0];
+      for (const row of select(layout)) {
+        length += lengthOf(row);
+        if (batch.push(row) < most && length < batchLength) continue;
+        yield batch;
+        [batch, length] = [[], 0];
+      }
+      yield batch;
+    },
+    async find(layout, key) {
+      // A column without a type converts nothing, so the key is sought as text, as a number and as bytes.
+      const tests = layout.key.map((name) => `${quoteName(name)} IN (?, CAST(? AS NUMERIC), unhex(substr(?, 3)))`);
+      const values = key.flatMap((text) => [text, text, text]);
+      return [...select(layout, `WHERE ${tests.join(" AND ")}`, values)];
+    },
+  };
+}
+
+function textOf(value: unknown): string | null {
+  if (typeof value === "string" || value === null) return value;
+  return value instanceof Uint8Array ? `\\x${Buffer.from(value).toString("hex")}` : String(value);
+}
+
+function describe(db: DatabaseSync, table: TableSettings): Layout {
+  const query = "SELECT name, type, pk FROM pragma_table_xinfo(?) WHERE hidden <> 1 ORDER BY cid";
+  const found = db.prepare(query).all(table.name) as { name: string; type: string; pk: number }[];
+  if (found.length === 0) throw noSuchTable(table.name);
+  const key = found.filter(({ pk }) => pk > 0).sort((a, b) => a.pk - b.pk);
+  const columns = found.map(({ name, type }) => ({ name, type }));
+  const keyNames = key.map(({ name }) => name);
+  return layoutOf(table, columns, keyNames);
+}
+
+/** The first 100 bytes (https://sqlite.org/fileformat2.html §1.3). @throws USAGE_FILE */
+function readHeader(path: string): Buffer {
+  const header = Buffer.alloc(100);
+  try {
+    const file = openSync(path, "r");
+    try {
+      readSync(file, header);
+    } finally {
+      closeSync(file);
+    }
+  } catch (cause) {
+    throw new AttestryError("USAGE_FILE", `${path} cannot be read (${(cause as NodeJS.ErrnoException).code}).`, {
+      cause,
+    });
+  }
+  if (header.toString("latin1", 0, 15) === "SQLite format 3") return header;
+  throw new AttestryError("USAGE_FILE", `${path} is not a SQLite database.`);
+}
+
+/** Copies without a lock, until no transaction wrote to the file in the meantime. */
+async function copyAtRest(path: string, copy: string): Promise<void> {
+  for (let attempt = 0; attempt < 50; attempt++) {
+    const before = restingState(path);
+    if (before !== undefined) {
+      await copyFile(path, copy, constants.COPYFILE_FICLONE);
+      if (restingState(path) === before) return;
+    }
+    await sleep(100);
+  }
+  const cure = "Scan at a quieter time, or let the application use PRAGMA journal_mode = WAL.";
+  throw unreadable(`${path} is being written all the time, or a crash left its journal behind. ${cure}`);
+}
+
+/** What every write changes; undefined while the journal is in use, which its first byte tells (§3). */
+function restingState(path: string): string | undefined {
+  const first = Buffer.alloc(1);
+  try {
+    const journal = openSync(`${path}-journal`, "r");
+    readSync(journal, first);
+    closeSync(journal);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+  }
+  if (first[0] !== 0) return undefined;
+  const { mtimeNs, size, ino } = statSync(path, { bigint: true });
+  return `${mtimeNs} ${size} ${ino} ${readHeader(path).toString("hex")}`;
+}
+
+function translate(error: unknown): AttestryError {
+  return isAttestryError(error) ? error : unreadable(`${(error as Error).message}.`, error);
+}

@@ -1,0 +1,108 @@
+/**
+ * A row's cells as the guard stores them (docs/format/guard.md): each cell's hash, the hash of the salts, and each salt.
+ * A cell keeps its salt until its value changes. This is core's `hashCell` without allocations, since a scan spends most
+ * of its time here; for the same reason a hash is a Latin-1 string.
+ */
+import { createHmac, hash, randomBytes } from "node:crypto";
+import { saltLength } from "@attestry/core/row";
+
+/** 32 characters. */
+export type Hash = string;
+
+export function sha256(bytes: Uint8Array): Hash {
+  return hash("sha256", bytes, "latin1" as "binary");
+}
+
+export function viewOf(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+/** A row's key as people name it: the value of a single column, or a JSON array of several. */
+export function keyText(values: readonly string[]): string {
+  return values.length === 1 ? (values[0] as string) : JSON.stringify(values);
+}
+
+/** Returns the function that gives a row's key in its table's map, in hexadecimal. */
+export function keyHasher(secret: string, table: string): (text: string) => string {
+  const key = createHmac("sha256", Buffer.from(secret, "hex")).update(`table ${table}`).digest();
+  return (text) => createHmac("sha256", key).update(text).digest("hex");
+}
+
+const cellLength = 32 + saltLength;
+
+function saltsAt(cells: Buffer): number {
+  return ((cells.length - 32) / cellLength) * 32 + 32;
+}
+
+/** The row's value in the map. */
+export function mapValueOf(cells: Buffer): Buffer {
+  return cells.subarray(0, saltsAt(cells));
+}
+
+export function hashOf(cells: Buffer, column: number): Buffer {
+  return cells.subarray(32 * column, 32 * column + 32);
+}
+
+export function saltOf(cells: Buffer, column: number): Buffer {
+  const start = saltsAt(cells) + saltLength * column;
+  return cells.subarray(start, start + saltLength);
+}
+
+/** Whether the salts are those that the row's value names. */
+export function hasOwnSalts(cells: Buffer): boolean {
+  const at = saltsAt(cells);
+  return Number.isInteger(at) && sha256(cells.subarray(at)) === cells.toString("latin1", at - 32, at);
+}
+
+const input = Buffer.alloc(4096, 2);
+const inputs = Array.from({ length: input.length + 1 }, (_, length) => input.subarray(0, length));
+const textAt = saltLength + 2;
+
+function hashCell(cells: Buffer, saltAt: number, text: string | null): Hash {
+  for (let at = 0; at < saltLength; at++) input[1 + at] = cells[saltAt + at] as number;
+  input[textAt - 1] = text === null ? 0 : 1;
+  if (text === null) return sha256(inputs[textAt] as Buffer);
+  if (textAt + 3 * text.length > input.length)
+    return sha256(Buffer.concat([inputs[textAt] as Buffer, Buffer.from(text)]));
+  return sha256(inputs[textAt + input.write(text, textAt)] as Buffer);
+}
+
+export function hasValue(cells: Buffer, column: number, text: string | null): boolean {
+  const found = hashCell(cells, saltsAt(cells) + saltLength * column, text);
+  for (let at = 0; at < 32; at++) if (cells[32 * column + at] !== found.charCodeAt(at)) return false;
+  return true;
+}
+
+/** False for a cell that the stream did not send, until the next scan reads it. */
+export function isKnown(cells: Buffer, column: number): boolean {
+  return hashOf(cells, column).some((byte) => byte !== 0);
+}
+
+/** What a cell is made from: a value, the number of an earlier cell that stays, or undefined if it is not known. */
+export type CellSource = string | null | number | undefined;
+
+let random = Buffer.alloc(0);
+let used = 0;
+
+/** @param earlier the cells to which numbers refer */
+export function makeCells(sources: readonly CellSource[], earlier?: Buffer): Buffer {
+  const length = 32 + cellLength * sources.length;
+  if (used + length > random.length) [random, used] = [randomBytes(Math.max(length, 65_536)), 0];
+  const cells = random.subarray(used, used + length);
+  used += length;
+  const salts = saltsAt(cells);
+  for (let column = 0; column < sources.length; column++) {
+    const source = sources[column];
+    if (source === undefined) cells.fill(0, 32 * column, 32 * column + 32);
+    else if (typeof source === "number") {
+      cells.set(hashOf(earlier as Buffer, source), 32 * column);
+      cells.set(saltOf(earlier as Buffer, source), salts + saltLength * column);
+    } else putHash(cells, 32 * column, hashCell(cells, salts + saltLength * column, source));
+  }
+  putHash(cells, salts - 32, sha256(cells.subarray(salts)));
+  return cells;
+}
+
+export function putHash(bytes: Buffer, offset: number, text: Hash): void {
+  for (let at = 0; at < 32; at++) bytes[offset + at] = text.charCodeAt(at);
+}

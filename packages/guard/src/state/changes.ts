@@ -1,0 +1,63 @@
+/** The list of the rows that a scan found changed. It has their keys, so it stays with the guard. */
+import { createHmac } from "node:crypto";
+import type { StoredScan } from "./scans.ts";
+import { damaged, type State } from "./state.ts";
+
+export interface Change {
+  readonly scan: number;
+  readonly table: string;
+  /** The value of the key's column, or a JSON array of several. */
+  readonly key: string;
+  readonly kind: "added" | "changed" | "removed";
+  /** The columns that changed; all of them for a row that was added or removed. */
+  readonly columns: readonly string[];
+  /** Why it is an alarm; empty if it is none. */
+  readonly reasons: readonly string[];
+  /** The number of its transaction, if the stream showed it. */
+  readonly transaction: number | null;
+}
+
+/** Returns the function that appends to a scan's list. `otherwise`: the reasons if a column's new type explains it. */
+export function changeWriter({ db }: State): (change: Change, otherwise?: readonly string[]) => void {
+  const insert = db.prepare("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
+  let seq = 0;
+  return ({ scan, table, key, kind, columns, reasons, transaction }, otherwise) => {
+    const lists = [JSON.stringify(columns), JSON.stringify(reasons), otherwise ? JSON.stringify(otherwise) : null];
+    insert.run(scan, seq++, table, key, kind, ...lists, transaction);
+  };
+}
+
+/** Gives the changes that a new type may explain their other reasons. */
+export function explainByType({ db }: State, scan: number, table: string): void {
+  db.prepare("UPDATE changes SET reasons = otherwise WHERE scan = ? AND tbl = ? AND otherwise IS NOT NULL").run(
+    scan,
+    table,
+  );
+}
+
+/** In the order in which they were found; unchecked. */
+export function* listChanges({ db }: State, scan: number): Generator<Change> {
+  const page = db.prepare("SELECT * FROM changes WHERE scan = ? AND seq > ? ORDER BY seq LIMIT 1000");
+  for (let rows = page.all(scan, -1); rows.length > 0; rows = page.all(scan, rows.at(-1)?.["seq"] as number))
+    for (const { tbl, key, kind, columns, reasons, xid } of rows) {
+      const lists = { columns: JSON.parse(columns as string), reasons: JSON.parse(reasons as string) };
+      yield { scan, table: tbl, key, kind, ...lists, transaction: xid } as Change;
+    }
+}
+
+/** The keyed hash of a scan's list, for its report. `visit` sees each change. */
+export function hashChanges(state: State, scan: number, visit?: (change: Change) => void): string {
+  const hash = createHmac("sha256", Buffer.from(state.settings().secret, "hex")).update(`changes ${scan}\n`);
+  for (const change of listChanges(state, scan)) {
+    const { table, key, kind, columns, reasons, transaction } = change;
+    hash.update(`${JSON.stringify([table, key, kind, columns, reasons, transaction])}\n`);
+    visit?.(change);
+  }
+  return hash.digest("hex");
+}
+
+/** The changes of a scan, once they are known to be those that its report names. @throws VERIFY_AUDIT */
+export function readChanges(state: State, { number, report }: StoredScan): Iterable<Change> {
+  if (hashChanges(state, number) !== report.changes) throw damaged(`the changes of scan ${number} were altered`);
+  return listChanges(state, number);
+}

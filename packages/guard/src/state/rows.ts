@@ -1,0 +1,172 @@
+/** The stored rows of one table. A bucket is checked against the scan's root before any of its rows is used. */
+import type { MapPath } from "@attestry/core/map";
+import type { TableDescription } from "@attestry/core/row";
+import { type Hash, hasOwnSalts, keyHasher, mapValueOf, sha256, viewOf } from "./cells.ts";
+import { damaged, type State } from "./state.ts";
+import { branchesTo, hashLeaf, hashSubtrees, prefixLength, rootOf, type Subtree } from "./tree.ts";
+
+/** A row as it was from one scan on. */
+export interface Version {
+  /** In the map, and as people name it. */
+  readonly key: string;
+  readonly text: string;
+  readonly since: number;
+  readonly cells: Buffer;
+  /** Its values as a JSON array, if the guard keeps them. */
+  readonly kept: string | null;
+}
+
+/** Changes a table for one scan, within the state's transaction. */
+export interface TableWriter {
+  keyOf(text: string): string;
+  /** The current rows whose keys begin so, in order. */
+  bucket(prefix: string): Version[];
+  get(key: string): Version | undefined;
+  /** The last version of a row that was removed. */
+  removed(key: string): Version | undefined;
+  /** Adds, replaces or removes a row. */
+  replace(before: Version | undefined, after: Version | undefined): void;
+  /** Stores or drops the values of a row that did not change. */
+  keep(key: string, kept: string | null): void;
+  /** Tells all rows of a bucket, which then need not be read again. */
+  settle(prefix: string, versions: readonly Version[]): void;
+  finish(): Pick<TableDescription, "rows" | "root">;
+}
+
+const forEver = Number.MAX_SAFE_INTEGER;
+const fields = "key, text, since, cells, kept";
+const inBucket = "tbl = :tbl AND key >= :prefix AND key < :prefix || 'g'";
+
+function tableId({ db }: State, name: string): number {
+  const find = (): unknown => db.prepare("SELECT id FROM tables WHERE name = ?").get(name)?.["id"];
+  return Number(find() ?? db.prepare("INSERT INTO tables (name) VALUES (?)").run(name).lastInsertRowid);
+}
+
+function asVersion(row: object): Version {
+  const { key, text, since, cells, kept } = row as Version;
+  return { key, text, since, cells: viewOf(cells), kept };
+}
+
+function leavesOf(versions: readonly Version[]): Subtree[] {
+  return versions.map(({ key, cells }) => ({ key, hash: hashLeaf(key, mapValueOf(cells)) }));
+}
+
+function hashBucket(versions: readonly Version[]): Hash | undefined {
+  return versions.length === 0 ? undefined : hashSubtrees(leavesOf(versions));
+}
+
+/** The hashes of the buckets as of a scan, in order. @throws VERIFY_AUDIT */
+function readBuckets({ db }: State, tbl: number, scan: number, { name, root }: TableDescription): Subtree[] {
+  const found = db
+    .prepare("SELECT prefix, hash FROM buckets WHERE tbl = ? AND until > ? AND since <= ? ORDER BY prefix")
+    .all(tbl, scan, scan) as { prefix: string; hash: Uint8Array }[];
+  const buckets = found.map(({ prefix, hash }) => ({ key: prefix, hash: viewOf(hash).toString("latin1") }));
+  if (rootOf(buckets) !== root) throw damaged(`the hashes of ${name} are not those of scan ${scan}`);
+  return buckets;
+}
+
+/** @param before the table as of the previous scan; without it, the table begins empty */
+export function writeTable(
+  state: State,
+  name: string,
+  scan: number,
+  before: TableDescription | undefined,
+): TableWriter {
+  const { db } = state;
+  const tbl = tableId(state, name);
+  if (before === undefined) {
+    db.prepare("REPLACE INTO earlier SELECT *, ? FROM rows WHERE tbl = ?").run(scan, tbl);
+    db.prepare("DELETE FROM rows WHERE tbl = ?").run(tbl);
+    db.prepare("UPDATE buckets SET until = ? WHERE tbl = ? AND until = ?").run(scan, tbl, forEver);
+  }
+  const stored = new Map((before ? readBuckets(state, tbl, scan - 1, before) : []).map(({ key, hash }) => [key, hash]));
+  const hashes = new Map<string, Hash | undefined>(stored);
+  const [checked, changed] = [new Set<string>(), new Set<string>()];
+  let rows = before?.rows ?? 0;
+  const keyOf = keyHasher(state.settings().secret, name);
+  const sql = {
+    bucket: db.prepare(`SELECT ${fields} FROM rows WHERE ${inBucket} ORDER BY key`),
+    get: db.prepare(`SELECT ${fields} FROM rows WHERE tbl = ? AND key = ?`),
+    removed: db.prepare(`SELECT ${fields} FROM earlier WHERE tbl = ? AND key = ? ORDER BY since DESC LIMIT 1`),
+    put: db.prepare(`REPLACE INTO rows VALUES (${tbl}, ?, ?, ${scan}, ?, ?)`),
+    retire: db.prepare(`REPLACE INTO earlier SELECT *, ${scan} FROM rows WHERE tbl = ${tbl} AND key = ?`),
+    remove: db.prepare("DELETE FROM rows WHERE tbl = ? AND key = ?"),
+    keep: db.prepare("UPDATE rows SET kept = ? WHERE tbl = ? AND key = ?"),
+  };
+
+  function bucket(prefix: string): Version[] {
+    const versions = sql.bucket.all({ tbl, prefix }).map(asVersion);
+    if (checked.has(prefix)) return versions;
+    if (hashBucket(versions) !== stored.get(prefix) || !versions.every(({ cells }) => hasOwnSalts(cells)))
+      throw damaged(`its rows of ${name} are not those of scan ${scan - 1}`);
+    checked.add(prefix);
+    return versions;
+  }
+
+  function settle(prefix: string, versions: readonly Version[]): void {
+    if (changed.delete(prefix)) hashes.set(prefix, hashBucket(versions));
+  }
+
+  return {
+    keyOf,
+    bucket,
+    settle,
+    get(key) {
+      const prefix = key.slice(0, prefixLength);
+      if (!checked.has(prefix)) bucket(prefix);
+      const found = sql.get.get(tbl, key);
+      return found && asVersion(found);
+    },
+    removed(key) {
+      const found = sql.removed.get(tbl, key);
+      return found && asVersion(found);
+    },
+    replace(old, next) {
+      const { key } = (next ?? old) as Version;
+      // No hash has the text, and only a removed row is named by the stored one.
+      if (old !== undefined && next === undefined && keyOf(old.text) !== key)
+        throw damaged(`a key of ${name} was altered`);
+      if (old !== undefined && (old.since < scan || next === undefined)) sql.retire.run(key);
+      if (next === undefined) sql.remove.run(tbl, key);
+      else sql.put.run(key, next.text, next.cells, next.kept);
+      rows += Number(old === undefined) - Number(next === undefined);
+      changed.add(key.slice(0, prefixLength));
+    },
+    keep: (key, kept) => void sql.keep.run(kept, tbl, key),
+    finish() {
+      for (const prefix of [...changed]) settle(prefix, bucket(prefix));
+      const end = db.prepare("UPDATE buckets SET until = ? WHERE tbl = ? AND until = ? AND prefix = ?");
+      const begin = db.prepare("INSERT INTO buckets VALUES (?, ?, ?, ?, ?)");
+      const buckets: Subtree[] = [];
+      for (const [key, hash] of [...hashes].sort(([a], [b]) => (a < b ? -1 : 1))) {
+        if (hash !== undefined) buckets.push({ key, hash });
+        if (hash === stored.get(key)) continue;
+        end.run(scan, tbl, forEver, key);
+        if (hash !== undefined) begin.run(tbl, forEver, key, scan, Buffer.from(hash, "latin1"));
+      }
+      return { rows, root: rootOf(buckets) };
+    },
+  };
+}
+
+/** A row as of a scan, with its path to the table's root; undefined if the table did not have it. @throws VERIFY_AUDIT */
+export function readRow(
+  state: State,
+  table: TableDescription,
+  scan: number,
+  text: string,
+): { readonly version: Version; readonly path: MapPath } | undefined {
+  const tbl = tableId(state, table.name);
+  const key = keyHasher(state.settings().secret, table.name)(text);
+  const prefix = key.slice(0, prefixLength);
+  const buckets = readBuckets(state, tbl, scan, table);
+  const query = `SELECT ${fields} FROM rows WHERE ${inBucket} AND since <= :scan UNION ALL
+    SELECT ${fields} FROM earlier WHERE ${inBucket} AND since <= :scan AND until > :scan ORDER BY key`;
+  const versions = state.db.prepare(query).all({ tbl, prefix, scan }).map(asVersion);
+  if (hashBucket(versions) !== buckets.find((bucket) => bucket.key === prefix)?.hash)
+    throw damaged(`its rows of ${table.name} are not those of scan ${scan}`);
+  const version = versions.find((one) => one.key === key);
+  if (version === undefined) return undefined;
+  const leaf = { key: Buffer.from(key, "hex"), valueHash: Buffer.from(sha256(mapValueOf(version.cells)), "latin1") };
+  return { version, path: { leaf, branches: [...branchesTo(leavesOf(versions), key), ...branchesTo(buckets, key)] } };
+}

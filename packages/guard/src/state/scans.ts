@@ -1,0 +1,72 @@
+/** The stored scans. Each is checked against its signed statement as it is read. */
+import { encodeHex, isAttestryError, parseStatement } from "@attestry/core";
+import {
+  hashDocument,
+  parseScan,
+  parseScanReport,
+  parseTableDescription,
+  type Scan,
+  type ScanReport,
+  type TableDescription,
+} from "@attestry/core/row";
+import { damaged, type State } from "./state.ts";
+
+/** The documents of a scan, as they were hashed. */
+export interface ScanTexts {
+  readonly document: string;
+  readonly report: string;
+  readonly tables: readonly string[];
+}
+
+export interface StoredScan extends Omit<Scan, "report" | "tables"> {
+  /** Of its document: the statement's digest. */
+  readonly hash: string;
+  readonly report: ScanReport;
+  readonly tables: readonly TableDescription[];
+  readonly texts: ScanTexts;
+  readonly statement: Uint8Array;
+  readonly issuer: string;
+  /** The index of its entry; undefined until it is registered. */
+  readonly entry: number | undefined;
+}
+
+export function storeScan({ db }: State, number: number, texts: ScanTexts, statement: Uint8Array): void {
+  const insert = db.prepare("INSERT INTO scans VALUES (?, ?, ?, ?, ?, NULL)");
+  insert.run(number, texts.document, texts.report, JSON.stringify(texts.tables), statement);
+}
+
+export function storeEntry({ db }: State, number: number, index: number): void {
+  db.prepare("UPDATE scans SET entry = ? WHERE number = ?").run(index, number);
+}
+
+/** 0 before the first scan. */
+export function lastNumber({ db }: State): number {
+  return db.prepare("SELECT coalesce(max(number), 0) AS number FROM scans").get()?.["number"] as number;
+}
+
+export function readLastScan(state: State): StoredScan | undefined {
+  const number = lastNumber(state);
+  return number === 0 ? undefined : readScan(state, number);
+}
+
+/** @throws VERIFY_AUDIT */
+export function readScan({ db }: State, number: number): StoredScan {
+  const row = db.prepare("SELECT * FROM scans WHERE number = ?").get(number) as
+    | { document: string; report: string; tables: string; statement: Uint8Array; entry: number | null }
+    | undefined;
+  if (row === undefined) throw damaged(`scan ${number} is missing`);
+  try {
+    const texts: ScanTexts = { document: row.document, report: row.report, tables: JSON.parse(row.tables) };
+    const [scan, hash] = [parseScan(texts.document), hashDocument(texts.document)];
+    const { digest, issuer } = parseStatement(row.statement);
+    const isWhole =
+      scan.report === hashDocument(texts.report) && scan.tables.join() === texts.tables.map(hashDocument).join();
+    if (isWhole && scan.number === number && encodeHex(digest) === hash) {
+      const parts = { report: parseScanReport(texts.report), tables: texts.tables.map(parseTableDescription) };
+      return { ...scan, ...parts, hash, texts, statement: row.statement, issuer, entry: row.entry ?? undefined };
+    }
+  } catch (error) {
+    if (!(isAttestryError(error) || error instanceof SyntaxError || error instanceof TypeError)) throw error;
+  }
+  throw damaged(`scan ${number} is not what was signed`);
+}

@@ -1,0 +1,116 @@
+/**
+ * A guard's folder and its SQLite database. The database is not trusted: what it says counts only as far as its hashes
+ * lead to the guard's newest statement in the log.
+ */
+import { existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { AttestryError } from "@attestry/core";
+import { makeFolder } from "@attestry/files";
+import { checkName, type Settings } from "../settings.ts";
+
+export interface State {
+  readonly db: DatabaseSync;
+  readonly folder: string;
+  /** A private folder for temporary files. */
+  readonly scratch: string;
+  settings(): Settings;
+  /** A JSON value that is stored under a name. */
+  read<T>(name: string): T | undefined;
+  write(name: string, value: unknown): void;
+  close(): void;
+}
+
+/** A version of a row, or of a bucket, is that of the scans from `since` up to, but not including, `until`. */
+const schema = `
+  CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
+  CREATE TABLE scans (number INTEGER PRIMARY KEY, document TEXT NOT NULL, report TEXT NOT NULL, tables TEXT NOT NULL,
+    statement BLOB NOT NULL, entry INTEGER) STRICT;
+  CREATE TABLE tables (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE) STRICT;
+  CREATE TABLE rows (tbl INTEGER, key TEXT, text TEXT NOT NULL, since INTEGER NOT NULL, cells BLOB NOT NULL, kept TEXT,
+    PRIMARY KEY (tbl, key)) STRICT, WITHOUT ROWID;
+  CREATE TABLE earlier (tbl INTEGER, key TEXT, text TEXT NOT NULL, since INTEGER, cells BLOB NOT NULL, kept TEXT,
+    until INTEGER NOT NULL, PRIMARY KEY (tbl, key, since)) STRICT, WITHOUT ROWID;
+  CREATE TABLE buckets (tbl INTEGER, until INTEGER, prefix TEXT, since INTEGER NOT NULL, hash BLOB NOT NULL,
+    PRIMARY KEY (tbl, until, prefix)) STRICT, WITHOUT ROWID;
+  CREATE TABLE changes (scan INTEGER, seq INTEGER, tbl TEXT NOT NULL, key TEXT NOT NULL, kind TEXT NOT NULL,
+    columns TEXT NOT NULL, reasons TEXT NOT NULL, otherwise TEXT, xid INTEGER, PRIMARY KEY (scan, seq)) STRICT, WITHOUT ROWID;
+  CREATE TABLE used_vouchers (id INTEGER PRIMARY KEY) STRICT;
+  PRAGMA user_version = 1;`;
+
+/** @param data the data folder @throws USAGE for a wrong name */
+export function guardFolder(data: string, name: string): string {
+  checkName(name);
+  return join(data, "guards", name);
+}
+
+export function hasState(folder: string): boolean {
+  return existsSync(join(folder, "state.db"));
+}
+
+/** The error for a state that does not lead to the log. */
+export function damaged(what: string): AttestryError {
+  const cure =
+    "Restore the guard's folder from its newest backup, or begin anew, which is logged: attestry guard add … --restart";
+  return new AttestryError("VERIFY_AUDIT", `The guard's own state differs from the log: ${what}. ${cure}`);
+}
+
+/** Opens the state, and creates it if there is none. @throws FATAL_VERSION */
+export function openState(folder: string): State {
+  const scratch = join(folder, "scratch");
+  makeFolder(scratch, 0o700);
+  const db = new DatabaseSync(join(folder, "state.db"), { timeout: 5000 });
+  try {
+    db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;
+      PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192;
+      PRAGMA temp_store_directory = '${scratch.replaceAll("'", "''")}'; PRAGMA temp_store = FILE`);
+    const version = db.prepare("PRAGMA user_version").get()?.["user_version"];
+    if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
+    else if (version !== 1) throw new AttestryError("FATAL_VERSION");
+  } catch (error) {
+    db.close();
+    throw (error as { errcode?: number }).errcode === notADatabase ? damaged("state.db is no database") : error;
+  }
+  function read<T>(name: string): T | undefined {
+    const found = db.prepare("SELECT value FROM meta WHERE name = ?").get(name);
+    return found && (JSON.parse(found["value"] as string) ?? undefined);
+  }
+  return {
+    db,
+    folder,
+    scratch,
+    read,
+    settings(): Settings {
+      const settings = read<Settings>("settings");
+      if (settings === undefined) throw damaged("it has no settings");
+      return settings;
+    },
+    write: (name, value) => void db.prepare("REPLACE INTO meta VALUES (?, ?)").run(name, JSON.stringify(value ?? null)),
+    close: () => db.close(),
+  };
+}
+
+const [busy, notADatabase] = [5, 26];
+
+/** Runs `work` while no other process changes this guard. The system frees the lock when a process dies. */
+export async function withLock<T>(folder: string, work: () => Promise<T>): Promise<T> {
+  makeFolder(folder, 0o700);
+  const lock = new DatabaseSync(join(folder, "lock"), { timeout: 5000 });
+  try {
+    try {
+      lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
+    } catch (cause) {
+      if ((cause as { errcode?: number }).errcode !== busy) throw cause;
+      throw new AttestryError("CONFLICT_LOCKED", "Another process is scanning for this guard. Wait until it is done.");
+    }
+    return await work();
+  } finally {
+    lock.close();
+  }
+}
+
+/** Removes what a process that was killed left in the scratch folder. */
+export function clearScratch({ scratch }: State): void {
+  rmSync(scratch, { recursive: true, force: true });
+  makeFolder(scratch, 0o700);
+}

@@ -1,0 +1,80 @@
+/**
+ * The tree of docs/format/map.md over a sorted list. A table's rows are grouped by the first 12 bits of their keys, so
+ * the root and a row's path need only one such bucket in memory, and the hashes of the others.
+ */
+import { emptyMapRoot, type MapPath } from "@attestry/core/map";
+import { type Hash, putHash, sha256 } from "./cells.ts";
+
+/** A leaf under its key, or a bucket under its prefix; both in hexadecimal. */
+export interface Subtree {
+  readonly key: string;
+  readonly hash: Hash;
+}
+
+export const prefixLength = 3;
+
+/** Every bucket's prefix, in order. */
+export const prefixes: readonly string[] = Array.from({ length: 16 ** prefixLength }, (_, at) =>
+  at.toString(16).padStart(prefixLength, "0"),
+);
+
+const leafInput = Buffer.alloc(65);
+const nodeInput = Buffer.alloc(66, 1);
+
+export function hashLeaf(key: string, value: Uint8Array): Hash {
+  leafInput.write(key, 1, "hex");
+  putHash(leafInput, 33, sha256(value));
+  return sha256(leafInput);
+}
+
+/** The hash of the subtrees from `from` up to `to`, of which there is at least one. */
+export function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
+  if (to - from === 1) return (sorted[from] as Subtree).hash;
+  const { position, middle } = split(sorted, from, to);
+  const left = hashSubtrees(sorted, from, middle);
+  const right = hashSubtrees(sorted, middle, to);
+  nodeInput[1] = position;
+  putHash(nodeInput, 2, left);
+  putHash(nodeInput, 34, right);
+  return sha256(nodeInput);
+}
+
+/** In hexadecimal. */
+export function rootOf(buckets: readonly Subtree[]): string {
+  const root = buckets.length === 0 ? Buffer.from(emptyMapRoot) : Buffer.from(hashSubtrees(buckets), "latin1");
+  return root.toString("hex");
+}
+
+/** The branches from the subtree that has the key up to the top of the list. */
+export function branchesTo(sorted: readonly Subtree[], key: string): MapPath["branches"] {
+  const branches: MapPath["branches"][number][] = [];
+  for (let [from, to] = [0, sorted.length]; to - from > 1; ) {
+    const { position, middle } = split(sorted, from, to);
+    const isLeft = bitAt(key, position) === 0;
+    const sibling = isLeft ? hashSubtrees(sorted, middle, to) : hashSubtrees(sorted, from, middle);
+    branches.unshift({ position, sibling: Buffer.from(sibling, "latin1") });
+    [from, to] = isLeft ? [from, middle] : [middle, to];
+  }
+  return branches;
+}
+
+/** The first bit in which the keys differ, and the first key that has 1 there. */
+function split(sorted: readonly Subtree[], from: number, to: number): { position: number; middle: number } {
+  const first = (sorted[from] as Subtree).key;
+  const last = (sorted[to - 1] as Subtree).key;
+  let digit = 0;
+  while (digit < first.length && first.charCodeAt(digit) === last.charCodeAt(digit)) digit++;
+  const position = 4 * digit + Math.clz32(digitAt(first, digit) ^ digitAt(last, digit)) - 28;
+  let middle = from + 1;
+  while (middle < to - 1 && bitAt((sorted[middle] as Subtree).key, position) === 0) middle++;
+  return { position, middle };
+}
+
+function digitAt(key: string, at: number): number {
+  const code = key.charCodeAt(at);
+  return code > 57 ? code - 87 : code - 48;
+}
+
+function bitAt(key: string, position: number): number {
+  return (digitAt(key, position >> 2) >> (3 - (position & 3))) & 1;
+}

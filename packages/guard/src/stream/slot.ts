@@ -1,0 +1,218 @@
+/**
+ * Follows logical replication with SQL alone. The guard's place in the stream is the snapshot of its last step: a step
+ * takes exactly the transactions that its own snapshot has and that one lacks. So a busy table can be compared with the
+ * stream, and reading a transaction twice does no harm. The slot is advanced only after the step is durable.
+ */
+import { hash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Settings, usage } from "../settings.ts";
+import { addressOf, type Drivers } from "../sources/open.ts";
+import { fetchAll } from "../sources/postgres.ts";
+import { openSession, type PostgresConnection, sqlStateOf } from "../sources/postgres-session.ts";
+import { type Mark, quoteName } from "../sources/source.ts";
+import { encodePosition, type Message, parseMessage, parsePosition, parseSnapshot } from "./pgoutput.ts";
+import { examinePublication, type Publication } from "./publication.ts";
+
+/** Where a step left the stream. */
+export interface Place {
+  readonly snapshot: string;
+  /** How far the stream was read, and how far the slot may be advanced. */
+  readonly read: string;
+  readonly done: string;
+  /** The publication's version, and whether it had every change. */
+  readonly version: string;
+  readonly isWhole: boolean;
+}
+
+/** Why changes may be missing from the stream (docs/format/guard.md). */
+export type Gap = "slot-lost" | "slot-moved" | "publication" | "late";
+
+export type Streamed = Extract<Message, { kind: "relation" | "row" | "truncate" }>;
+
+export interface Stream {
+  /** As known before reading. */
+  readonly gap: Gap | undefined;
+  readonly publication: Publication;
+  /** Whether the server bounds what the slot may hold. */
+  readonly isBounded: boolean;
+  /**
+   * Gives each change up to the snapshot, in order.
+   * @returns `isComplete` if the changes lead to the snapshot, unless somebody went round the stream
+   */
+  read(mark: Mark, take: (message: Streamed, xid: number) => void): Promise<StreamResult>;
+  /** Lets the server forget the changes up to a place that is durable. */
+  advance(place: Place): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface StreamResult {
+  readonly place: Place;
+  readonly gap: Gap | undefined;
+  readonly isComplete: boolean;
+}
+
+export type StreamSettings = Settings & { readonly publication: string };
+
+export function slotName({ name, secret }: Settings): string {
+  return `attestry_${name.replaceAll("-", "_")}_${hash("sha256", secret).slice(0, 8)}`;
+}
+
+function connect(settings: Settings, drivers: Drivers): Promise<PostgresConnection> {
+  return openSession(async () => drivers.postgres(addressOf(settings)));
+}
+
+/** Checks that the stream can be followed without harm; creates nothing. @throws USAGE, with the cure */
+export async function checkStream(settings: StreamSettings, drivers: Drivers): Promise<void> {
+  const session = await connect(settings, drivers);
+  try {
+    const fault = (await examineServer(session)).fault ?? (await examinePublication(session, settings)).fault;
+    if (fault !== undefined) throw usage(fault);
+  } finally {
+    await session.close();
+  }
+}
+
+export async function dropSlot(settings: Settings, drivers: Drivers): Promise<void> {
+  const session = await connect(settings, drivers);
+  try {
+    await session.query(dropQuery, [slotName(settings)]);
+  } finally {
+    await session.close();
+  }
+}
+
+const dropQuery = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1";
+
+async function examineServer(session: PostgresConnection): Promise<{ isBounded: boolean; fault: string | undefined }> {
+  const [[level, bound, mayReplicate, isStandby] = []] = await session.query(
+    `SELECT current_setting('wal_level'), current_setting('max_slot_wal_keep_size'), rolreplication OR rolsuper,
+       pg_is_in_recovery() FROM pg_roles WHERE rolname = current_user`,
+  );
+  const faults = [
+    isStandby === "t" && "This server is a standby. Follow the primary, or scan the standby without --stream.",
+    level !== "logical" && "The stream needs ALTER SYSTEM SET wal_level = logical, and a restart of PostgreSQL.",
+    bound === "-1" &&
+      "While the guard is away, its slot could fill the server's disk. Bound it first: ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; SELECT pg_reload_conf()",
+    mayReplicate !== "t" && "The stream needs a login that may replicate: ALTER ROLE … REPLICATION",
+  ];
+  return { isBounded: bound !== "-1", fault: faults.find((fault) => fault !== false) };
+}
+
+/** Creates the slot if there is none that can be used. Call it before the snapshot is taken. */
+export async function openStream(settings: StreamSettings, drivers: Drivers, last: Place | undefined): Promise<Stream> {
+  const session = await connect(settings, drivers);
+  try {
+    const slot = slotName(settings);
+    const [server, publication] = [await examineServer(session), await examinePublication(session, settings)];
+    if (last === undefined && publication.fault !== undefined) throw usage(publication.fault);
+    const lost = await examineSlot(session, slot, last);
+    if (last === undefined || lost !== undefined) {
+      if (server.fault !== undefined) throw usage(server.fault);
+      await session.query(dropQuery, [slot]);
+      await session.query("SELECT pg_create_logical_replication_slot($1, 'pgoutput')", [slot]);
+    }
+    const gap = last && (lost ?? (last.version === publication.version ? undefined : "publication"));
+    const reader = { session, slot, name: settings.publication, publication, gap, last: lost ? undefined : last };
+    return {
+      gap,
+      publication,
+      isBounded: server.isBounded,
+      read: (mark, take) => read(reader, mark, take),
+      async advance({ done }) {
+        const query = `SELECT pg_replication_slot_advance(slot_name, $2) FROM pg_replication_slots
+          WHERE slot_name = $1 AND confirmed_flush_lsn < $2::pg_lsn`;
+        await session.query(query, [slot, done]);
+      },
+      close: session.close,
+    };
+  } catch (error) {
+    await session.close();
+    throw error;
+  }
+}
+
+async function examineSlot(
+  session: PostgresConnection,
+  slot: string,
+  last: Place | undefined,
+): Promise<Gap | undefined> {
+  const query = `SELECT active, wal_status, confirmed_flush_lsn, pg_current_snapshot()
+    FROM pg_replication_slots WHERE slot_name = $1`;
+  let [found] = await session.query(query, [slot]);
+  // The session of a guard that was killed holds the slot until its query ends.
+  for (let waited = 0; found?.[0] === "t" && waited < 30_000; waited += 100) {
+    await sleep(100);
+    [found] = await session.query(query, [slot]);
+  }
+  const [, status, confirmed, snapshot] = found ?? [];
+  if (last === undefined) return undefined;
+  if (!confirmed || !snapshot || status === "lost") return "slot-lost";
+  const isRestored = parseSnapshot(snapshot).xmax < parseSnapshot(last.snapshot).xmax;
+  return isRestored || parsePosition(confirmed) > parsePosition(last.done) ? "slot-moved" : undefined;
+}
+
+interface Reader extends Pick<Stream, "gap" | "publication"> {
+  readonly session: PostgresConnection;
+  readonly slot: string;
+  /** Of the publication. */
+  readonly name: string;
+  /** Undefined if the slot is new. */
+  readonly last: Place | undefined;
+}
+
+async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>[1]): Promise<StreamResult> {
+  const { session, slot, name, publication, last } = reader;
+  let { gap } = reader;
+  const flushed = await awaitFlush(session, mark.position);
+  const isWhole = publication.fault === undefined;
+  const placeAt = (done: string): Place => ({
+    snapshot: mark.snapshot,
+    read: flushed,
+    done,
+    version: publication.version,
+    isWhole,
+  });
+  if (publication.version === "") return { place: placeAt(flushed), gap, isComplete: false };
+  const [now, before] = [parseSnapshot(mark.snapshot), parseSnapshot(last?.snapshot ?? mark.snapshot)];
+  const query = `SELECT encode(data, 'base64') FROM pg_logical_slot_peek_binary_changes($1, $2, NULL,
+    'proto_version', '1', 'publication_names', $3)`;
+  /** The commit of the first transaction that the snapshot lacks: the slot must keep it. */
+  let kept: bigint | undefined;
+  let [xid, isWanted] = [0, false];
+  try {
+    await session.query("BEGIN");
+    for await (const batch of fetchAll(session, query, 2000, [slot, flushed, quoteName(name)]))
+      for (const [data] of batch) {
+        const message = parseMessage(Buffer.from(data ?? "", "base64"));
+        if (message?.kind === "begin") {
+          xid = message.xid;
+          isWanted = now.has(xid) && !before.has(xid);
+          if (!now.has(xid)) kept ??= message.commit;
+          if (last !== undefined && before.has(xid) && message.commit >= parsePosition(last.read)) gap ??= "late";
+        } else if (message !== undefined && (isWanted || message.kind === "relation")) take(message, xid);
+      }
+    await session.query("COMMIT");
+  } catch (error) {
+    // The slot cannot be read across a time at which the publication did not exist.
+    if (sqlStateOf(error) !== "42704" || (gap === undefined && last !== undefined)) throw error;
+    await session.query("ROLLBACK");
+    return { place: placeAt(flushed), gap, isComplete: false };
+  }
+  const place = placeAt(kept === undefined ? flushed : encodePosition(kept));
+  return { place, gap, isComplete: last?.isWhole === true && isWhole };
+}
+
+/**
+ * Only what is flushed can be read, and an asynchronous commit is visible before that, for up to three times
+ * `wal_writer_delay`. The log's end may stay unflushed for longer if it is no commit, so the wait is bounded. A commit
+ * that it misses is found by the next step, as the gap `late`.
+ */
+async function awaitFlush(session: PostgresConnection, position: string): Promise<string> {
+  const query = `SELECT pg_current_wal_flush_lsn(), pg_current_wal_lsn(), setting FROM pg_settings WHERE name = 'wal_writer_delay'`;
+  for (let waited = 0; ; waited += 20) {
+    const [[flushed, written, delay]] = (await session.query(query)) as [[string, string, string]];
+    const isIdle = parsePosition(written) <= parsePosition(flushed) && waited > 3 * Number(delay) + 400;
+    if (isIdle || parsePosition(flushed) >= parsePosition(position)) return flushed;
+    await sleep(20);
+  }
+}

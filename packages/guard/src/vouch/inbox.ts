@@ -1,0 +1,48 @@
+/** The vouchers that no change has used yet. They have a database of their own, so that no scan makes an application wait. */
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import type { Voucher } from "./voucher.ts";
+
+export interface Inbox {
+  /** They are durable when it returns. */
+  add(vouchers: readonly Voucher[]): void;
+  /** Oldest first. An id is never given twice. */
+  about(table: string, key: string): { readonly id: number; readonly voucher: Voucher }[];
+  /** Removes those vouchers, and all that came before a time in milliseconds. */
+  remove(ids: Iterable<number>, before: number): void;
+  close(): void;
+}
+
+export function openInbox(folder: string): Inbox {
+  const db = new DatabaseSync(join(folder, "vouchers.db"), { timeout: 5000 });
+  db.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON;
+    CREATE TABLE IF NOT EXISTS vouchers (id INTEGER PRIMARY KEY AUTOINCREMENT, tbl TEXT NOT NULL, key TEXT NOT NULL,
+      received INTEGER NOT NULL, voucher TEXT NOT NULL) STRICT;
+    CREATE INDEX IF NOT EXISTS by_row ON vouchers (tbl, key)`);
+  const insert = db.prepare("INSERT INTO vouchers VALUES (NULL, ?, ?, ?, ?)");
+  const select = db.prepare("SELECT id, voucher FROM vouchers WHERE tbl = ? AND key = ? ORDER BY id");
+  const drop = db.prepare("DELETE FROM vouchers WHERE id = ?");
+  function atomically(work: () => void): void {
+    db.exec("BEGIN IMMEDIATE");
+    try {
+      work();
+      db.exec("COMMIT");
+    } finally {
+      if (db.isTransaction) db.exec("ROLLBACK");
+    }
+  }
+  return {
+    add: (vouchers) =>
+      atomically(() => {
+        for (const voucher of vouchers) insert.run(voucher.table, voucher.key, Date.now(), JSON.stringify(voucher));
+      }),
+    about: (table, key) =>
+      select.all(table, key).map(({ id, voucher }) => ({ id: id as number, voucher: JSON.parse(voucher as string) })),
+    remove: (ids, before) =>
+      atomically(() => {
+        for (const id of ids) drop.run(id);
+        db.prepare("DELETE FROM vouchers WHERE received < ?").run(before);
+      }),
+    close: () => db.close(),
+  };
+}

@@ -1,0 +1,80 @@
+/** The guard's one route, `POST /v1/vouchers`. Errors are problem details (RFC 9457), as the notary's. */
+import { hash, timingSafeEqual } from "node:crypto";
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type RequestListener } from "node:http";
+import { createServer as createSecureServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { AttestryError, decodeUtf8, isAttestryError } from "@attestry/core";
+import { usage } from "../settings.ts";
+import type { State } from "../state/state.ts";
+import { type Inbox, openInbox } from "./inbox.ts";
+import { parseVouchers } from "./voucher.ts";
+
+export interface ListenOptions {
+  readonly host: string;
+  readonly port: number;
+  /** PEM. */
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
+}
+
+export interface Listener {
+  readonly url: string;
+  close(): Promise<void>;
+}
+
+const maxBodyLength = 4 * 1024 * 1024;
+
+/** @throws USAGE */
+export async function listenForVouchers(state: State, { host, port, tls }: ListenOptions): Promise<Listener> {
+  const inbox = openInbox(state.folder);
+  const answer: RequestListener = (request, response) => {
+    receive(request, state, inbox).then(
+      (vouched) => response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ vouched })),
+      (thrown: unknown) => {
+        const { code, message, facts } = isAttestryError(thrown) ? thrown : new AttestryError("UNAVAILABLE_STORAGE");
+        response.writeHead(facts.status, { "content-type": "application/problem+json" });
+        response.end(JSON.stringify({ title: facts.meaning, status: facts.status, code, detail: message }));
+      },
+    );
+  };
+  try {
+    const server = tls === undefined ? createServer(answer) : createSecureServer(tls, answer);
+    server.requestTimeout = 30_000;
+    await once(server.listen(port, host), "listening");
+    const name = host.includes(":") ? `[${host}]` : host;
+    return {
+      url: `http${tls === undefined ? "" : "s"}://${name}:${(server.address() as AddressInfo).port}`,
+      async close() {
+        server.close().closeAllConnections();
+        await once(server, "close");
+        inbox.close();
+      },
+    };
+  } catch (cause) {
+    inbox.close();
+    throw usage(`The guard cannot listen at ${host}, port ${port}: ${(cause as Error).message}`);
+  }
+}
+
+async function receive(request: IncomingMessage, state: State, inbox: Inbox): Promise<number> {
+  if (request.method !== "POST" || request.url !== "/v1/vouchers")
+    throw new AttestryError("NOT_FOUND", "A guard answers only POST /v1/vouchers.");
+  const { vouchToken, tables } = state.settings();
+  const token = /^Bearer (.+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
+  if (vouchToken === undefined || !timingSafeEqual(hash("sha256", token, "buffer"), Buffer.from(vouchToken, "hex")))
+    throw new AttestryError(
+      "POLICY_UNAUTHORISED",
+      "Send the token that attestry guard add --vouch gave, as a bearer token.",
+    );
+  const chunks: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    length += chunk.length;
+    if (length <= maxBodyLength) chunks.push(chunk);
+  }
+  if (length > maxBodyLength) throw new AttestryError("POLICY_TOO_LARGE", "Send at most 4 MB of changes in one call.");
+  const names = tables.map(({ name }) => name);
+  const vouchers = parseVouchers(decodeUtf8(Buffer.concat(chunks)), names);
+  inbox.add(vouchers);
+  return vouchers.length;
+}

@@ -1,0 +1,56 @@
+/** Finds the vouchers of a change. That one was used is part of the scan's transaction, so a crash uses none up. */
+import type { State } from "../state/state.ts";
+import { openInbox } from "./inbox.ts";
+import { allows } from "./voucher.ts";
+
+export interface Matcher {
+  /**
+   * The columns for whose new values nobody vouched.
+   * @param isOneWrite false for what a scan found, which may be the sum of several writes
+   */
+  unvouched(table: string, key: string, values: ReadonlyMap<string, string | null>, isOneWrite: boolean): string[];
+  isRemovalVouched(table: string, key: string, isOneWrite: boolean): boolean;
+  /** After the scan is durable. @param time of its snapshot, in milliseconds */
+  forgetUsed(time: number): void;
+  close(): void;
+}
+
+/** Milliseconds within which a change must be committed after it was vouched for. */
+const lifetime = 3_600_000;
+
+export function openMatcher({ db, folder }: State): Matcher {
+  const inbox = openInbox(folder);
+  const isUsed = db.prepare("SELECT 1 FROM used_vouchers WHERE id = ?");
+  const use = db.prepare("REPLACE INTO used_vouchers VALUES (?)");
+  const unused = (table: string, key: string): ReturnType<typeof inbox.about> =>
+    inbox.about(table, key).filter(({ id }) => isUsed.get(id) === undefined);
+  return {
+    unvouched(table, key, values, isOneWrite) {
+      const open = new Map(values);
+      const overtaken: number[] = [];
+      for (const { id, voucher } of unused(table, key)) {
+        const allowed = [...open].filter(([column, text]) => allows(voucher, column, text));
+        for (const [column] of allowed) open.delete(column);
+        // A voucher that a later write overtook must not stay, or it would cover a change back to its values.
+        if (allowed.length > 0) for (const one of [id, ...overtaken.splice(0)]) use.run(one);
+        else if (!isOneWrite) overtaken.push(id);
+      }
+      return [...open.keys()];
+    },
+    isRemovalVouched(table, key, isOneWrite) {
+      const vouchers = unused(table, key);
+      const at = vouchers.findIndex(({ voucher }) => voucher.removed);
+      if (at >= 0) for (const { id } of vouchers.slice(isOneWrite ? at : 0, at + 1)) use.run(id);
+      return at >= 0;
+    },
+    forgetUsed(time) {
+      const used = db.prepare("SELECT id FROM used_vouchers");
+      inbox.remove(
+        used.iterate().map(({ id }) => id as number),
+        time - lifetime,
+      );
+      db.exec("DELETE FROM used_vouchers");
+    },
+    close: inbox.close,
+  };
+}
