@@ -199,6 +199,41 @@ test("an alert that was deleted from the queue or marked as sent is named by the
   assert.match(String(again.notary.state.mismatches.list()[0]?.what), /^the alerts about application/);
 });
 
+test("the follower of a merged title follows its successor, until it answers 410", async (t) => {
+  const answers = { status: 200 };
+  const { url, next } = await listen(t, answers);
+  const { server, anybody, apply, ownTitle, officer, surveyor } = await startRegister(t, {
+    alertNetworks: ["127.0.0.1"],
+  });
+  const [owner, thief] = [person(), person()];
+  for (const number of ["1", "2"]) await ownTitle(number, owner);
+  const follow = await anybody.follow("land", url, "2");
+  const merge: Change[] = [
+    { verb: "close" },
+    { verb: "close", record: "2", version: 2 },
+    { verb: "open", record: "3", holders: [{ party: owner.party, share: [1, 1] }], parcels: [{ number: "P3" }] },
+  ];
+  const merged = await apply({ record: "1", name: "merge", change: merge }, owner, surveyor, officer);
+  assert.equal(merged.state, "registered", merged.message);
+  await next();
+  assert.match((await next()).body, /"registered"/);
+  const { promise: after, resolve: answer } = Promise.withResolvers<void>();
+  Object.assign(answers, { status: 410, after });
+  const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: thief.party }, share: [1, 1] }];
+  await apply({ record: "3", name: "transfer", change }, thief);
+  assert.match((await next()).body, /"record":"3"/);
+  const { promise: logged, resolve: onEntry } = Promise.withResolvers<void>();
+  const { register } = server.notary;
+  t.mock.method(server.notary, "register", (statements: readonly Uint8Array[]) =>
+    register(statements).finally(onEntry),
+  );
+  answer();
+  await logged;
+  await assert.rejects(anybody.unfollow("land", follow), { code: "NOT_FOUND" });
+  await server.close();
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
+});
+
 test("a subscription's entries name nothing, and strangers can add only so many a day", async (t) => {
   const { url } = await listen(t, { status: 200 });
   const limits = { ...strangerLimits, listedBytes: 2 * strangerLimits.changeBytes };

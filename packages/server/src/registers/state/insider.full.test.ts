@@ -12,6 +12,7 @@ import { type Change, changeHash, encodeStep, orderHash, parseStep } from "@atte
 import { pino } from "pino";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { answer, hashOf, type Person, person, startRegister } from "../../../test-kit/register.ts";
+import { countyAt } from "../../../test-kit/registers/county.ts";
 import { filesIn } from "../../../test-kit/storage.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
@@ -97,6 +98,30 @@ test("an edited record is refused alone, named by the audit, and derived again b
   const again = await startTestServer(t, { data });
   const { entries } = await createRegisterClient({ url: again.url, token: again.token }).record("land", "mortgaged");
   assert.deepEqual(entries, before.entries);
+});
+
+test("the audit names deleted values of an import, also a replaced one and a key's name", async (t) => {
+  const { server, registrar, officer } = await startRegister(t);
+  const { data } = server;
+  const [owner, buyer] = [person(), person()];
+  const holders = [{ name: "A. Moreau", key: owner.party, share: [1, 1] as const }];
+  await registrar.importRecords("land", {
+    records: [{ number: "1", holders, parcels: [{ number: "P1" }], fields: { price: "10" } }],
+  });
+  const price = (await registrar.record("land", "1")).fields.find(({ name }) => name === "price")?.digest;
+  const transfer = {
+    about: ["land", "1", "transfer"],
+    change: sale("1", owner, buyer).change,
+    set: { price: "20" },
+  } as const;
+  assert.equal((await countyAt(server).apply(transfer, owner, buyer, officer)).state, "registered");
+  await server.close();
+  const older = copyOf(t, data);
+  for (const digest of [price, owner.party]) {
+    edit(data, `DELETE FROM secrets WHERE digest = x'${digest}'`);
+    assert.match(String(await auditOf(data)), /^A name or value of record 1 /);
+    assert.deepEqual((await repair(data, older)).needsBackup, []);
+  }
 });
 
 test("pending applications keep their buyer, their order and their objections, and a backup brings them back", async (t) => {
