@@ -202,15 +202,17 @@ test("an alert that was deleted from the queue or marked as sent is named by the
 test("the follower of a merged title follows its successor, until it answers 410", async (t) => {
   const answers = { status: 200 };
   const { url, next } = await listen(t, answers);
-  const { server, anybody, apply, ownTitle, officer, surveyor } = await startRegister(t, {
+  const { server, anybody, registrar, apply, officer, surveyor } = await startRegister(t, {
     alertNetworks: ["127.0.0.1"],
   });
   const [owner, thief] = [person(), person()];
-  for (const number of ["1", "2"]) await ownTitle(number, owner);
+  const holders = [{ key: owner.party, share: [1, 1] as const }];
+  const records = ["1", "2"].map((number) => ({ number, holders, parcels: [{ number: `P${number}` }] }));
+  await registrar.importRecords("land", { records });
   const follow = await anybody.follow("land", url, "2");
   const merge: Change[] = [
     { verb: "close" },
-    { verb: "close", record: "2", version: 2 },
+    { verb: "close", record: "2", version: 1 },
     { verb: "open", record: "3", holders: [{ party: owner.party, share: [1, 1] }], parcels: [{ number: "P3" }] },
   ];
   const merged = await apply({ record: "1", name: "merge", change: merge }, owner, surveyor, officer);
