@@ -1,15 +1,58 @@
-/** The program in the SGX enclave: `attestry record` alone, so that little code has to be measured. */
+/**
+ * The program in the SGX enclave: `attestry record` and little else, so that little code has to be measured. Its command
+ * line is measured too. The host chooses only the configuration file and two variables (attestry.manifest.template).
+ */
+import { dirname, join, sep } from "node:path";
+import { tryAttester } from "@attestry/agent";
+import { AttestryError } from "@attestry/core";
 import { Command } from "commander";
 import { program } from "../../packages/cli/src/command.ts";
 import { configure } from "../../packages/cli/src/commands/record.ts";
 import { asAttestryError } from "../../packages/cli/src/errors.ts";
 import { interrupt } from "../../packages/cli/src/interrupt.ts";
+import { enrolDevice } from "../../packages/cli/src/recording/enrol.ts";
+import { isAddress, isTopic, type RecorderSettings, readSettings } from "../../packages/cli/src/recording/settings.ts";
 import { printError } from "../../packages/cli/src/terminal/output.ts";
+
+interface Options {
+  readonly config: string;
+  readonly data: string;
+  readonly attestFrom?: string;
+  readonly collateral?: string;
+}
+
+/**
+ * The host writes the configuration. If it could name any path, it could have the enclave record and upload its own
+ * sealed key, or overwrite it.
+ */
+function permit({ out, sources }: RecorderSettings): void {
+  const beside = (name: string): string => join(dirname(command.opts<Options>().config), name);
+  const isIn = (path: string, name: string): boolean => `${path}${sep}`.startsWith(`${beside(name)}${sep}`);
+  if (!isIn(out, "recordings")) throw new AttestryError("USAGE", 'In the enclave, "out" must be "recordings".');
+  for (const { name, source = "", every } of sources)
+    if (isAddress(source) ? every === undefined && !isTopic(source) : !isIn(source, "sources"))
+      throw new AttestryError(
+        "USAGE",
+        `${name}: the enclave records feeds, MQTT topics, and what is in the folder "sources". Have ffmpeg write a camera's stream there.`,
+      );
+}
+
+async function doctor({ attestFrom: from, collateral }: Options): Promise<void> {
+  const { steps, entry } = await tryAttester("sgx", { from, collateral });
+  program.output.line(JSON.stringify({ ok: entry !== undefined, checks: steps, entry }, null, 2));
+  if (entry === undefined) process.exitCode = 1;
+}
 
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupt(signal));
 const command = new Command("record");
-configure(command);
+configure(command, permit);
+const { ATTESTRY_ENROLL: code, ATTESTRY_DOCTOR: isDoctor } = process.env;
 try {
+  if (isDoctor) command.action((_source, options: Options) => doctor(options));
+  else if (code)
+    command.action(async (_source, { config, data }: Options) => {
+      await enrolDevice({ server: readSettings(config).server, data }, code, program.output);
+    });
   await command.parseAsync(process.argv.slice(2), { from: "user" });
   process.exit();
 } catch (thrown) {

@@ -1,12 +1,24 @@
 /** The port through which a recorder gets hardware evidence for its signing key. */
 import type { PublicKey } from "@attestry/core";
 
+/** When collateral is fetched: at a recording's start, and before and after its last statement is registered. */
+export type Stage = "start" | "registering" | "registered";
+
 export interface Attester {
   /**
    * Evidence that binds the key (`encodeEvidenceBundle`). Undefined when there is none: the recording says so.
    * @param fresh root hash of the checkpoint that the recording quotes
    */
   attest(key: PublicKey, fresh: Uint8Array | undefined): Promise<Uint8Array | undefined>;
+  /**
+   * New collateral for evidence whose own is missing or has expired. Undefined when it needs none, or gets none.
+   * @param later what an earlier call returned
+   */
+  renew?(
+    evidence: Uint8Array,
+    later: Uint8Array | undefined,
+    stage: Exclude<Stage, "start">,
+  ): Promise<Uint8Array | undefined>;
 }
 
 export const noAttester: Attester = { attest: async () => undefined };

@@ -136,6 +136,7 @@ export function openDevice(options: DeviceOptions): Device {
       conclude(head, proof);
       notes.delete(head.id);
     },
+    onLast: (head, stage) => evidence.renew(spool.marks(head.id)[0], stage),
     onTrouble: options.onTrouble,
   });
 

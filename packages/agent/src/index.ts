@@ -1,6 +1,10 @@
 /** `@attestry/agent`: records on a device. Everything that is needed to check a recording is in `@attestry/core`. */
 
-export { type AttesterKind, type AttesterOptions, attesterKinds, openAttester } from "./attest/open.ts";
+export { type AttesterKind, attesterKinds } from "./attest/drivers.ts";
+export { type AttesterOptions, openAttester } from "./attest/open.ts";
+export { tryAttester } from "./attest/trial.ts";
+export type { Koffi } from "./attest/windows/native.ts";
+export { openVbsKey, type VbsKey } from "./attest/windows/vbs-key.ts";
 export { type Attester, noAttester } from "./attester.ts";
 export { type ConnectionOptions, openConnection, type RecorderConnection } from "./connection.ts";
 export type { Piece, SegmentSize } from "./cutter.ts";

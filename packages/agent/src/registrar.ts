@@ -22,6 +22,8 @@ export interface NotaryConnection {
 export interface RegistrarEvents {
   /** `proof` is for the head's statement, or for the same statement signed again with another time. */
   onRegistered(head: Head, proof: Uint8Array): void;
+  /** Awaited before and after a recording's last statement is registered. Must not fail. */
+  onLast(head: Head, stage: "registering" | "registered"): Promise<void>;
   /** Called once for each new kind of error. */
   onTrouble(error: AttestryError): void;
 }
@@ -83,7 +85,9 @@ export function createRegistrar(
     sent = head;
     let proof: Uint8Array;
     try {
+      if (head.hasEnded) await events.onLast(head, "registering");
       proof = await registerHead(connection, identity, head);
+      if (head.hasEnded) await events.onLast(head, "registered");
     } catch (error) {
       open.set(id, { ...(open.get(id) ?? head), since: head.since });
       throw error;

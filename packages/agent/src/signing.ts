@@ -61,16 +61,15 @@ export function quotedNote(proof: Uint8Array): Uint8Array | undefined {
  * Builds a recording's proof file from the notary's proof of the statement and all marks.
  * @param proof undefined when it is not registered yet
  * @param note the signed checkpoint that the statement quotes, in case `proof` lacks it
- * @param hardware the hardware evidence that the recording's start refers to
+ * @param beside the hardware evidence that the recording's start refers to, and later collateral for it
  */
 export function recordingProof(
   statement: Uint8Array,
   marks: readonly Uint8Array[],
   proof: Uint8Array | undefined,
   note: Uint8Array | undefined,
-  hardware: Uint8Array | undefined,
+  beside: Pick<Evidence, "hardware" | "collateral">,
 ): Uint8Array {
-  const beside = hardware && { hardware };
   const recording = {
     size: marks.length,
     marks: marks.map((mark, index) => ({ index, mark: parseMark(mark) })),

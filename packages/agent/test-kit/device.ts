@@ -1,7 +1,7 @@
 /** For tests: a device with an in-memory notary, whose interfaces can all be observed and made to fail. */
 import { renameSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { AttestryError, parseStatement } from "@attestry/core";
+import { AttestryError, parseStatement, type Trust } from "@attestry/core";
 import { testLog, testSigner } from "../../core/test-kit/log.ts";
 import {
   type Clock,
@@ -21,6 +21,8 @@ export interface TestDevice {
   readonly recorded: Recorded[];
   readonly troubles: string[];
   readonly link: TestLink;
+  /** Trusts its notary. */
+  readonly trust: Trust;
 }
 
 export interface TestLink {
@@ -29,17 +31,20 @@ export interface TestLink {
   delay: number;
 }
 
-export interface TestDeviceOptions extends Partial<Pick<DeviceOptions, "makeRoom">> {
+export interface TestDeviceOptions extends Partial<Pick<DeviceOptions, "makeRoom" | "attester">> {
   readonly folder: string;
   readonly clock?: Clock;
+  /** The log's time, in seconds. Default: `logTime`. */
+  readonly time?: number;
   /** Called before and after each external action of the device. */
   step?(what: string, about?: string): void;
 }
 
 export const logTime = 1_790_000_000;
 
-export function testDevice({ folder, clock = systemClock, step = () => {}, makeRoom }: TestDeviceOptions): TestDevice {
-  const log = testLog("log.example.gov/1", logTime);
+export function testDevice(options: TestDeviceOptions): TestDevice {
+  const { folder, clock = systemClock, step = () => {}, makeRoom, attester = noAttester, time = logTime } = options;
+  const log = testLog("log.example.gov/1", time);
   const signer = testSigner();
   const [registered, recorded, troubles]: [number[], Recorded[], string[]] = [[], [], []];
   const link: TestLink = { isCut: false, delay: 0 };
@@ -50,7 +55,7 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
   const device = openDevice({
     name: "cam",
     folder,
-    attester: noAttester,
+    attester,
     clock: {
       now: () => {
         step("clock");
@@ -68,14 +73,14 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
         await sleep(link.delay);
         if (link.isCut) throw new AttestryError("UNAVAILABLE_SERVER");
         const { recording, issuedAt = 0, subject } = parseStatement(statement);
-        if (issuedAt > logTime + 300) throw new AttestryError("POLICY_CLAIMS"); // as a notary does
+        if (issuedAt > time + 300) throw new AttestryError("POLICY_CLAIMS"); // as a notary does
         const proof = await log.proof(log.append(statement));
         registered.push(recording?.size ?? 0);
         step("registered", `${subject} ${recording?.size}`);
         await sleep(link.delay);
         return proof;
       },
-      time: async () => logTime,
+      time: async () => time,
     },
     newestCheckpoint: async () => undefined,
     writeProof(path, proof) {
@@ -92,7 +97,7 @@ export function testDevice({ folder, clock = systemClock, step = () => {}, makeR
     onProof: (one) => void recorded.push(one),
     onTrouble: (error) => void troubles.push(error.code),
   });
-  return { device, registered, recorded, troubles, link };
+  return { device, registered, recorded, troubles, link, trust: log.trust };
 }
 
 /** Gives content in pieces, each some milliseconds after the one before. */

@@ -3,15 +3,16 @@
  * gives collateral like Intel's and AMD's services.
  */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { createServer, type IncomingHttpHeaders } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { AmdPlatform } from "../../core/test-kit/amd-platform.ts";
+import { pem } from "../../core/test-kit/certificates.ts";
 import type { TestPlatform } from "../../core/test-kit/intel-platform.ts";
 
-interface Scope {
+export interface Scope {
   after(done: () => void | Promise<void>): void;
 }
 
@@ -25,12 +26,17 @@ export interface ReportFolder {
   readonly reports: number;
 }
 
-/** `/sys/kernel/config/tsm/report` with an entry that is there already, as from an earlier run. */
+/**
+ * `/sys/kernel/config/tsm/report` with an entry that is there already, as from an earlier run. The rules are those of
+ * Linux's Documentation/ABI/testing/configfs-tsm-report.
+ * @param floor the guest's privilege level: only SEV-SNP has one
+ */
 export function tsmFolder(
   t: Scope,
   provider: string,
   report: (data: Uint8Array) => Uint8Array,
   table: Uint8Array = new Uint8Array(),
+  floor: number | undefined = provider === "sev_guest" ? 0 : undefined,
 ): ReportFolder {
   const path = mkdtempSync(join(tmpdir(), "attestry-platform-"));
   const entry = join(path, "attestry");
@@ -38,9 +44,17 @@ export function tsmFolder(
   writeFileSync(join(entry, "provider"), `${provider}\n`);
   writeFileSync(join(entry, "generation"), "0\n");
   writeFileSync(join(entry, "auxblob"), table);
-  return answer(t, path, [join(entry, "inblob"), join(entry, "outblob")], (data, count) => {
-    writeFileSync(join(entry, "generation"), `${count}\n`);
-    return report(data);
+  if (floor !== undefined) writeFileSync(join(entry, "privlevel_floor"), `${floor}\n`);
+  writeFileSync(join(entry, "privlevel"), "");
+  let [generation, level] = [0, 0];
+  return answer(t, path, [join(entry, "inblob"), join(entry, "outblob")], (data) => {
+    const written = readFileSync(join(entry, "privlevel"), "utf8");
+    writeFileSync(join(entry, "privlevel"), "");
+    if (written !== "") level = Number(written);
+    // The generation "increments each time inblob or any option is written". A level below the floor gives no report.
+    generation += written === "" ? 1 : 2;
+    writeFileSync(join(entry, "generation"), `${generation}\n`);
+    return level < (floor ?? 0) ? new Uint8Array() : report(data);
   });
 }
 
@@ -55,7 +69,7 @@ function answer(
   t: Scope,
   path: string,
   pipes: readonly [string, string],
-  make: (data: Uint8Array, count: number) => Uint8Array,
+  make: (data: Uint8Array) => Uint8Array,
 ): ReportFolder {
   const made = spawnSync("mkfifo", pipes);
   if (made.status !== 0) throw new Error(String(made.stderr));
@@ -65,7 +79,8 @@ function answer(
     for (;;) {
       const data = new Uint8Array(await readFile(input));
       if (data.length === 0) return;
-      await writeFile(output, make(data, ++count));
+      count++;
+      await writeFile(output, make(data));
     }
   };
   const served = serve();
@@ -88,12 +103,16 @@ export interface Service {
   readonly asked: string[];
 }
 
-export type Answer = { readonly body: string | Uint8Array; readonly headers?: Readonly<Record<string, string>> };
+export interface Answer {
+  readonly status?: number;
+  readonly body: string | Uint8Array;
+  readonly headers?: Readonly<Record<string, string>>;
+}
 
 /** Serves on the loopback address, and answers 404 for anything that `find` does not know. */
 export async function serve(
   t: Scope,
-  find: (path: string, body: string) => Answer | undefined | Promise<Answer | undefined>,
+  find: (path: string, body: string, headers: IncomingHttpHeaders) => Answer | undefined | Promise<Answer | undefined>,
 ): Promise<Service> {
   const asked: string[] = [];
   const server = createServer((request, response) => {
@@ -102,8 +121,8 @@ export async function serve(
     request.on("end", async () => {
       const path = request.url ?? "/";
       asked.push(path);
-      const found = await find(path, Buffer.concat(parts).toString());
-      response.writeHead(found === undefined ? 404 : 200, found?.headers).end(found?.body);
+      const found = await find(path, Buffer.concat(parts).toString(), request.headers);
+      response.writeHead(found === undefined ? 404 : (found.status ?? 200), found?.headers).end(found?.body);
     });
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -134,19 +153,27 @@ export async function intelService(t: Scope, platform: TestPlatform): Promise<Se
   return serve(t, (path) => answers[path]);
 }
 
-/** AMD's Key Distribution Service, for one chip. */
-export async function amdService(t: Scope, platform: AmdPlatform): Promise<Service> {
-  const [leaf, ...authorities] = platform.chain;
-  const chain = authorities.map((der) => `-----BEGIN CERTIFICATE-----\n${wrapped(der)}\n-----END CERTIFICATE-----\n`);
-  const revocations = await platform.revocations();
-  const chip = `/vcek/v1/Milan/${"03".repeat(64)}?blSPL=04&teeSPL=00&snpSPL=24&ucodeSPL=219`;
-  return serve(t, (path) => {
-    if (path === chip) return { body: leaf as Uint8Array };
-    if (path === "/vcek/v1/Milan/cert_chain") return { body: chain.join("") };
-    return path === "/vcek/v1/Milan/crl" ? { body: revocations } : undefined;
-  });
+export interface AmdService extends Service {
+  /** How many of the next requests get 429. */
+  busy: number;
+  /** DER: the revocation list that it gives. */
+  revocations: Uint8Array;
 }
 
-function wrapped(der: Uint8Array): string {
-  return (der.toBase64().match(/.{1,64}/g) ?? []).join("\n");
+/**
+ * AMD's Key Distribution Service for one chip (AMD's publication 57230). What belongs to a VLEK is under /vlek, as the
+ * ASVK's certificate says, and a VLEK's own certificate is not served. The real wait after a 429 is ten seconds.
+ */
+export async function amdService(t: Scope, platform: AmdPlatform): Promise<AmdService> {
+  const [leaf = new Uint8Array(), ...authorities] = platform.chain;
+  const base = `/${platform.key.toLowerCase()}/v1/Milan`;
+  const chip = `/vcek/v1/Milan/${"03".repeat(64)}?blSPL=04&teeSPL=00&snpSPL=24&ucodeSPL=219`;
+  const served = await serve(t, (path) => {
+    if (service.busy-- > 0) return { status: 429, body: "", headers: { "retry-after": "0" } };
+    if (path === chip && platform.key === "VCEK") return { body: leaf };
+    if (path === `${base}/cert_chain`) return { body: pem(...authorities) };
+    return path === `${base}/crl` ? { body: service.revocations } : undefined;
+  });
+  const service: AmdService = { ...served, busy: 0, revocations: await platform.revocations() };
+  return service;
 }

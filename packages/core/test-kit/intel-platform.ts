@@ -11,6 +11,8 @@ export interface TestEnclave {
   /** 64 bytes. */
   readonly data: Uint8Array;
   readonly isDebug?: boolean;
+  /** For TDX: bits 24 to 31 of the attributes. Default: SEPT_VE_DISABLE, as Linux demands. */
+  readonly security?: number;
 }
 
 export interface TestPlatform {
@@ -62,14 +64,16 @@ export async function testPlatform(kind: "sgx" | "tdx", from: number): Promise<T
   return {
     kind,
     root: root.der,
-    quote({ code, data, isDebug = false }) {
+    quote({ code, data, isDebug = false, security = 0x10 }) {
       const header = Buffer.alloc(48);
       header.writeUInt16LE(kind === "sgx" ? 3 : 4, 0);
       header.writeUInt16LE(2, 2);
       header.writeUInt32LE(kind === "sgx" ? 0 : 0x81, 4);
       header.write("939a7233f79c4ca9940a0db3957f0607", 12, "hex"); // Intel, as the vendor of the quoting enclave
       const body =
-        kind === "sgx" ? enclaveReport({ code, data, mode: isDebug ? 7 : 5 }) : machineReport(code, data, isDebug);
+        kind === "sgx"
+          ? enclaveReport({ code, data, mode: isDebug ? 7 : 5 })
+          : machineReport(code, data, isDebug, security);
       const signed = Buffer.concat([header, body]);
       const identity = createHash("sha256").update(attestationKey).update(authentication).digest();
       const own = enclaveReport({ signer: quotingEnclave, mode: 0x15, product: 1, isvVersion: 8, data: identity });
@@ -179,12 +183,12 @@ function enclaveReport({ code, signer, mode, product = 0, isvVersion = 0, data }
   return report;
 }
 
-function machineReport(code: Uint8Array, data: Uint8Array, isDebug: boolean): Buffer {
+function machineReport(code: Uint8Array, data: Uint8Array, isDebug: boolean, security: number): Buffer {
   const report = Buffer.alloc(584);
   report.fill(version, 0, 16);
   report[1] = 0;
   report[120] = isDebug ? 1 : 0;
-  report[123] = 0x10; // SEPT_VE_DISABLE, as Linux demands
+  report[123] = security;
   report.set(code, 136);
   report.set(data, 520);
   return report;

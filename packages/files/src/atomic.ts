@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { closeSync, fsyncSync, linkSync, openSync, renameSync, unlinkSync, writeFileSync } from "node:fs";
-import { type FileHandle, link, open, rename, unlink, writeFile } from "node:fs/promises";
+import { type FileHandle, open, rename, unlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { makeFolder, syncFolder, syncFolderSync } from "./folder.ts";
 
@@ -52,7 +52,8 @@ export async function writeAtomically(
       await writeFile(file, content);
       if (options.sync) await file.sync();
     }
-    await (options.exclusive ? link : rename)(temporary, path); // unlike rename, link never replaces a file
+    if (options.exclusive) nameExclusively(temporary, path);
+    else await rename(temporary, path);
   } catch (error) {
     await remove();
     throw error;
@@ -78,13 +79,35 @@ export function writeAtomicallySync(
     } finally {
       closeSync(descriptor);
     }
-    (options.exclusive ? linkSync : renameSync)(temporary, path);
+    (options.exclusive ? nameExclusively : renameSync)(temporary, path);
   } catch (error) {
     removeSync(temporary);
     throw error;
   }
   if (options.exclusive) removeSync(temporary);
   if (options.sync === "content-and-name") syncFolderSync(dirname(path));
+}
+
+/** The errors of systems without hard links: Gramine's enclaves, FAT and exFAT cards, some network shares. */
+const withoutLinks = ["ENOSYS", "EPERM", "ENOTSUP"];
+
+/**
+ * Unlike rename, link never replaces a file. Without links, an empty file claims the name first; a crash at that moment
+ * leaves it empty.
+ */
+function nameExclusively(temporary: string, path: string): void {
+  try {
+    linkSync(temporary, path);
+  } catch (error) {
+    if (!withoutLinks.includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    closeSync(openSync(path, "wx", 0o600));
+    try {
+      renameSync(temporary, path);
+    } catch (cause) {
+      removeSync(path);
+      throw cause;
+    }
+  }
 }
 
 /** Random, since process ids repeat among containers and are shared by threads. */

@@ -1,79 +1,79 @@
-/** Tokens of Azure Attestation for this machine's SGX enclave, TDX or SEV-SNP machine (API version 2022-08-01). */
-import { encodeBase64Url, encodePemCertificates, encodeUtf8, sha256 } from "@attestry/core";
-import { amdCollateral } from "./collateral/amd.ts";
-import { type AttestContext, type Read, type Reading, unavailable } from "./reading.ts";
+/**
+ * Tokens of Azure Attestation for this machine's SGX enclave, TDX or SEV-SNP machine, or Azure confidential machine. The
+ * hardware's own evidence is stored too, so that a new token can be requested for it when the first has expired.
+ */
+import { encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";
+import { parseHclReport } from "@attestry/core/evidence";
+import { askService, type Operation, tokenParts } from "./azure-service.ts";
+import { amdCertificates } from "./collateral/amd.ts";
+import { hostCertificates, hostQuote } from "./collateral/azure.ts";
+import {
+  type AttestContext,
+  asUnavailable,
+  type Driver,
+  type StoredParts,
+  storedPart,
+  unavailable,
+} from "./reading.ts";
 
-const version = "2022-08-01";
-/** Milliseconds. */
-const timeout = 15_000;
-
-/** @param hardware reads this machine's hardware evidence over 64 bytes of data; the service checks that evidence */
-export function readToken(service: string, hardware: Read): Read {
-  const base = service.replace(/\/$/, "");
-  return async (data) => {
-    // For an enclave the service needs the data itself; the quote contains its hash.
-    const probe = await hardware(data);
-    const held = new Uint8Array(64);
-    held.set(sha256(data));
-    const reading = probe.kind === "sgx" ? await hardware(held) : probe;
-    return {
-      kind: "azure-token",
-      parts: [],
-      collateral: async (context) => {
-        const token = await requestToken(base, reading, data, context);
-        return [
-          ["token", encodeUtf8(token)],
-          ["certificates", await certificatesOf(base, token)],
-        ];
-      },
-    };
+/**
+ * @param service its address, without a final slash
+ * @param candidates the first that gives evidence is this machine's
+ * @throws UNAVAILABLE_EVIDENCE when none does
+ */
+export async function tokenDriver(service: string, candidates: readonly Driver[]): Promise<Driver> {
+  const hardware = await firstPresent(candidates);
+  return {
+    kind: "azure-token",
+    async read(data) {
+      if (hardware.kind !== "sgx") return hardware.read(data);
+      // For an enclave the service needs the data itself; the quote contains its hash.
+      const hash = new Uint8Array(64);
+      hash.set(sha256(data));
+      return [...(await hardware.read(hash)), ["held-data", data]];
+    },
+    async collateral(parts, context) {
+      const [operation, body] = await requestFor(parts, context);
+      return tokenParts(service, await askService(service, operation, body, "token"));
+    },
   };
 }
 
-async function requestToken(base: string, reading: Reading, data: Uint8Array, context: AttestContext): Promise<string> {
-  const { kind, parts } = reading;
-  const [first] = parts;
-  const evidence = encodeBase64Url(first?.[1] ?? new Uint8Array());
-  const request = async (): Promise<readonly [string, object]> => {
-    if (kind === "sgx")
-      return ["SgxEnclave", { quote: evidence, runtimeData: { data: encodeBase64Url(data), dataType: "Binary" } }];
-    if (kind === "tdx") return ["TdxVm", { quote: evidence }];
-    const collateral = new Map(await amdCollateral(first?.[1] ?? new Uint8Array(), new Uint8Array(), context));
-    const chain = encodeBase64Url(collateral.get("certificates") ?? new Uint8Array());
-    const report = encodeBase64Url(encodeUtf8(JSON.stringify({ SnpReport: evidence, VcekCertChain: chain })));
-    return ["SevSnpVm", { report }];
-  };
-  const [path, body] = await request();
-  const { token } = (await exchange(`${base}/attest/${path}?api-version=${version}`, body)) as { token?: unknown };
-  if (typeof token !== "string") throw unavailable(`${base} returned no token.`);
-  return token;
+async function firstPresent(candidates: readonly Driver[]): Promise<Driver> {
+  const reasons: string[] = [];
+  for (const driver of candidates)
+    try {
+      await driver.read(new Uint8Array(64));
+      return driver;
+    } catch (error) {
+      reasons.push(`${driver.kind}: ${asUnavailable(error).message}`);
+    }
+  throw unavailable(`This machine has nothing for Azure Attestation to check. ${reasons.join(" ")}`);
 }
 
-interface ServiceKeys {
-  readonly keys?: readonly { readonly kid?: string; readonly x5c?: readonly string[] }[];
+type Request = readonly [Operation, object];
+
+async function requestFor(parts: StoredParts, context: AttestContext): Promise<Request> {
+  const [hclReport, report, held] = ["hcl-report", "report", "held-data"].map((name) => parts.get(name));
+  if (hclReport !== undefined) return azureRequest(hclReport, context);
+  if (report !== undefined) return ["SevSnpVm", await snpBody(report, parts.get("host-certificates"), context)];
+  const quote = encodeBase64Url(storedPart(parts, "quote"));
+  if (held === undefined) return ["TdxVm", { quote }];
+  return ["SgxEnclave", { quote, runtimeData: { data: encodeBase64Url(held), dataType: "Binary" } }];
 }
 
-/** Certificates of the token's signing key. The service rotates its keys and drops old ones. */
-async function certificatesOf(base: string, token: string): Promise<Uint8Array> {
-  const { kid } = JSON.parse(Buffer.from(token.split(".")[0] ?? "", "base64url").toString()) as { kid?: string };
-  const { keys = [] } = (await exchange(`${base}/certs`)) as ServiceKeys;
-  const chain = keys.find((key) => key.kid === kid)?.x5c;
-  if (chain === undefined) throw unavailable(`${base} publishes no certificate for the key that signed its token.`);
-  return encodeUtf8(encodePemCertificates(chain.map((der) => new Uint8Array(Buffer.from(der, "base64")))));
+/** The token repeats the runtime data, and so names the key of the virtual TPM, whose quote binds the signing key. */
+async function azureRequest(hclReport: Uint8Array, context: AttestContext): Promise<Request> {
+  const { platform, hardwareReport: report, runtimeData: json } = parseHclReport(hclReport);
+  const runtimeData = { data: encodeBase64Url(json), dataType: "JSON" };
+  if (platform === "tdx")
+    return ["TdxVm", { quote: encodeBase64Url(await hostQuote(report, context.sources)), runtimeData }];
+  const body = await snpBody(report, await hostCertificates(report, context.sources), context);
+  return ["SevSnpVm", { ...body, runtimeData }];
 }
 
-async function exchange(url: string, body?: object): Promise<unknown> {
-  const post = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-  try {
-    const signal = AbortSignal.timeout(timeout);
-    const response = await fetch(url, { ...(body !== undefined && post), signal, redirect: "error" });
-    const text = await response.text();
-    if (response.ok) return JSON.parse(text);
-    throw new Error(`status ${response.status} ${text.slice(0, 200)}`.trim());
-  } catch (cause) {
-    throw unavailable(
-      `Azure Attestation at ${new URL(url).origin} returned no token: ${(cause as Error).message}.`,
-      cause,
-    );
-  }
+async function snpBody(report: Uint8Array, given: Uint8Array | undefined, context: AttestContext): Promise<object> {
+  const { certificates } = await amdCertificates(report, given, context);
+  const members = { SnpReport: encodeBase64Url(report), VcekCertChain: encodeBase64Url(certificates) };
+  return { report: encodeBase64Url(encodeUtf8(JSON.stringify(members))) };
 }

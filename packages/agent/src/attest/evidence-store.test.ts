@@ -18,9 +18,9 @@ test("evidence survives a restart until its proof is written; on a full disk the
   const name = await open(join(folder, "kept")).make(publicKey, undefined);
   const start = encodeMark({ kind: "start", time: 0, unit: "bytes", evidence: name });
   const later = open(join(folder, "kept"));
-  assert.deepEqual(later.find(start), evidence);
+  assert.deepEqual(later.find(start), { hardware: evidence });
   later.drop(start);
-  assert.deepEqual([later.find(start), readdirSync(join(folder, "kept"))], [undefined, []]);
+  assert.deepEqual([later.find(start), readdirSync(join(folder, "kept"))], [{}, []]);
   writeFileSync(join(folder, "file"), "");
   assert.equal(await open(join(folder, "file")).make(publicKey, undefined), "none");
   assert.deepEqual(troubles, ["UNAVAILABLE_EVIDENCE"]);

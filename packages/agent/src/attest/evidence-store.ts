@@ -2,9 +2,17 @@
 
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, nameEvidence, type PublicKey, parseMark, type QuotedCheckpoint } from "@attestry/core";
-import { syncFolderSync } from "@attestry/files";
-import type { Attester } from "../attester.ts";
+import {
+  AttestryError,
+  type Evidence,
+  nameEvidence,
+  type PublicKey,
+  parseMark,
+  type QuotedCheckpoint,
+} from "@attestry/core";
+import { syncFolderSync, writeAtomicallySync } from "@attestry/files";
+import type { Attester, Stage } from "../attester.ts";
+import { asUnavailable } from "./reading.ts";
 
 export interface EvidenceStore {
   /**
@@ -12,8 +20,10 @@ export interface EvidenceStore {
    * evidence.
    */
   make(key: PublicKey, after: QuotedCheckpoint | undefined): Promise<string>;
-  /** The evidence that a recording's start mark names. */
-  find(start: Uint8Array | undefined): Uint8Array | undefined;
+  /** The evidence that a recording's start mark names, with the collateral that `renew` got for it. */
+  find(start: Uint8Array | undefined): Pick<Evidence, "hardware" | "collateral">;
+  /** Gets new collateral if the evidence needs it. Never fails: the recording is registered in any case. */
+  renew(start: Uint8Array | undefined, stage: Exclude<Stage, "start">): Promise<void>;
   /** Deletes the evidence once it is in the proof. */
   drop(start: Uint8Array | undefined): void;
 }
@@ -28,6 +38,11 @@ export function openEvidenceStore(
   const pathOfStart = (start: Uint8Array | undefined): string | undefined => {
     const mark = start === undefined ? undefined : parseMark(start);
     return mark?.kind === "start" && mark.evidence !== "none" ? pathOf(mark.evidence) : undefined;
+  };
+  const find: EvidenceStore["find"] = (start) => {
+    const path = pathOfStart(start);
+    const [hardware, collateral] = path === undefined ? [] : [path, `${path}.later`].map(readIfThere);
+    return { ...(hardware && { hardware }), ...(hardware && collateral && { collateral }) };
   };
   return {
     async make(key, after) {
@@ -45,17 +60,27 @@ export function openEvidenceStore(
         return "none";
       }
     },
-    find(start) {
-      const path = pathOfStart(start);
+    find,
+    async renew(start, stage) {
       try {
-        return path === undefined ? undefined : new Uint8Array(readFileSync(path));
-      } catch {
-        return undefined; // the proof then lacks it, and the verdict says so
+        const { hardware, collateral } = find(start);
+        const later = hardware && (await attester.renew?.(hardware, collateral, stage));
+        if (later !== undefined) writeAtomicallySync(`${pathOfStart(start)}.later`, later, { sync: "content" });
+      } catch (error) {
+        onTrouble(asUnavailable(error));
       }
     },
     drop(start) {
       const path = pathOfStart(start);
-      if (path !== undefined) rmSync(path, { force: true });
+      if (path !== undefined) for (const one of [`${path}.later`, path]) rmSync(one, { force: true });
     },
   };
+}
+
+function readIfThere(path: string): Uint8Array | undefined {
+  try {
+    return new Uint8Array(readFileSync(path));
+  } catch {
+    return undefined; // the proof then lacks it, and the verdict says so
+  }
 }

@@ -4,12 +4,10 @@ import { join } from "node:path";
 import { equalBytes } from "@attestry/core";
 import { parseQuote } from "@attestry/core/evidence";
 import { intelCollateral } from "./collateral/intel.ts";
-import { type Read, unavailable } from "./reading.ts";
+import { type Driver, type Parts, storedPart, unavailable } from "./reading.ts";
 
-export const gramineFolder = "/dev/attestation";
-
-export function readGramine(folder: string): Read {
-  return async (data) => {
+export function gramineDriver(folder = "/dev/attestation"): Driver {
+  const read = async (data: Uint8Array): Promise<Parts> => {
     const type = await readFile(join(folder, "attestation_type"), "utf8").catch((cause) => {
       throw unavailable(
         `There is no hardware evidence: ${folder} is missing. The agent has to run in Gramine with SGX.`,
@@ -25,6 +23,11 @@ export function readGramine(folder: string): Read {
     const { reportData } = parseQuote(quote).body.report;
     // The files are shared by all threads of the enclave.
     if (!equalBytes(reportData, data)) throw unavailable("Gramine returned a quote with different report data.");
-    return { kind: "sgx", parts: [["quote", quote]], collateral: (context) => intelCollateral(quote, context) };
+    return [["quote", quote]];
+  };
+  return {
+    kind: "sgx",
+    read,
+    collateral: async (parts, context) => intelCollateral(storedPart(parts, "quote"), context),
   };
 }

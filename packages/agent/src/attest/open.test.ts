@@ -9,7 +9,8 @@ import { amdPlatform } from "../../../core/test-kit/amd-platform.ts";
 import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
 import { amdService, gramineFolder, intelService, lacksPipes, serve, tsmFolder } from "../../test-kit/platforms.ts";
-import { type AttesterKind, openAttester } from "./open.ts";
+import type { AttesterKind } from "./drivers.ts";
+import { openAttester } from "./open.ts";
 
 const now = Math.floor(Date.now() / 1000);
 const { publicKey } = testSigner();
@@ -61,16 +62,15 @@ test("tdx: offline, the quote is returned without collateral and the reason is r
   assert.match(troubles.join(), /^Collateral cannot be fetched from http:\/\/127\.0\.0\.1:\d+: status 404\.$/);
 });
 
-test("sev-snp: the report comes with the chip's certificates, the host's or AMD's", { skip: lacksPipes }, async (t) => {
-  const platform = await amdPlatform(now - 3600);
-  const service = await amdService(t, platform);
+/** The host's certificate table (GHCB specification, 4.1.8.1). */
+function tableOf(key: "VCEK" | "VLEK", chain: readonly Uint8Array[]): Uint8Array {
   const guids = [
-    "63da758de6644564adc5f4b93be8accd",
+    key === "VCEK" ? "63da758de6644564adc5f4b93be8accd" : "a8074bc2a25a483eaae639c045a0b8a1",
     "4ab7b379bbac4fe4a02f05aef327c782",
     "c0b406a4a803495297433fb6014cd0ae",
   ];
-  let offset = 24 * 4;
-  const heads = platform.chain.map((der, at) => {
+  let offset = 24 * (chain.length + 1);
+  const heads = chain.map((der, at) => {
     const head = Buffer.alloc(24);
     head.write(guids[at] ?? "", "hex");
     head.writeUInt32LE(offset, 16);
@@ -78,14 +78,34 @@ test("sev-snp: the report comes with the chip's certificates, the host's or AMD'
     offset += der.length;
     return head;
   });
-  const table = Buffer.concat([...heads, Buffer.alloc(24), ...platform.chain]);
-  for (const host of [new Uint8Array(), new Uint8Array(table)]) {
+  return new Uint8Array(Buffer.concat([...heads, Buffer.alloc(24), ...chain]));
+}
+
+test("sev-snp: the report comes with the chip's certificates, the host's or AMD's", { skip: lacksPipes }, async (t) => {
+  const platform = await amdPlatform(now - 3600);
+  const service = await amdService(t, platform);
+  for (const host of [new Uint8Array(), tableOf("VCEK", platform.chain)]) {
     const { path: from } = tsmFolder(t, "sev_guest", (data) => platform.report(data), host);
     const { appraisal } = await attested(t, "sev-snp", { from, collateral: service.url }, platform.root);
     assert.deepEqual(appraisal.firmware, [4, 0, 24, 219]);
     assert.deepEqual(appraisal.missing, []);
   }
   assert.equal(service.asked.filter((path) => path.includes("SPL")).length, 1, "the host's table is enough");
+});
+
+test("sev-snp: a guest above level 0 with a VLEK gets its report, and the list for VLEKs", {
+  skip: lacksPipes,
+}, async (t) => {
+  const platform = await amdPlatform(now - 3600, "VLEK");
+  const [amd, intel] = [await amdService(t, platform), await serve(t, () => undefined)];
+  const table = tableOf("VLEK", platform.chain.slice(0, 1));
+  const { path: from } = tsmFolder(t, "sev_guest", (data) => platform.report(data, { vmpl: 2 }), table, 2);
+  const collateral = `amd=${amd.url}/,intel=${intel.url}`;
+  const { appraisal } = await attested(t, "sev-snp", { from, collateral }, platform.root);
+  assert.deepEqual([appraisal.missing, intel.asked], [[], []]);
+  await assert.rejects(attested(t, "sev-snp", { from, collateral: "arm=http://127.0.0.1" }, platform.root), {
+    code: "USAGE",
+  });
 });
 
 test("missing hardware is reported before anything is recorded", { skip: lacksPipes }, async (t) => {

@@ -1,24 +1,24 @@
-/** What a platform's driver reads from the hardware, before the manufacturer's collateral is added. */
-import { AttestryError, type EvidenceKind } from "@attestry/core";
+/** The port of a platform's driver: what it reads from the hardware, and how it gets the manufacturer's collateral. */
+import { AttestryError, type EvidenceKind, isAttestryError } from "@attestry/core";
 
+/** By the names in docs/format/evidence.md. */
 export type Parts = readonly (readonly [string, Uint8Array])[];
+export type StoredParts = ReadonlyMap<string, Uint8Array>;
 
-export interface Reading {
+export interface Driver {
   readonly kind: EvidenceKind;
-  /** By the names in docs/format/evidence.md. */
-  readonly parts: Parts;
   /**
-   * Fetches the collateral to store with the parts.
-   * @throws UNAVAILABLE_EVIDENCE when the evidence is worthless without it
+   * Asks the hardware, and no network.
+   * @param data 64 bytes for the hardware to sign
+   * @throws UNAVAILABLE_EVIDENCE saying what is missing
    */
-  collateral(context: AttestContext): Promise<Parts>;
+  read(data: Uint8Array): Promise<Parts>;
+  /**
+   * Fetches the collateral for what `read` gave, possibly in an earlier run.
+   * @throws UNAVAILABLE_EVIDENCE when it gets nothing
+   */
+  collateral(parts: StoredParts, context: AttestContext): Promise<Parts>;
 }
-
-/**
- * @param data 64 bytes for the hardware to sign
- * @throws UNAVAILABLE_EVIDENCE saying what is missing
- */
-export type Read = (data: Uint8Array) => Promise<Reading>;
 
 export interface Fetched {
   readonly bytes: Uint8Array;
@@ -26,13 +26,20 @@ export interface Fetched {
   readonly header: string;
 }
 
+export interface FetchOptions {
+  /** The name of a response header to return. */
+  readonly header?: string;
+  /** For an answer that never changes: parses it. A cached copy that it accepts is never fetched again. */
+  readonly fixed?: (bytes: Uint8Array) => unknown;
+}
+
 /** @throws UNAVAILABLE_EVIDENCE when it is neither cached nor reachable */
-export type Fetch = (url: string, header?: string) => Promise<Fetched>;
+export type Fetch = (url: string, options?: FetchOptions) => Promise<Fetched>;
 
 export interface AttestContext {
   readonly fetch: Fetch;
   readonly sources: Sources;
-  /** Called when evidence is incomplete: without collateral the verdict is undecided. */
+  /** Called when only a part of the collateral could be fetched. */
   readonly onTrouble: (error: AttestryError) => void;
 }
 
@@ -43,8 +50,21 @@ export interface Sources {
   readonly amd: string;
   /** Azure's instance metadata service. */
   readonly metadata: string;
+  /** Whether an Azure machine asks that service for AMD's certificates before it asks `amd`. */
+  readonly asksMetadataFirst: boolean;
 }
 
 export function unavailable(message: string, cause?: unknown): AttestryError {
   return new AttestryError("UNAVAILABLE_EVIDENCE", message, { cause });
+}
+
+export function asUnavailable(error: unknown): AttestryError {
+  return isAttestryError(error) ? error : unavailable(`The hardware gives no evidence: ${String(error)}`, error);
+}
+
+/** @throws UNAVAILABLE_EVIDENCE, if the recording was begun with another kind of evidence */
+export function storedPart(parts: StoredParts, name: string): Uint8Array {
+  const part = parts.get(name);
+  if (part === undefined) throw unavailable(`The stored evidence has no ${name}: it is of another kind than --attest.`);
+  return part;
 }

@@ -1,43 +1,49 @@
 /** Evidence of TDX and SEV-SNP machines through Linux's configfs-tsm (kernel 6.7 or later; Documentation/ABI/testing/configfs-tsm-report). */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { amdCollateral } from "./collateral/amd.ts";
+import { encodeUtf8 } from "@attestry/core";
+import { amdCollateral, certificatesIn } from "./collateral/amd.ts";
 import { intelCollateral } from "./collateral/intel.ts";
-import { type Read, type Reading, unavailable } from "./reading.ts";
-
-export const tsmFolder = "/sys/kernel/config/tsm/report";
+import { type Driver, type Parts, storedPart, unavailable } from "./reading.ts";
 
 const providers = { tdx: "tdx_guest", "sev-snp": "sev_guest" } as const;
-export type TsmKind = keyof typeof providers;
+type TsmKind = keyof typeof providers;
 
 /** Attempts to get a report when another process uses the entry at the same time. */
 const tries = 5;
 
-export function readTsm(kind: TsmKind, folder: string): Read {
-  return async (data) => {
-    const entry = join(folder, "attestry");
-    await openEntry(entry, folder);
-    const provider = (await readFile(join(entry, "provider"), "utf8")).trim();
-    if (provider !== providers[kind])
-      throw unavailable(`This machine is not a ${kind} machine: its provider is ${provider}, not ${providers[kind]}.`);
-    for (let left = tries; left > 0; left--) {
-      const before = await generation(entry);
-      await writeFile(join(entry, "inblob"), data);
-      const report = await readBlob(entry, "outblob");
-      const table =
-        kind === "sev-snp" ? await readBlob(entry, "auxblob").catch(() => new Uint8Array()) : new Uint8Array();
-      if ((await generation(entry)) !== before + 1) continue;
-      if (report.length === 0) throw unavailable(`The provider ${provider} returned an empty report.`);
-      return readingOf(kind, report, table);
-    }
-    throw unavailable("Another process keeps changing the report's entry in configfs.");
+export function tsmDriver(kind: TsmKind, folder = "/sys/kernel/config/tsm/report"): Driver {
+  return {
+    kind,
+    read: (data) => read(kind, folder, data),
+    collateral: async (parts, context) =>
+      kind === "tdx"
+        ? intelCollateral(storedPart(parts, "quote"), context)
+        : amdCollateral(storedPart(parts, "report"), parts.get("host-certificates"), context),
   };
 }
 
-function readingOf(kind: TsmKind, report: Uint8Array, table: Uint8Array): Reading {
-  return kind === "tdx"
-    ? { kind, parts: [["quote", report]], collateral: (context) => intelCollateral(report, context) }
-    : { kind, parts: [["report", report]], collateral: (context) => amdCollateral(report, table, context) };
+async function read(kind: TsmKind, folder: string, data: Uint8Array): Promise<Parts> {
+  const entry = join(folder, "attestry");
+  await openEntry(entry, folder);
+  const provider = (await readFile(join(entry, "provider"), "utf8")).trim();
+  if (provider !== providers[kind])
+    throw unavailable(`This machine is not a ${kind} machine: its provider is ${provider}, not ${providers[kind]}.`);
+  // A guest under an SVSM or a paravisor may not ask for a report of the default level, 0. TDX has no such file.
+  const floor = await readNumber(entry, "privlevel_floor").catch(() => 0);
+  const writes: Parts = [...(floor > 0 ? [["privlevel", encodeUtf8(`${floor}`)] as const] : []), ["inblob", data]];
+  for (let left = tries; left > 0; left--) {
+    const before = await readNumber(entry, "generation");
+    for (const [name, value] of writes) await writeFile(join(entry, name), value);
+    const report = await readBlob(entry, "outblob");
+    const table = kind === "sev-snp" ? await readBlob(entry, "auxblob").catch(() => undefined) : undefined;
+    if ((await readNumber(entry, "generation")) !== before + writes.length) continue;
+    if (report.length === 0) throw unavailable(`The provider ${provider} returned an empty report.`);
+    if (kind === "tdx") return [["quote", report]];
+    const given = table && certificatesIn(table, report);
+    return Object.entries({ report, ...(given && { "host-certificates": given }) });
+  }
+  throw unavailable("Another process keeps changing the report's entry in configfs.");
 }
 
 /** Creates the configfs entry, unless an earlier run left it. */
@@ -61,8 +67,8 @@ async function openEntry(entry: string, folder: string): Promise<void> {
   }
 }
 
-async function generation(entry: string): Promise<number> {
-  return Number((await readFile(join(entry, "generation"), "utf8")).trim());
+async function readNumber(entry: string, name: string): Promise<number> {
+  return Number((await readFile(join(entry, name), "utf8")).trim());
 }
 
 async function readBlob(entry: string, name: string): Promise<Uint8Array> {

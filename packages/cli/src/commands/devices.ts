@@ -1,7 +1,6 @@
 /** `attestry devices`: enrolls recorders with a code, and shows their status. */
 
-import { existsSync } from "node:fs";
-import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import {
   createAccessClient,
   createDeviceClient,
@@ -11,23 +10,17 @@ import {
 } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
-import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
+import { type EnrolOptions, enrolDevice } from "../recording/enrol.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
 import { notaryAt } from "../settings/behind.ts";
-import { contactNotary } from "../settings/contact.ts";
-import { deviceTokenPath } from "../settings/device.ts";
-import { issuerKeyPath } from "../settings/identity.ts";
-import { loadKeys } from "../settings/load-keys.ts";
-import { newPassphraseFrom, openWithPassphrase } from "../settings/passphrase.ts";
-import { checkForm, checkText, dataFolder, refusedValue, serverUrl } from "../settings/settings.ts";
+import { checkForm, checkText, refusedValue, serverUrl } from "../settings/settings.ts";
 import { pastTime, sinceOption } from "../settings/since.ts";
 import { type Output, plain, quoted } from "../terminal/output.ts";
 import { duration } from "../terminal/progress.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
-  readonly passphraseFile?: string;
   readonly reason?: string;
   readonly since?: string;
 }
@@ -73,9 +66,10 @@ export function configure(command: Command): void {
     .argument("<code>", "the code from attestry devices add")
     .option(...serverOption)
     .option("--data <dir>", "data folder for the key (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--key <address>", "vbs:NAME: keep the key in Windows' VBS, not in a file; attestry record needs it too")
     .option("--passphrase-file <file>", "encrypt the key (or set ATTESTRY_PASSPHRASE); attestry record needs it too")
     .option("--json", "print one JSON object");
-  action<Options>(enroll, ({ output }, options, code) => enrolDevice(options, code as string, output));
+  action<EnrolOptions>(enroll, ({ output }, options, code) => enrolDevice(options, code as string, output));
 }
 
 function common(command: Command): Command {
@@ -102,29 +96,6 @@ async function addDevice(options: Options, name: string, output: Output): Promis
   output.line(`On ${plain(name)}, until ${plain(toMinute(made.expiresAt))}, type:\n`);
   output.line(`  attestry devices enroll ${quoted(plain(made.code))} --server ${quoted(connection.url)}\n`);
   output.line("The code works once.");
-  return 0;
-}
-
-async function enrolDevice(options: Options, code: string, output: Output): Promise<ExitCode> {
-  const [url, data] = [serverUrl(options.server), dataFolder(options.data)];
-  const tokenPath = deviceTokenPath(data);
-  if (existsSync(tokenPath)) {
-    const message = `This device was enrolled before: ${tokenPath}. To enroll it again, remove that file and ${issuerKeyPath(data)}.`;
-    throw new AttestryError("CONFLICT_EXISTS", message, { data: { path: tokenPath } });
-  }
-  const { status } = await contactNotary(url, data);
-  const { createFileSigner, createKeyFile } = await loadKeys();
-  const path = issuerKeyPath(data);
-  if (!existsSync(path)) await createKeyFile(path, { passphrase: newPassphraseFrom(options.passphraseFile) });
-  const { publicKey } = await openWithPassphrase(options.passphraseFile, (passphrase) =>
-    createFileSigner(path, { passphrase }),
-  );
-  const { name, token } = await createDeviceClient({ url }).enrol(code, publicKey);
-  writeFileWhole(tokenPath, encodeUtf8(`${token}\n`), { durable: true, mode: 0o600 });
-  output.value({ name, origin: status.origin, key: path, token: tokenPath });
-  output.line(
-    `${output.style("green", "✓")} This device is ${plain(name)} at ${plain(status.origin)}. Its key: ${path}`,
-  );
   return 0;
 }
 

@@ -1,11 +1,15 @@
-/** `attestry doctor`: examines how a notary is operated, and reports what to fix. */
+/** `attestry doctor`: examines how a notary is operated, or a recorder's hardware evidence, and reports what to fix. */
+import { arch, platform, release } from "node:os";
+import { tryAttester } from "@attestry/agent";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
+import { type AttestOptions, addAttestOptions, attesterKind } from "../recording/attest.ts";
 import { databaseUrl, dataFolder, serverUrl } from "../settings/settings.ts";
+import { openWindowsKey } from "../settings/vbs-key.ts";
 import { plain } from "../terminal/output.ts";
 
-interface Options {
+interface Options extends AttestOptions {
   readonly data?: string;
   readonly database?: string;
   readonly server?: string;
@@ -15,10 +19,12 @@ interface Options {
 const marks = { pass: ["green", "✓"], warn: ["yellow", "!"], fail: ["red", "✗"], unknown: ["dim", "?"] } as const;
 
 export function configure(command: Command): void {
-  command
+  addAttestOptions(command, "try this hardware evidence, not a notary")
     .description(
       "Examines a notary: its keys, settings, disk, backup, last audit, certificates, proxy, witnesses and anchors. " +
-        "Reports what to fix. It changes no data, and needs no passphrase or token.",
+        "Reports what to fix. It changes no data, and needs no passphrase or token.\n\n" +
+        "With --attest it examines this machine's hardware instead: it tries each step of getting and checking evidence, " +
+        "and prints the entry for a trust file.",
     )
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA; without --server, ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
@@ -30,12 +36,32 @@ export function configure(command: Command): void {
       `${examples(
         ["attestry doctor --data /var/lib/attestry", "on the notary's machine, as its user"],
         ["attestry doctor --server https://notary.example.gov", "from outside, through its proxy"],
+        ["attestry doctor --attest sev-snp --json", "on a recorder: a report on its hardware, without secrets"],
       )}\nExit codes: 0 no check failed · 1 at least one\n`,
     );
   action<Options>(command, doctor);
 }
 
-async function doctor({ output }: Context, options: Options): Promise<ExitCode> {
+interface Findings {
+  readonly checks: readonly {
+    readonly check: string;
+    readonly result: keyof typeof marks;
+    readonly message: string;
+    readonly cure?: string | undefined;
+  }[];
+  /** For `evidence` in a trust file. */
+  readonly entry?: object | undefined;
+  /** What a report on hardware has to say about the machine. */
+  readonly system?: string;
+}
+
+async function examine(options: Options): Promise<Findings> {
+  const kind = attesterKind(options);
+  if (kind !== "none") {
+    const { attestFrom: from, collateral } = options;
+    const { steps, entry } = await tryAttester(kind, { from, collateral, vbsKey: () => openWindowsKey(undefined) });
+    return { checks: steps, entry, system: `${platform()} ${release()} ${arch()}, Node ${process.versions.node}` };
+  }
   const isOutside = options.server !== undefined && !options.data && !process.env["ATTESTRY_DATA"];
   const { diagnose } = await import("@attestry/server/doctor");
   const checks = await diagnose({
@@ -43,6 +69,12 @@ async function doctor({ output }: Context, options: Options): Promise<ExitCode> 
     database: databaseUrl(options.database),
     url: serverUrl(options.server),
   });
+  return { checks };
+}
+
+async function doctor({ output }: Context, options: Options): Promise<ExitCode> {
+  const { checks, entry, system } = await examine(options);
+  if (system !== undefined) output.line(`${options.attest} on ${system}\n`);
   for (const { check, result, message, cure } of checks) {
     const [colour, mark] = marks[result];
     output.line(`${output.style(colour, mark)} ${check.padEnd(12)}${plain(message)}`);
@@ -51,6 +83,10 @@ async function doctor({ output }: Context, options: Options): Promise<ExitCode> 
   const { fail = [], warn = [], unknown = [] } = Object.groupBy(checks, ({ result }) => result);
   const ok = fail.length === 0 && !(options.strict && warn.length > 0);
   output.line(`\nFailures: ${fail.length}. Warnings: ${warn.length}. Not checked: ${unknown.length}.`);
-  output.value({ ok, checks });
+  if (entry !== undefined)
+    output.line(
+      `\nTo accept this machine as it runs now, add to "evidence" in the trust file:\n${JSON.stringify(entry, null, 2)}`,
+    );
+  output.value({ ok, checks, entry, system });
   return ok ? 0 : 1;
 }

@@ -35,7 +35,8 @@ interface Options extends IdentityOptions, AttestOptions, Omit<TypedSource, "nam
   readonly tokenFile?: string;
 }
 
-export function configure(command: Command): void {
+/** @param permit throws for settings that this program must not follow */
+export function configure(command: Command, permit: (settings: RecorderSettings) => void = () => {}): void {
   command
     .description(
       "Records on a device: splits the input into segments, signs each segment's hash as it ends, and registers the newest with the " +
@@ -86,14 +87,18 @@ export function configure(command: Command): void {
       ["attestry record --name cam-7 --out recordings", "only registers pending recordings of earlier runs"],
     ),
   );
-  action<Options>(command, (context, options, source) => record(context, options, source as string | undefined));
+  action<Options>(command, (context, options, typed) => {
+    const source = typed as string | undefined;
+    const settings = options.config === undefined ? typedSettings(options, source) : fileSettings(options, source);
+    permit(settings);
+    return record(context, options, settings);
+  });
 }
 
 const tokenFor = "a token with the role creator, or an enrolled device (attestry devices)";
 
-async function record(context: Context, options: Options, source: string | undefined): Promise<ExitCode> {
+async function record(context: Context, options: Options, settings: RecorderSettings): Promise<ExitCode> {
   const { output } = context;
-  const settings = options.config === undefined ? typedSettings(options, source) : fileSettings(options, source);
   const target = { server: serverUrl(settings.server), data: dataFolder(settings.data) };
   const stores = settings.sources.some(({ store }) => store);
   if (!stores && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file requires --store.");

@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeHex, keyThumbprint, parseKeySet, thumbprintUri } from "@attestry/core";
+import { findAddOn } from "@attestry/server/add-ons";
+import { attestationService } from "../../../agent/test-kit/azure.ts";
 import { gramineFolder, intelService, lacksPipes } from "../../../agent/test-kit/platforms.ts";
+import { installWindows, lacksCompiler } from "../../../agent/test-kit/windows.ts";
 import { pem } from "../../../core/test-kit/certificates.ts";
 import { testPlatform } from "../../../core/test-kit/intel-platform.ts";
 import { noise } from "../../../core/test-kit/recording.ts";
@@ -39,6 +42,49 @@ test("a recording that is signed in an enclave says so, and by which code", { sk
     [other.verdict, other.summary],
     ["untrusted", `The trust file does not name the measured code, ${encodeHex(code)}.`],
   );
+});
+
+const lacksWindows =
+  lacksCompiler || (findAddOn("windows", "koffi") === undefined && "attestry install windows was not run");
+
+test("a key in Windows' VBS is tried, enrolled, signs a recording, and its token says where it is", {
+  skip: lacksWindows,
+}, async () => {
+  const service = await attestationService(suite);
+  const windows = { home, env: installWindows(join(home, "Windows")) };
+  const attest = ["--attest", "vbs", "--attest-from", service.url];
+  const doctor = async () => (await runJson(["doctor", ...attest], windows)).values[0];
+  const { ok, checks, entry } = await doctor();
+  assert.deepEqual([ok, entry?.platform], [true, "vbs-key"], JSON.stringify(checks));
+
+  const device = ["--key", "vbs:cam", "--server", notary.url, "--data", join(home, "windows-device")];
+  const { code: invitation } = (await runJson(["devices", "add", "desk-3", ...notaryArgs], { home })).values[0];
+  assert.match((await run(["devices", "enroll", invitation, ...device], windows)).stdout, /desk-3 .* Its key: vbs:cam/);
+  const record = ["record", "-", "--name", "cam", "--out", "windows-out", ...attest];
+  const recorded = await run([...record, ...device], { ...windows, input: noise(5000) });
+  assert.equal(recorded.code, 0, recorded.stderr);
+  const file = join("windows-out", readdirSync(join(home, "windows-out")).find((name) => /^cam-\w+$/.test(name)) ?? "");
+  const logs = [{ origin: notary.origin, verifierKeys: notary.verifierKeys, receiptKeys: await receiptKeys() }];
+  writeFileSync(join(home, "trust.json"), JSON.stringify({ logs, evidence: [entry] }));
+  const [report] = (await runJson(["verify", file, "--offline", "--trust", "trust.json"], { home })).values;
+  assert.deepEqual([report.verdict, report.statement.issuer], ["verified", "desk-3"], JSON.stringify(report.checks));
+  assert.match(report.summary, /with a key that Windows keeps in virtualization-based security\./);
+
+  assert.match((await run([...record, ...notaryArgs], { home, input: "x" })).stderr, /vbs needs a key in Windows/);
+  writeFileSync(join(home, "Windows/old.software"), "");
+  assert.match(
+    (await run([...record, ...device, "--key", "vbs:old"], windows)).stderr,
+    /keeps the key "old" outside VBS/,
+  );
+  for (const [name, step, cure] of [
+    ["attestry-aik", "hardware", /create the TPM's attestation key/],
+    ["vbs", "key", /0x80090029\. Virtualization-based security must be running/],
+  ] as const) {
+    rmSync(join(home, "Windows", name));
+    const failed = (await doctor()).checks.find(({ result }: { result: string }) => result !== "pass");
+    assert.deepEqual([failed.check, failed.result], [step, "fail"]);
+    assert.match(failed.message, cure);
+  }
 });
 
 async function receiptKeys(): Promise<string[]> {

@@ -1,8 +1,9 @@
 /** Hardware evidence for a recorder's key: the options `--attest`, `--attest-from` and `--collateral`. */
 import { join } from "node:path";
-import { type Attester, attesterKinds, openAttester } from "@attestry/agent";
+import { type Attester, type AttesterKind, attesterKinds, openAttester } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
+import { isVbsKey, openWindowsKey } from "../settings/vbs-key.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
 export interface AttestOptions {
@@ -11,28 +12,40 @@ export interface AttestOptions {
   readonly collateral?: string;
 }
 
-export function addAttestOptions(command: Command): Command {
+/** @param about what `--attest` does in this command */
+export function addAttestOptions(command: Command, about = "get hardware evidence for your key"): Command {
   return command
-    .option("--attest <kind>", `get hardware evidence for your key: ${attesterKinds.join(", ")} (default: none)`)
+    .option("--attest <kind>", `${about}: ${attesterKinds.join(", ")} (default: none)`)
     .option(
       "--attest-from <source>",
       "a folder, a TPM key's handle, or the address of an Azure Attestation service (docs/evidence.md)",
     )
-    .option("--collateral <url>", "a cache of the manufacturers' collateral (default: their own services)");
+    .option(
+      "--collateral <url>",
+      "a cache of the manufacturers' collateral, or one for each: intel=URL,amd=URL (default: their own services)",
+    );
 }
 
-/** @throws USAGE, and UNAVAILABLE_EVIDENCE saying what this machine lacks */
-export async function openEvidence(options: AttestOptions, data: string, output: Output): Promise<Attester> {
-  const { attest = "none", attestFrom: from, collateral } = options;
+/** @throws USAGE */
+export function attesterKind({ attest = "none", attestFrom, collateral }: AttestOptions): AttesterKind {
   const kind = attesterKinds.find((one) => one === attest);
   if (kind === undefined)
     throw new AttestryError("USAGE", `--attest takes ${attesterKinds.join(", ")}, not "${attest}".`);
-  if (kind === "none" && (from ?? collateral) !== undefined)
+  if (kind === "none" && (attestFrom ?? collateral) !== undefined)
     throw new AttestryError("USAGE", "--attest-from and --collateral require --attest.");
-  if (collateral !== undefined && !/^https?:\/\//.test(collateral))
-    throw new AttestryError("USAGE", "--collateral takes an address that begins with http:// or https://.");
-  return openAttester(kind, {
+  return kind;
+}
+
+/** @throws USAGE, and UNAVAILABLE_EVIDENCE saying what this machine lacks */
+export async function openEvidence(
+  options: AttestOptions & { readonly key?: string },
+  data: string,
+  output: Output,
+): Promise<Attester> {
+  const { attestFrom: from, collateral, key } = options;
+  return openAttester(attesterKind(options), {
     ...{ from, collateral, folder: join(data, "collateral") },
+    vbsKey: isVbsKey(key) ? () => openWindowsKey(key) : undefined,
     onTrouble: ({ message }) => output.note(`The hardware evidence is missing or incomplete: ${plain(message)}`),
   });
 }

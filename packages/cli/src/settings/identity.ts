@@ -18,6 +18,7 @@ import { askPassphrase } from "../terminal/prompt.ts";
 import { loadKeys } from "./load-keys.ts";
 import { newPassphraseFrom, openWithPassphrase } from "./passphrase.ts";
 import { checkText, isLoopback, optionValue, readCertificates, wrongValue } from "./settings.ts";
+import { isVbsKey, openWindowsKey } from "./vbs-key.ts";
 
 export interface Identity {
   readonly signer: Signer;
@@ -38,7 +39,7 @@ export function addIdentityOptions(command: Command): Command {
   return command
     .option(
       "--key <file>",
-      "sign with this private key, a file or a pkcs11: address (default: keys/issuer.pem in the data folder)",
+      "sign with this private key, a file, a pkcs11: address or vbs:NAME (default: keys/issuer.pem in the data folder)",
     )
     .option("--passphrase-file <file>", "file with the key's passphrase (or set ATTESTRY_PASSPHRASE)")
     .option("--issuer <name>", "issuer's name (default: the one that the key is enrolled under)", tidyText)
@@ -59,6 +60,7 @@ export async function openIdentity(
   output: Output,
 ): Promise<Identity> {
   checkText("--issuer", options.issuer);
+  if (isVbsKey(options.key)) return identityOf(await openWindowsKey(options.key), options, target.notary);
   const signer = options.key?.startsWith("pkcs11:")
     ? await openTokenKey(options.key, options.passphraseFile)
     : await openKeyFile(options, target, output);

@@ -1,6 +1,6 @@
 /** The result of checking hardware evidence. Whether it is good enough is decided in `policy.ts`. */
 
-export const platforms = ["sgx", "tdx", "sev-snp", "vbs", "tpm"] as const;
+export const platforms = ["sgx", "tdx", "sev-snp", "vbs", "vbs-key", "tpm"] as const;
 export type Platform = (typeof platforms)[number];
 
 /** Intel's TCB statuses. `Revoked` is never accepted. */
@@ -17,14 +17,20 @@ export type Level = (typeof levels)[number];
 
 export interface Appraisal {
   readonly platform: Platform;
-  /** The code's measurement, hexadecimal. */
+  /** The code's measurement, hexadecimal. For a key in Windows' VBS: the hash of the service's policy. */
   readonly code: string;
+  /** For a TPM: the digest of all quoted PCRs, which a trust file may name in place of `code`. */
+  readonly wholeCode?: string | undefined;
   /** Identifies who signed the code (MRSIGNER, ID key digest, author ID), hexadecimal. */
   readonly signer?: string | undefined;
   /** Further measurements by name, such as `rtmr0` and `pcr7`; hexadecimal. */
   readonly registers?: Readonly<Record<string, string>> | undefined;
   /** Whether the operator can read its memory. */
   readonly isDebug: boolean;
+  /** For TDX: whether the host can cause exceptions in the machine by taking pages away (no SEPT_VE_DISABLE). */
+  readonly isOpenToHost?: boolean | undefined;
+  /** The modulus of the RSA key that the evidence is about, where it names the key itself. */
+  readonly modulus?: Uint8Array | undefined;
   /** The data that the measured code put into the report; see `evidenceData`. */
   readonly reportData: Uint8Array;
   /** Undefined if the manufacturer ranks no levels. */
@@ -48,5 +54,5 @@ export interface AppraiseOptions {
   /** Seconds since the epoch: certificates and collateral must have been valid then. */
   readonly at: number;
   /** Trusted root keys: SHA-256 of their SubjectPublicKeyInfo, hexadecimal. */
-  readonly roots: ReadonlySet<string>;
+  readonly roots: Pick<ReadonlySet<string>, "has">;
 }

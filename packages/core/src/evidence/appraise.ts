@@ -16,17 +16,18 @@ import { appraiseTpmQuote } from "./tpm/tpm.ts";
 import type { TrustedCode } from "./trusted-code.ts";
 
 /**
+ * The entries whose root keys count besides the manufacturers'. With `any`, the result is only what the evidence claims,
+ * and must never go into a verdict.
+ */
+export type Roots = readonly TrustedCode[] | "any";
+
+/**
  * Checks the evidence as of a time.
  * @param at seconds since the epoch
  * @throws MALFORMED_EVIDENCE, MALFORMED_CERTIFICATE, VERIFY_CERTIFICATE and the codes VERIFY_EVIDENCE_…
  */
-export function appraise(
-  { kind, parts }: EvidenceBundle,
-  trusted: readonly TrustedCode[],
-  at: number,
-): Promise<Appraisal> {
-  const named = trusted.filter((entry) => isOfKind(kind, entry)).flatMap(rootNames);
-  const options: AppraiseOptions = { at, roots: new Set([...makersRoots[kind], ...named]) };
+export function appraise({ kind, parts }: EvidenceBundle, trusted: Roots, at: number): Promise<Appraisal> {
+  const options: AppraiseOptions = { at, roots: trusted === "any" ? { has: () => true } : rootsOf(kind, trusted) };
   const part = (name: string): Uint8Array => partOf(parts, name);
   const tpm = () => ({ quote: part("tpm-quote"), signature: part("tpm-signature"), pcrs: part("pcrs") });
   switch (kind) {
@@ -43,8 +44,8 @@ export function appraise(
       return appraiseAzureMachine({ hclReport: part("hcl-report"), tpm: tpm(), ...collateral, ...intel }, options);
     }
     case "azure-token": {
-      const vbsReport = parts.get("vbs-report");
-      return appraiseToken({ token: part("token"), certificates: part("certificates"), vbsReport }, options);
+      const beside = { vbsReport: parts.get("vbs-report"), tpm: parts.has("tpm-quote") ? tpm() : undefined };
+      return appraiseToken({ token: part("token"), certificates: part("certificates"), ...beside }, options);
     }
     case "tpm": {
       const spki = parts.get("key");
@@ -52,6 +53,10 @@ export function appraise(
       return appraiseTpmQuote({ ...tpm(), key }, options);
     }
   }
+}
+
+function rootsOf(kind: EvidenceKind, trusted: readonly TrustedCode[]): Set<string> {
+  return new Set([...makersRoots[kind], ...trusted.filter((entry) => isOfKind(kind, entry)).flatMap(rootNames)]);
 }
 
 /** A root in the trust file counts only for the platform of its entry. */

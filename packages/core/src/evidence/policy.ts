@@ -10,6 +10,10 @@ import type { TrustedCode } from "./trusted-code.ts";
 export function acceptCode(appraisal: Appraisal, trusted: readonly TrustedCode[]): TrustedCode | undefined {
   const { isDebug, level, code, signer, registers, saidBy } = appraisal;
   if (isDebug) throw new AttestryError("VERIFY_EVIDENCE_DEBUG");
+  if (appraisal.isOpenToHost) {
+    const message = "The TDX machine ran without SEPT_VE_DISABLE, so its host could interfere with its code.";
+    throw new AttestryError("VERIFY_EVIDENCE_DEBUG", message);
+  }
   if (level === "Revoked") throw new AttestryError("VERIFY_EVIDENCE_REVOKED");
   if (trusted.length === 0) return undefined;
   const named = trusted.filter((entry) => isCode(appraisal, entry));
@@ -24,12 +28,12 @@ export function acceptCode(appraisal: Appraisal, trusted: readonly TrustedCode[]
 }
 
 function isCode(appraisal: Appraisal, entry: TrustedCode): boolean {
-  const { platform, code, signer, registers = {}, saidBy } = appraisal;
+  const { platform, code, wholeCode, signer, registers = {}, saidBy } = appraisal;
   const wanted = Object.entries(entry.registers);
   return (
     platform === entry.platform &&
     saidBy === entry.service &&
-    (entry.code.length === 0 || entry.code.includes(code)) &&
+    (entry.code.length === 0 || entry.code.some((one) => one === code || one === wholeCode)) &&
     (entry.signers.length === 0 || (signer !== undefined && entry.signers.includes(signer))) &&
     wanted.every(([name, value]) => registers[name] === value) &&
     (wanted.some(([name]) => isBootRegister(name)) || !measuresBoot(appraisal))

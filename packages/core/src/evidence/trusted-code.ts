@@ -62,7 +62,7 @@ function lackOf({ platform, service, code, signers, registers, firmware, roots }
     return "code is the firmware's measurement; registers must name what was started, such as rtmr1 and rtmr2";
   if (platform === "sev-snp" && firmware === undefined)
     return "AMD does not say which firmware is up to date; it needs firmware, the minimum versions";
-  if (platform === "vbs" && service === undefined)
+  if ((platform === "vbs" || platform === "vbs-key") && service === undefined)
     return "VBS is accepted only through an attestation service; it needs service";
   if (roots.length === 0 && (service !== undefined || platform === "tpm"))
     return "no hardware maker certifies that key; it needs roots";

@@ -20,6 +20,8 @@ export interface Evidence {
   readonly history?: Uint8Array;
   /** For a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
+  /** Collateral for `hardware` whose own was missing or had expired when the recording was registered; also a bundle. */
+  readonly collateral?: Uint8Array;
   /** Renewals. Each covers an earlier state of the proof with newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];
   /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
@@ -40,6 +42,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.checkpointAfter !== undefined) unprotected.set(label.checkpointAfter, evidence.checkpointAfter);
   if (evidence.history !== undefined) unprotected.set(label.history, evidence.history);
   if (evidence.hardware !== undefined) unprotected.set(label.hardware, evidence.hardware);
+  if (evidence.collateral !== undefined) unprotected.set(label.collateral, evidence.collateral);
   if (evidence.renewals?.length) unprotected.set(label.renewals, [...evidence.renewals]);
   if (evidence.status !== undefined) unprotected.set(label.status, evidence.status);
   if (evidence.laterUnknown !== undefined) unprotected.set(label.laterUnknown, evidence.laterUnknown);
@@ -62,6 +65,8 @@ export function parseEvidence(unprotected: CborMap): Evidence {
   if (history !== undefined) evidence.history = asBytes(history, "The record's history", code);
   const hardware = unprotected.get(label.hardware);
   if (hardware !== undefined) evidence.hardware = asBytes(hardware, "The hardware evidence", code);
+  const collateral = unprotected.get(label.collateral);
+  if (collateral !== undefined) evidence.collateral = asBytes(collateral, "The later collateral", code);
   if (note !== undefined) {
     evidence.checkpointAfter = asBytes(note, "The quoted checkpoint's note", code);
     if (evidence.checkpointAfter.length > maxNoteLength)

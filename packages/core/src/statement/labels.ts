@@ -58,6 +58,8 @@ export const label = {
   recordingPart: "attestry/recording-part",
   /** Beside the statement of a recording: the hardware evidence that its start names. An integer for the same reason. */
   hardware: -65_602,
+  /** Beside it: collateral for that evidence, obtained when the recording was registered. */
+  collateral: -65_609,
   /**
    * In the statement's header, for a redacted file: the proof file of the source recording. The label is an integer,
    * which older versions ignore; they correctly verify the whole content as its signer's.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { KeyObject } from "node:crypto";
+import { KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
-import { issue, pem } from "../../test-kit/certificates.ts";
+import { type Issued, issue, pem } from "../../test-kit/certificates.ts";
 import { type TestPlatform, testPlatform } from "../../test-kit/intel-platform.ts";
 import { testLog, testSigner } from "../../test-kit/log.ts";
 import { disableWebCrypto } from "../../test-kit/outcome.ts";
@@ -10,11 +10,15 @@ import { tpmQuote } from "../../test-kit/tpm.ts";
 import { encodeEvidenceBundle, evidenceData, nameEvidence } from "../evidence/bundle.ts";
 import { collateralParts } from "../evidence/intel/parts.ts";
 import {
+  encodeBase64Url,
   encodeHex,
   encodeProofFile,
+  encodeUtf8,
+  type PublicKey,
   parseProofFile,
   parseTrustFile,
   type Report,
+  type Signer,
   sha256,
   signStatement,
   type Trust,
@@ -29,9 +33,11 @@ const code = new Uint8Array(32).fill(7);
 const after = { origin: "log.example.gov/1", size: 4, rootHash: new Uint8Array(32).fill(9) };
 
 interface Case {
+  readonly signer?: Signer;
   /** The key that the hardware evidence is bound to. Default: the signing key. */
   readonly key?: ReturnType<typeof testSigner>;
   readonly isDebug?: boolean;
+  readonly security?: number;
   /** `lost`: the recording names evidence that the proof file lacks. */
   readonly hardware?: "none" | "lost";
   /** Evidence to carry instead of the platform's quote. */
@@ -40,12 +46,12 @@ interface Case {
 
 /** Verifies a recording signed inside an enclave of that platform against `trustFile.evidence`. */
 async function judge(platform: TestPlatform, evidence: object[] | undefined, one: Case = {}): Promise<Report> {
-  const signer = testSigner();
+  const { signer = testSigner() } = one;
   const log = testLog("log.example.gov/1", now);
   const data = evidenceData((one.key ?? signer).publicKey, after.rootHash);
-  const quote = platform.quote({ code, data, isDebug: one.isDebug === true });
+  const quote = platform.quote({ code, data, isDebug: one.isDebug === true, security: one.security ?? 0x10 });
   const parts = new Map([["quote", quote], ...collateralParts(await platform.collateral())]);
-  const hardware = one.bundle ?? encodeEvidenceBundle({ kind: "sgx", parts });
+  const hardware = one.bundle ?? encodeEvidenceBundle({ kind: platform.kind, parts });
   const start = { after, evidence: one.hardware === "none" ? "none" : nameEvidence(hardware) };
   const { recording, head } = testRecording(content, 100, "bytes", start);
   const claims = { issuer: "https://police.example.gov", subject: "cam-7", issuedAt: now, digest: sha256(content) };
@@ -79,18 +85,108 @@ test("the trust file lists the code that may sign, and the verdict names the cod
     [[agent], { hardware: "lost" }, ["incomplete", "unknown", undefined]],
     [undefined, { hardware: "none" }, ["verified", "unknown", undefined]],
     [undefined, { hardware: "lost" }, ["verified", "unknown", undefined]],
+    [undefined, {}, ["verified", "unknown", undefined]],
+    [
+      undefined,
+      { bundle: encodeEvidenceBundle({ kind: "tdx", parts: new Map() }) },
+      ["verified", "unknown", undefined],
+    ],
   ];
   for (const [evidence, one, expected] of others)
     assert.deepEqual(found(await judge(platform, evidence, one)), expected);
 });
 
-test("evidence that cannot be checked without WebCrypto makes the verdict incomplete, not untrusted", async (t) => {
-  const platform = await testPlatform("sgx", now - 86_400);
+async function tpmEvidence(): Promise<{
+  readonly bundle: Uint8Array;
+  readonly tpm: Issued;
+  readonly pcrs: Uint8Array;
+}> {
   const tpm = await issue({ subject: "CN=tpm", kind: "RSA 2048" });
   const { quote, signature, pcrs } = tpmQuote(KeyObject.from(tpm.keys.privateKey), code);
   const key = parseCertificate(tpm.der).subjectKey.spki;
   const parts = new Map(Object.entries({ "tpm-quote": quote, "tpm-signature": signature, pcrs, key }));
-  const bundle = encodeEvidenceBundle({ kind: "tpm", parts });
+  return { bundle: encodeEvidenceBundle({ kind: "tpm", parts }), tpm, pcrs };
+}
+
+test("evidence under a root that nobody named shows its measurement as a claim, and lowers no verdict unasked", async () => {
+  const platform = await testPlatform("sgx", now - 86_400);
+  const { bundle, pcrs } = await tpmEvidence();
+  const other = { name: "Other", platform: "sgx", code: [encodeHex(code)] };
+  for (const [one, measurement] of [
+    [{ bundle }, sha256(pcrs)],
+    [{}, code],
+  ] as const)
+    for (const [evidence, verdict] of [
+      [undefined, "verified"],
+      [[other], "untrusted"],
+    ] as const) {
+      const report = await judge(platform, evidence && [...evidence], one);
+      const check = report.checks.find(({ name }) => name === "evidence");
+      assert.equal(report.verdict, verdict);
+      assert.ok(check?.detail.includes(`claims the measurement ${encodeHex(measurement)}.`), String(check?.detail));
+      assert.equal(check?.facts?.["platform"], undefined, "pages show the facts as true");
+    }
+});
+
+test("a TDX machine that its host can disturb or move is never accepted", async () => {
+  const platform = await testPlatform("tdx", now - 86_400);
+  const registers = { rtmr1: "00".repeat(48) };
+  const agent = {
+    name: "A",
+    platform: "tdx",
+    code: ["07".repeat(32) + "00".repeat(16)],
+    registers,
+    roots: [pem(platform.root)],
+  };
+  assert.deepEqual(found(await judge(platform, [agent])), ["verified", "pass", undefined]);
+  for (const security of [0x00, 0x30])
+    assert.deepEqual(found(await judge(platform, [agent], { security })), [
+      "untrusted",
+      "fail",
+      "VERIFY_EVIDENCE_DEBUG",
+    ]);
+});
+
+test("a token for a key in Windows' VBS counts only for that very key, and only if it is isolated and not debugged", async () => {
+  const platform = await testPlatform("sgx", now - 86_400);
+  const [service, own] = [
+    await issue({ subject: "CN=service", kind: "RSA 2048" }),
+    await issue({ subject: "CN=own", kind: "RSA 2048" }),
+  ];
+  const rsaSign = ({ keys }: Issued, data: Uint8Array): Buffer => sign("sha256", data, KeyObject.from(keys.privateKey));
+  const publicKey = parseCertificate(own.der).publicKey as PublicKey;
+  const signer = { publicKey, sign: async (data: Uint8Array) => rsaSign(own, data) };
+  const part = (value: object): string => encodeBase64Url(encodeUtf8(JSON.stringify(value)));
+  const outcome = async (n: Uint8Array, info: object) => {
+    const claims = {
+      ...{ iss: "https://attest.example", nbf: now, exp: now + 60, "x-ms-policy-hash": encodeBase64Url(code) },
+      nonce: encodeBase64Url(evidenceData(publicKey, after.rootHash).subarray(0, 32)),
+      "x-ms-tpm-request-key": { jwk: { n: encodeBase64Url(n) }, info },
+    };
+    const signed = `${part({ alg: "RS256" })}.${part(claims)}`;
+    const token = encodeUtf8(`${signed}.${encodeBase64Url(rsaSign(service, encodeUtf8(signed)))}`);
+    const parts = new Map(Object.entries({ token, certificates: encodeUtf8(pem(service.der)) }));
+    const desk = {
+      name: "Desk",
+      platform: "vbs-key",
+      service: claims.iss,
+      code: [encodeHex(code)],
+      roots: [pem(service.der)],
+    };
+    const bundle = encodeEvidenceBundle({ kind: "azure-token", parts });
+    return found(await judge(platform, [desk], { bundle, signer }))[2];
+  };
+  const vbs = (flags: object): object => ({ vbs_ncrypt: { vbs_trustlet_report: { flags } } });
+  assert.equal(await outcome(publicKey.bytes, vbs({ trustlet_debugged: false })), undefined);
+  assert.equal(await outcome(noise(256), vbs({ trustlet_debugged: false })), "VERIFY_EVIDENCE_KEY");
+  assert.equal(await outcome(publicKey.bytes, vbs({ trustlet_debugged: true })), "VERIFY_EVIDENCE_DEBUG");
+  assert.equal(await outcome(publicKey.bytes, vbs({})), "MALFORMED_EVIDENCE");
+  assert.equal(await outcome(publicKey.bytes, { tpm_quote: { hash_alg: "sha-256" } }), "VERIFY_EVIDENCE_PLATFORM");
+});
+
+test("evidence that cannot be checked without WebCrypto makes the verdict incomplete, not untrusted", async (t) => {
+  const platform = await testPlatform("sgx", now - 86_400);
+  const { bundle, tpm } = await tpmEvidence();
   const camera = { name: "Camera", platform: "tpm", code: [encodeHex(code)], roots: [pem(tpm.der)] };
   disableWebCrypto(t);
   const report = await judge(platform, [camera], { bundle });

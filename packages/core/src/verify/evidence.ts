@@ -1,9 +1,12 @@
 /** Hardware evidence of a recording: which code had the signing key, and where it ran. */
+import { equalBytes } from "../bytes.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { Appraisal } from "../evidence/appraisal.ts";
+import type { Roots } from "../evidence/appraise.ts";
 import { evidenceData, isEvidenceData, parseEvidenceBundle } from "../evidence/bundle.ts";
-import { type Recording, startOf } from "../recording/recording.ts";
+import type { TrustedCode } from "../evidence/trusted-code.ts";
+import { startOf } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
 import type { Check, TimeBound } from "./report.ts";
@@ -14,21 +17,22 @@ import { missing } from "./tree.ts";
 const notExcluded = "A physical attack on the machine is not excluded.";
 
 /**
- * Checks a recording's hardware evidence. If the trust file has no `evidence`, missing or expired evidence does not
- * affect the verdict, and `facts.wanted` is 0.
+ * Checks a recording's hardware evidence. If the trust file has no `evidence`, nobody asked for it: the check then
+ * never fails, and `facts.wanted` is 0. It still says what is wrong with the evidence.
  * @param at the proven time
  * @param key the key that signed the statement
  */
 export async function examineEvidence(
-  { recording, evidence: { hardware } }: ProofFile,
-  trust: Trust,
+  { recording, evidence: { hardware, collateral } }: ProofFile,
+  { evidence: trusted = [] }: Trust,
   at: TimeBound | undefined,
   key: PublicKey | undefined,
 ): Promise<Check[]> {
-  const wanted = trust.evidence?.length ?? 0;
+  const wanted = trusted.length;
   const examine = async (): Promise<Finding> => {
     if (recording === undefined) return missing("The proof lacks the recording's start, which names its evidence.");
-    if (startOf(recording).evidence === "none") {
+    const { evidence: name, after } = startOf(recording);
+    if (name === "none") {
       if (wanted === 0) return missing("The recording has no hardware evidence.");
       throw new AttestryError("VERIFY_EVIDENCE_NONE");
     }
@@ -37,34 +41,64 @@ export async function examineEvidence(
       return missing(
         "Hardware evidence is checked as of the proven time and for the issuer's key; one of them is missing.",
       );
-    return await appraiseFor(recording, hardware, trust, at, key).catch((error) => {
+    const { appraiseEither } = await import("../evidence/later-collateral.ts"); // most recordings have no evidence
+    const appraiseWith = async (roots: Roots): Promise<Appraisal | string> =>
+      appraiseEither(
+        parseEvidenceBundle(hardware),
+        collateral && parseEvidenceBundle(collateral).parts,
+        roots,
+        at.time,
+      );
+    try {
+      const found = await appraiseWith(trusted).catch((error) => withClaimedCode(error, appraiseWith));
+      if (typeof found === "string") return missing(`The hardware evidence cannot be checked without ${found}.`);
+      return await judge(found, trusted, key, after?.rootHash);
+    } catch (error) {
       if (!isAttestryError(error)) throw error;
-      const isExpired = error.code === "VERIFY_EVIDENCE_TIME" && wanted === 0;
       // Browsers check RSA signatures in secure contexts only.
-      if (isExpired || error.data["reason"] === "unsupported_algorithm") return missing(error.message);
+      if (error.data["reason"] === "unsupported_algorithm") return missing(error.message);
+      if (wanted === 0) return missing(`${error.message} The trust file asks for no hardware evidence.`);
       throw error;
-    });
+    }
   };
   const check = await step("evidence", "the hardware manufacturer", examine);
   return [check.status === "unknown" ? { ...check, facts: { ...check.facts, wanted } } : check];
 }
 
-async function appraiseFor(
-  recording: Recording,
-  hardware: Uint8Array,
-  { evidence: trusted = [] }: Trust,
-  { time }: TimeBound,
+/**
+ * Throws the error again. If its only cause is a root key that the trust file does not name, the message gets the
+ * measurement, as a claim: it is what the reader would have to put into the trust file.
+ */
+async function withClaimedCode(
+  error: unknown,
+  appraiseWith: (roots: Roots) => Promise<Appraisal | string>,
+): Promise<never> {
+  if (!isAttestryError(error) || error.data["reason"] !== "untrusted_root") throw error;
+  const claimed = await appraiseWith("any").catch(() => undefined);
+  if (typeof claimed !== "object") throw error;
+  const message = `${error.message} The evidence claims the measurement ${claimed.code}.`;
+  throw new AttestryError(error.code, message, { data: error.data });
+}
+
+/** @param fresh root hash of the checkpoint that the recording quotes */
+async function judge(
+  appraisal: Appraisal,
+  trusted: readonly TrustedCode[],
   key: PublicKey,
+  fresh: Uint8Array | undefined,
 ): Promise<Finding> {
-  const { appraise } = await import("../evidence/appraise.ts"); // most recordings have none
   const { acceptCode } = await import("../evidence/policy.ts");
-  const appraisal = await appraise(parseEvidenceBundle(hardware), trusted, time);
-  const fresh = startOf(recording).after?.rootHash;
-  if (!isEvidenceData(appraisal.reportData, evidenceData(key, fresh))) throw new AttestryError("VERIFY_EVIDENCE_KEY");
+  const { reportData, modulus = key.bytes } = appraisal;
+  if (!isEvidenceData(reportData, evidenceData(key, fresh)) || !equalBytes(modulus, key.bytes))
+    throw new AttestryError("VERIFY_EVIDENCE_KEY");
   const facts = factsOf(appraisal, acceptCode(appraisal, trusted)?.name);
+  const measurement =
+    appraisal.platform === "vbs-key"
+      ? `No program is measured; the machine's boot met the policy ${appraisal.code}.`
+      : `Its measurement is ${appraisal.code}.`;
   const detail = [
     signedInside(facts),
-    ...(facts["name"] === undefined ? [] : [`Its measurement is ${appraisal.code}.`]),
+    ...(facts["name"] === undefined ? [] : [measurement]),
     ...(appraisal.advisories?.length ? [`Advisories: ${appraisal.advisories.join(", ")}.`] : []),
     ...(appraisal.saidBy === undefined ? [] : [`Checked by ${appraisal.saidBy}.`]),
     ...(fresh === undefined ? ["The evidence quotes no checkpoint, so its age is unknown."] : []),

@@ -117,8 +117,8 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
   // A proof that was renewed before the log's keys were stolen cannot have been made by the thief.
   const logs = trust.logs.map((log) => (time < (log.stolenSince ?? 0) ? { ...log, stolenSince: undefined } : log));
   // A later statement counts whenever it was made. Segments and hardware evidence are bound to the statement by hashes.
-  const { hardware, status } = proof.evidence;
-  const evidence = { ...covered.evidence, ...(hardware && { hardware }), status };
+  const { hardware, collateral, status } = proof.evidence;
+  const evidence = { ...covered.evidence, ...(hardware && { hardware }), ...(collateral && { collateral }), status };
   return {
     proof: {
       ...covered,

@@ -7,6 +7,7 @@ const platforms: Readonly<Record<Platform, string>> = {
   tdx: "inside a TDX machine",
   "sev-snp": "inside an SEV-SNP machine",
   vbs: "inside a VBS enclave of Windows",
+  "vbs-key": "with a key that Windows keeps in virtualization-based security",
   tpm: "on a machine whose TPM measured what it booted",
 };
 

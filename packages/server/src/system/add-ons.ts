@@ -5,7 +5,7 @@
 import { createRequire } from "node:module";
 import { AttestryError } from "@attestry/core";
 
-export type AddOnName = "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres";
+export type AddOnName = "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "postgres" | "windows";
 
 export interface AddOn {
   /** The folder with its manifest and lock file, and its `node_modules` once it is installed. */
@@ -29,6 +29,10 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
   },
   mqtt: { folder: new URL("../../add-ons/mqtt/", import.meta.url), about: "MQTT topics, for attestry record" },
   postgres: { folder: new URL("../../add-ons/postgres/", import.meta.url), about: "PostgreSQL" },
+  windows: {
+    folder: new URL("../../add-ons/windows/", import.meta.url),
+    about: "keys in Windows' VBS, for attestry record",
+  },
 };
 
 /**

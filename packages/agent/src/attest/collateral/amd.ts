@@ -1,8 +1,8 @@
 /** Certificates and revocation list for an SEV-SNP report: from the host's certificate table, or AMD's Key Distribution Service. */
-import { encodeHex, encodePemCertificates, encodeUtf8, isAttestryError, parsePemCertificates } from "@attestry/core";
+import { decodeUtf8, encodeHex, encodePemCertificates, encodeUtf8, parsePemCertificates } from "@attestry/core";
 import { parseSnpReport, type SnpReport } from "@attestry/core/evidence";
 import { parseCertificate } from "@attestry/core/x509";
-import { type AttestContext, type Parts, unavailable } from "../reading.ts";
+import { type AttestContext, asUnavailable, type Parts, unavailable } from "../reading.ts";
 
 const products = ["Milan", "Genoa", "Turin"] as const;
 type Product = (typeof products)[number];
@@ -16,48 +16,65 @@ const guids = {
 };
 
 /**
- * @param table the host's certificate table for the report; empty if there is none
+ * @param given PEM: what the host has of the chain, from the signing key's certificate on
  * @throws UNAVAILABLE_EVIDENCE without the certificate of the signing key
  */
-export async function amdCollateral(bytes: Uint8Array, table: Uint8Array, context: AttestContext): Promise<Parts> {
-  const report = parseSnpReport(bytes);
-  const found = readTable(table);
-  const [leaf, ask, ark] = [found.get(guids[report.signingKey]), found.get(guids.ASK), found.get(guids.ARK)];
-  const given = leaf && ask && ark && [leaf, ask, ark];
-  const [product, chain] = given
-    ? [productOfRoot(given[2] as Uint8Array), given]
-    : await fetchChain(report, bytes, leaf, context);
-  const certificates = ["certificates", encodeUtf8(encodePemCertificates(chain))] as const;
+export async function amdCollateral(
+  report: Uint8Array,
+  given: Uint8Array | undefined,
+  context: AttestContext,
+): Promise<Parts> {
+  const { certificates, base } = await amdCertificates(report, given, context);
   try {
-    const { bytes: list } = await context.fetch(`${context.sources.amd}/vcek/v1/${product}/crl`);
-    return [certificates, ["crl", list]];
+    return Object.entries({ certificates, crl: (await context.fetch(`${base}/crl`)).bytes });
   } catch (error) {
-    if (!isAttestryError(error)) throw error;
-    context.onTrouble(error);
-    return [certificates];
+    context.onTrouble(asUnavailable(error));
+    return Object.entries({ certificates });
   }
 }
 
-async function fetchChain(
-  report: SnpReport,
+/** The whole chain as PEM, and the address under which AMD has the revocation list for that product and kind of key. */
+export async function amdCertificates(
   bytes: Uint8Array,
-  leaf: Uint8Array | undefined,
+  given: Uint8Array | undefined,
   { fetch, sources }: AttestContext,
-): Promise<[Product, Uint8Array[]]> {
+): Promise<{ readonly certificates: Uint8Array; readonly base: string }> {
+  const report = parseSnpReport(bytes);
+  const [leaf, ...above] = given === undefined ? [] : parseChain(given);
   if (leaf === undefined && report.signingKey === "VLEK")
     throw unavailable("The host provides no certificate of its VLEK, and only the host can get it from AMD.");
+  // The issuer's name ends with the product's: "SEV-Milan", "SEV-VLEK-Genoa".
+  const issuer = leaf && parseCertificate(leaf).issuer;
+  const named = products.filter((product) => issuer?.includes(product));
   let failure: unknown;
-  for (const product of productsOf(bytes)) {
+  for (const product of named.length > 0 ? named : productsOf(bytes)) {
+    const base = `${sources.amd}/${report.signingKey.toLowerCase()}/v1/${product}`;
     try {
-      const own = leaf ?? (await fetch(`${sources.amd}/vcek/v1/${product}/${addressOf(report, product)}`)).bytes;
-      const path = report.signingKey.toLowerCase();
-      const { bytes: authorities } = await fetch(`${sources.amd}/${path}/v1/${product}/cert_chain`);
-      return [product, [own, ...parsePemCertificates(new TextDecoder().decode(authorities))]];
+      const own = leaf ?? (await fetch(`${base}/${addressOf(report, product)}`, { fixed: parseCertificate })).bytes;
+      // A host with a VLEK may still list the ASK, which certifies only VCEKs.
+      const isWhole = above.length === 2 && parseCertificate(above[0] as Uint8Array).subject === issuer;
+      const authorities = isWhole
+        ? above
+        : parseChain((await fetch(`${base}/cert_chain`, { fixed: parseChain })).bytes);
+      return { certificates: encodeUtf8(encodePemCertificates([own, ...authorities])), base };
     } catch (error) {
       failure ??= error;
     }
   }
   throw failure;
+}
+
+/** PEM: the certificates for the report in the host's table; undefined without the signing key's. */
+export function certificatesIn(table: Uint8Array, report: Uint8Array): Uint8Array | undefined {
+  const found = readTable(table);
+  const chain = [guids[parseSnpReport(report).signingKey], guids.ASK, guids.ARK].map((guid) => found.get(guid));
+  return chain[0] && encodeUtf8(encodePemCertificates(chain.filter((der) => der !== undefined)));
+}
+
+function parseChain(pem: Uint8Array): Uint8Array[] {
+  const chain = parsePemCertificates(decodeUtf8(pem));
+  if (chain.length === 0) throw new Error("the response has no certificate");
+  return chain;
 }
 
 /** KDS names a chip's key by the chip's ID and its firmware. */
@@ -83,11 +100,6 @@ function productsOf(report: Uint8Array): readonly Product[] {
   if (version < 3) return ["Milan", "Genoa"];
   if (family === 0x1a) return ["Turin"];
   return model >> 4 === 0 ? ["Milan"] : ["Genoa"];
-}
-
-function productOfRoot(ark: Uint8Array): Product {
-  const { commonName = "" } = parseCertificate(ark);
-  return products.find((product) => commonName.includes(product)) ?? "Milan";
 }
 
 /** Each entry has a GUID, an offset and a length. An all-zero entry ends the table. */

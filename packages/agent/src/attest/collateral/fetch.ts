@@ -3,50 +3,105 @@
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { pause } from "@attestry/core/retry";
 import { writeAtomicallySync } from "@attestry/files";
-import { type Fetch, type Fetched, unavailable } from "../reading.ts";
+import type { Stage } from "../../attester.ts";
+import { type Fetch, type Fetched, type FetchOptions, unavailable } from "../reading.ts";
 
-/** Cache lifetime in milliseconds. */
+/** All times are in milliseconds. */
 const freshFor = 12 * 3600 * 1000;
-/** Milliseconds. Short, because the start of a recording waits for the download. */
+/** Short, because the start of a recording waits for the download. */
 const timeout = 5000;
 const maxBytes = 1024 * 1024;
-/** Milliseconds until an unresponsive server is asked again, so that the next recording need not wait too. */
+/** How long a start uses the cached copy after a failure, so that the next recording need not wait too. */
 const retryDelay = 600_000;
+/** How long an answer, or the lack of one, stands for all recordings of a backlog. */
+const backlogTime = 60_000;
+/** AMD's KDS answers 429 to a second request within ten seconds. */
+const [usualWait, longestWait, tries] = [10_000, 15_000, 3];
 
-export function openCollateralCache(folder: string): Fetch {
-  const silent = new Map<string, number>();
-  return async (url, header = "") => {
-    const { origin } = new URL(url);
-    const path = join(folder, createHash("sha256").update(`${url}\n${header}`).digest("hex"));
-    const cached = read(path);
-    const isFresh = cached !== undefined && Date.now() - cached.time < freshFor && Date.now() >= cached.time;
-    if (isFresh || (cached !== undefined && performance.now() < (silent.get(origin) ?? 0))) return cached;
-    try {
-      const fetched = await fetchOnce(url, header);
-      write(path, fetched);
-      return fetched;
-    } catch (error) {
-      silent.set(origin, performance.now() + retryDelay);
-      if (cached !== undefined) return cached;
-      const { message, cause } = error as Error & { cause?: Error };
-      throw unavailable(`Collateral cannot be fetched from ${origin}: ${cause?.message ?? message}.`, error);
+/** Monotonic times, before which a server is not asked: at all, at a start, and for a recording's registration. */
+interface Holds {
+  asked: number;
+  start: number;
+  registration: number;
+}
+
+/**
+ * At the `start`, a cached copy of the last hours is used. At a registration only one that was just fetched is, since the
+ * cache is where the expired collateral came from. Only at `registered` does it wait for a busy server.
+ * @param folder undefined: nothing is cached
+ */
+export function openCollateralCache(folder: string | undefined): (stage: Stage) => Fetch {
+  const servers = new Map<string, Holds>();
+  /** When each file was fetched for a registration. */
+  const renewed = new Map<string, number>();
+  return (stage) =>
+    async (url, { header = "", fixed } = {}) => {
+      const { origin } = new URL(url);
+      const holds = servers.get(origin) ?? { asked: 0, start: 0, registration: 0 };
+      servers.set(origin, holds);
+      const path = join(folder ?? "", createHash("sha256").update(`${url}\n${header}`).digest("hex"));
+      const cached = folder === undefined ? undefined : read(path, fixed);
+      const isCurrent =
+        stage === "start"
+          ? isYoung(cached) || performance.now() < holds.start
+          : performance.now() < (renewed.get(path) ?? 0);
+      if (cached !== undefined && (fixed !== undefined || isCurrent)) return cached;
+      try {
+        if (stage !== "start" && performance.now() < holds.registration) throw new Error("it failed a moment ago");
+        const fetched = await fetchPolitely(url, header, holds, stage === "registered" ? tries : 0);
+        fixed?.(fetched.bytes);
+        if (folder !== undefined) write(path, fetched);
+        if (stage !== "start") renewed.set(path, performance.now() + backlogTime);
+        return fetched;
+      } catch (error) {
+        holds.start = performance.now() + retryDelay;
+        if (stage === "registered" && performance.now() >= holds.registration)
+          holds.registration = performance.now() + backlogTime;
+        if (cached !== undefined) return cached;
+        const { message, cause } = error as Error & { cause?: Error };
+        throw unavailable(`Collateral cannot be fetched from ${origin}: ${cause?.message ?? message}.`, error);
+      }
+    };
+}
+
+/** Honours Retry-After (RFC 9110 §10.2.3). @param waits how often it may wait for a busy server */
+async function fetchPolitely(url: string, header: string, holds: Holds, waits: number): Promise<Fetched> {
+  for (let left = waits; ; ) {
+    const wait = holds.asked - performance.now();
+    if (wait > 0 && (left-- <= 0 || wait > longestWait)) throw new Error("status 429, it asks to wait");
+    if (wait > 0) await pause(Math.ceil(wait) + 1);
+    const response = await fetch(url, { signal: AbortSignal.timeout(timeout), redirect: "error" });
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    if (response.status === 429) {
+      holds.asked = performance.now() + waitOf(response.headers.get("retry-after") ?? "");
+      continue;
     }
-  };
+    if (!response.ok) throw new Error(`status ${response.status}`);
+    if (bytes.length > maxBytes) throw new Error("the response is too long");
+    return { bytes, header: header === "" ? "" : decodeURIComponent(response.headers.get(header) ?? "") };
+  }
 }
 
-async function fetchOnce(url: string, header: string): Promise<Fetched> {
-  const response = await fetch(url, { signal: AbortSignal.timeout(timeout), redirect: "error" });
-  const bytes = new Uint8Array(await response.arrayBuffer());
-  if (!response.ok) throw new Error(`status ${response.status}`);
-  if (bytes.length > maxBytes) throw new Error("the response is too long");
-  return { bytes, header: header === "" ? "" : decodeURIComponent(response.headers.get(header) ?? "") };
+/** The header has seconds or a date. The wait is at least a tenth of a second, and at most `retryDelay`. */
+function waitOf(retryAfter: string): number {
+  const wait = /^\d+$/.test(retryAfter) ? 1000 * Number(retryAfter) : Date.parse(retryAfter) - Date.now();
+  return Number.isNaN(wait) ? usualWait : Math.min(Math.max(wait, 100), retryDelay);
 }
 
-function read(path: string): (Fetched & { readonly time: number }) | undefined {
+type Cached = Fetched & { readonly time: number };
+
+function isYoung(cached: Cached | undefined): boolean {
+  return cached !== undefined && Math.abs(Date.now() - cached.time) < freshFor;
+}
+
+function read(path: string, parse: FetchOptions["fixed"]): Cached | undefined {
   try {
     const { bytes, header } = JSON.parse(readFileSync(path, "utf8")) as { bytes: string; header: string };
-    return { bytes: new Uint8Array(Buffer.from(bytes, "base64")), header, time: statSync(path).mtimeMs };
+    const decoded = new Uint8Array(Buffer.from(bytes, "base64"));
+    parse?.(decoded);
+    return { bytes: decoded, header, time: statSync(path).mtimeMs };
   } catch {
     return undefined;
   }

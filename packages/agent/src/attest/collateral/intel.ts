@@ -1,21 +1,10 @@
 /** Intel's collateral for a quote, from its Provisioning Certification Service (version 4) or a cache of it (PCCS). */
-import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
+import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { collateralParts, machineOf, parseMakerChain, parseQuote } from "@attestry/core/evidence";
 import { type AttestContext, type Fetched, type Parts, unavailable } from "../reading.ts";
 
-/** If it is unavailable, returns nothing and calls `onTrouble`: the quote itself can still be checked. */
-export async function intelCollateral(quote: Uint8Array, context: AttestContext): Promise<Parts> {
-  try {
-    return await fetchAll(quote, context);
-  } catch (error) {
-    context.onTrouble(
-      isAttestryError(error) ? error : new AttestryError("UNAVAILABLE_EVIDENCE", undefined, { cause: error }),
-    );
-    return [];
-  }
-}
-
-async function fetchAll(quote: Uint8Array, { fetch, sources }: AttestContext): Promise<Parts> {
+/** @throws UNAVAILABLE_EVIDENCE unless it gets all of it */
+export async function intelCollateral(quote: Uint8Array, { fetch, sources }: AttestContext): Promise<Parts> {
   const { body, certificates } = parseQuote(quote);
   const [machine, issuer] = parseMakerChain(certificates);
   if (machine === undefined) throw unavailable("The quote has no certificate of the machine.");
@@ -24,8 +13,8 @@ async function fetchAll(quote: Uint8Array, { fetch, sources }: AttestContext): P
   const service = (platform: "sgx" | "tdx", path: string): string =>
     `${sources.intel}/${platform}/certification/v4/${path}`;
   const [tcb, qe, pckCrl, rootCrl] = await Promise.all([
-    fetch(service(body.platform, `tcb?fmspc=${fmspc}`), "TCB-Info-Issuer-Chain"),
-    fetch(service(body.platform, "qe/identity"), "SGX-Enclave-Identity-Issuer-Chain"),
+    fetch(service(body.platform, `tcb?fmspc=${fmspc}`), { header: "TCB-Info-Issuer-Chain" }),
+    fetch(service(body.platform, "qe/identity"), { header: "SGX-Enclave-Identity-Issuer-Chain" }),
     fetch(service("sgx", `pckcrl?ca=${ca}&encoding=der`)),
     fetch(sources.intelRootCrl),
   ]);

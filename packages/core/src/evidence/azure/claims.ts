@@ -2,6 +2,7 @@
 import { decodeBase64Url, decodeHex, encodeHex } from "../../bytes.ts";
 import { type Appraisal, type Level, levels } from "../appraisal.ts";
 import { malformed } from "../reader.ts";
+import { readVbsKey, requestKeyClaim } from "./vbs-key.ts";
 
 export type Claims = Readonly<Record<string, unknown>>;
 type Said = Omit<Appraisal, "missing" | "saidBy">;
@@ -20,6 +21,7 @@ export function readClaims(claims: Claims): Said {
       return readTdx(claims);
     default:
       if (claims["enclaveImageId"] !== undefined) return readVbs(claims);
+      if (claims[requestKeyClaim] !== undefined) return readVbsKey(claims);
       throw malformed("The Azure Attestation token is of an unsupported attestation type.");
   }
 }
@@ -56,6 +58,7 @@ function readTdx(claims: Claims): Said {
     code: hex(claims, "tdx_mrtd"),
     registers: Object.fromEntries(registers),
     isDebug: flag(claims, "tdx_td_attributes_debug"),
+    isOpenToHost: claims["tdx_td_attributes_septve_disable"] === false,
     reportData: bytes(claims, "tdx_report_data"),
     level: levelOf(claims["attester_tcb_status"]),
   };

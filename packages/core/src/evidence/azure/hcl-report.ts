@@ -13,6 +13,8 @@ export interface HclReport {
   readonly platform: "sev-snp" | "tdx";
   /** 1184 bytes. A TDX machine's report can be checked only by the processor that made it. */
   readonly hardwareReport: Uint8Array;
+  /** JSON. */
+  readonly runtimeData: Uint8Array;
   /** SHA-256 of the runtime data: the first 32 bytes of the hardware report's data. */
   readonly digest: Uint8Array;
   readonly attestationKey: SubjectKey;
@@ -35,7 +37,8 @@ export function parseHclReport(bytes: Uint8Array): HclReport {
     throw malformed("The HCL report is of an unknown platform, or uses another hash than SHA-256.");
   const runtimeData = reader.sized32();
   if (bytes.subarray(reader.offset).some((byte) => byte !== 0)) throw malformed("The HCL report has trailing bytes.");
-  return { platform, hardwareReport, digest: sha256(runtimeData), attestationKey: parseKey(runtimeData) };
+  const attestationKey = attestationKeyOf(() => JSON.parse(decodeUtf8(runtimeData)));
+  return { platform, hardwareReport, runtimeData, digest: sha256(runtimeData), attestationKey };
 }
 
 interface RuntimeData {
@@ -47,9 +50,10 @@ interface RuntimeData {
   }[];
 }
 
-function parseKey(json: Uint8Array): SubjectKey {
+/** @param read gives the parsed runtime data @throws MALFORMED_EVIDENCE */
+export function attestationKeyOf(read: () => unknown): SubjectKey {
   try {
-    const { keys = [] } = JSON.parse(decodeUtf8(json)) as RuntimeData;
+    const { keys = [] } = read() as RuntimeData;
     const { kty, n, e } = keys.find(({ kid }) => kid === "HCLAkPub") ?? {};
     if (kty === "RSA" && typeof n === "string" && typeof e === "string") return rsaKeyFromJwk(n, e);
   } catch (cause) {

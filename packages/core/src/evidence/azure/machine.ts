@@ -4,6 +4,7 @@
  */
 import { equalBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
+import type { SubjectKey } from "../../x509/subject-key.ts";
 import { appraiseSnpReport } from "../amd/snp.ts";
 import type { Appraisal, AppraiseOptions } from "../appraisal.ts";
 import type { IntelCollateral } from "../intel/collateral.ts";
@@ -36,10 +37,22 @@ export async function appraiseAzureMachine(
       "VERIFY_EVIDENCE_PLATFORM",
       "The hardware report does not bind the key of the machine's TPM.",
     );
-  const { quote, signature, pcrs } = evidence.tpm;
-  await checkQuoteSignature(report.attestationKey, quote, signature);
+  return withTpmQuote(hardware, report.attestationKey, evidence.tpm);
+}
+
+/**
+ * Adds what the virtual TPM says to what the hardware says of the paravisor.
+ * @param key the TPM's attestation key, which the hardware report binds
+ */
+export async function withTpmQuote(
+  hardware: Appraisal,
+  key: SubjectKey,
+  { quote, signature, pcrs }: AzureMachineEvidence["tpm"],
+): Promise<Appraisal> {
+  await checkQuoteSignature(key, quote, signature);
   const { data, registers } = parseTpmQuote(quote, pcrs);
-  return { ...hardware, registers: { ...hardware.registers, ...registers }, reportData: data };
+  // The paravisor, not the guest, handles the exceptions that the host can cause. Azure's run without SEPT_VE_DISABLE.
+  return { ...hardware, registers: { ...hardware.registers, ...registers }, reportData: data, isOpenToHost: undefined };
 }
 
 async function appraiseHardware(

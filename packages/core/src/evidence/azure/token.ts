@@ -3,10 +3,13 @@ import { decodeBase64Url, decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.
 import { AttestryError } from "../../errors.ts";
 import { isCurrent } from "../../x509/revocation-list.ts";
 import { isSignedWith } from "../../x509/signature.ts";
-import type { Appraisal, AppraiseOptions } from "../appraisal.ts";
+import type { SubjectKey } from "../../x509/subject-key.ts";
+import type { Appraisal, AppraiseOptions, Platform } from "../appraisal.ts";
 import { atLeastOne, checkMakerChain, parseMakerChain } from "../chain.ts";
 import { malformed } from "../reader.ts";
 import { type Claims, readClaims, vbsDebugFlags } from "./claims.ts";
+import { attestationKeyOf } from "./hcl-report.ts";
+import { type AzureMachineEvidence, withTpmQuote } from "./machine.ts";
 import { parseVbsReport } from "./vbs-report.ts";
 
 export interface TokenEvidence {
@@ -15,11 +18,13 @@ export interface TokenEvidence {
   readonly certificates: Uint8Array;
   /** For a VBS enclave: the report that the service has checked. */
   readonly vbsReport: Uint8Array | undefined;
+  /** For an Azure confidential machine: the quote of its virtual TPM. */
+  readonly tpm?: AzureMachineEvidence["tpm"] | undefined;
 }
 
 /** @throws MALFORMED_EVIDENCE, MALFORMED_CERTIFICATE, VERIFY_CERTIFICATE and the codes VERIFY_EVIDENCE_… */
 export async function appraiseToken(
-  { token, certificates, vbsReport }: TokenEvidence,
+  { token, certificates, vbsReport, tpm }: TokenEvidence,
   options: AppraiseOptions,
 ): Promise<Appraisal> {
   const [header = "", payload = "", signature = "", ...more] = decodeUtf8(token).split(".");
@@ -46,7 +51,16 @@ export async function appraiseToken(
   if (typeof iss !== "string") throw malformed("The Azure Attestation token names no issuer.");
   const said = readClaims(claims);
   if (vbsReport !== undefined) checkVbsReport(vbsReport, said);
-  return { ...said, missing: [], saidBy: iss };
+  const appraisal = { ...said, missing: [], saidBy: iss };
+  return tpm === undefined ? appraisal : withTpmQuote(appraisal, paravisorsKey(claims, said.platform), tpm);
+}
+
+/** The service repeats the runtime data only if the hardware report has its hash. */
+function paravisorsKey(claims: Claims, platform: Platform): SubjectKey {
+  // Only the paravisor runs at level 0. The guest system could get a report with any data, but not of that level.
+  if (platform === "tdx" || (platform === "sev-snp" && claims["x-ms-sevsnpvm-vmpl"] === 0))
+    return attestationKeyOf(() => claims["x-ms-runtime"]);
+  throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The hardware report is not the paravisor's.");
 }
 
 function checkTime({ nbf, exp }: Claims, at: number): void {

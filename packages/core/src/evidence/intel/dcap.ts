@@ -11,6 +11,9 @@ import { levelOf } from "./level.ts";
 import { machineOf } from "./pck.ts";
 import { parseQuote, type Quote } from "./quote.ts";
 
+/** Bits 28 and 29 of a machine's attributes, in their byte (Intel TDX Module ABI, "TD Attributes"). */
+const [septVeDisable, migratable] = [0x10, 0x20];
+
 /**
  * @param collateral undefined: the TCB level and revocation stay unknown
  * @throws MALFORMED_EVIDENCE, MALFORMED_CERTIFICATE, VERIFY_CERTIFICATE and the codes VERIFY_EVIDENCE_…
@@ -90,8 +93,12 @@ function describe({ body }: Quote): Omit<Appraisal, "missing"> {
     const isDebug = ((attributes[0] ?? 0) & 2) !== 0;
     return { platform: "sgx", code: encodeHex(mrenclave), signer: encodeHex(mrsigner), isDebug, reportData };
   }
-  const { mrtd, rtmr, attributes, reportData } = body.report;
+  const { mrtd, rtmr, attributes, serviceMachines, reportData } = body.report;
   const registers = Object.fromEntries(rtmr.map((value, at) => [`rtmr${at}`, encodeHex(value)]));
   // The whole first byte is for flags that expose a machine to its host: bit 0 is debugging, the others are reserved.
-  return { platform: "tdx", code: encodeHex(mrtd), registers, isDebug: attributes[0] !== 0, reportData };
+  // A machine that can migrate, or has a service machine, can have its memory and keys moved elsewhere.
+  const [exposing, , , security = 0] = attributes;
+  const isDebug = exposing !== 0 || (security & migratable) !== 0 || serviceMachines.some((byte) => byte !== 0);
+  const isOpenToHost = (security & septVeDisable) === 0;
+  return { platform: "tdx", code: encodeHex(mrtd), registers, isDebug, isOpenToHost, reportData };
 }

@@ -14,6 +14,7 @@ const names: Readonly<Record<keyof IntelCollateral, string>> = {
   pckRevocations: "pck-crl",
 };
 const members = Object.keys(names) as (keyof IntelCollateral)[];
+export const intelPartNames: readonly string[] = Object.values(names);
 
 export function collateralParts(collateral: IntelCollateral): [string, Uint8Array][] {
   return members.map((member) => [names[member], collateral[member]]);

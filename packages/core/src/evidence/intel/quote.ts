@@ -22,6 +22,8 @@ export interface MachineReport {
   readonly attributes: Uint8Array;
   readonly mrtd: Uint8Array;
   readonly rtmr: readonly Uint8Array[];
+  /** MRSERVICETD of TDX 1.5: the hash of the service machines that are bound to this one. Empty before 1.5. */
+  readonly serviceMachines: Uint8Array;
   readonly reportData: Uint8Array;
 }
 
@@ -136,5 +138,6 @@ function parseMachineReport(bytes: Uint8Array): MachineReport {
     mrtd: bytes.subarray(136, 184),
     rtmr: [328, 376, 424, 472].map((at) => bytes.subarray(at, at + 48)),
     reportData: bytes.subarray(520, 584),
+    serviceMachines: bytes.subarray(600, 648),
   };
 }

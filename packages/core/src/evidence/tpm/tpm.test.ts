@@ -11,9 +11,9 @@ test("a real TPM's quote counts when the trust file names its key", { skip: lack
   const { attestationKey } = parseHclReport(hclReport);
   const evidence = { ...tpm, key: { spki: attestationKey.spki } };
   const options = { at: 0, roots: new Set([keyName(attestationKey)]) };
-  const { registers, code } = await appraiseTpmQuote(evidence, options);
+  const { registers, wholeCode } = await appraiseTpmQuote(evidence, options);
   assert.equal(Object.keys(registers ?? {}).length, 24);
-  assert.equal(code, "2304510eb15046d5c940e957b6ac93bc805e3ffcadb38e0a1b95442e552cb004");
+  assert.equal(wholeCode, "2304510eb15046d5c940e957b6ac93bc805e3ffcadb38e0a1b95442e552cb004");
   assert.equal(await codeOf(appraiseTpmQuote(evidence, { at: 0, roots: new Set() })), "VERIFY_EVIDENCE_PLATFORM");
   for (const part of ["quote", "signature", "pcrs"] as const)
     for (const offset of [0, 20, tpm[part].length - 1]) {

@@ -1,5 +1,6 @@
 /** Checks quotes of a machine's own TPM. No manufacturer certifies attestation keys, so the trust file names the key or its CA. */
-import { encodeHex } from "../../bytes.ts";
+import { decodeHex, encodeHex } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";
 import { DerReader, tag } from "../../x509/der.ts";
 import { isSignedWith } from "../../x509/signature.ts";
@@ -23,7 +24,11 @@ export async function appraiseTpmQuote(evidence: TpmEvidence, options: AppraiseO
   const { quote, signature, pcrs } = evidence;
   await checkQuoteSignature(await attestationKey(evidence.key, options), quote, signature);
   const { data, registers, digest } = parseTpmQuote(quote, pcrs);
-  return { platform: "tpm", code: encodeHex(digest), registers, isDebug: false, reportData: data, missing: [] };
+  // Linux's IMA extends PCR 10 with each file that it reads, so that register differs from one recording to the next.
+  const { pcr10: _, ...stable } = registers;
+  const code = encodeHex(sha256(decodeHex(Object.values(stable).join(""))));
+  const wholeCode = encodeHex(digest);
+  return { platform: "tpm", code, wholeCode, registers, isDebug: false, reportData: data, missing: [] };
 }
 
 async function attestationKey(key: TpmEvidence["key"], options: AppraiseOptions): Promise<SubjectKey> {
@@ -36,7 +41,9 @@ async function attestationKey(key: TpmEvidence["key"], options: AppraiseOptions)
   const subjectKey = parseSubjectKey(reader.element(tag.sequence));
   reader.end();
   if (options.roots.has(keyName(subjectKey))) return subjectKey;
-  throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The trust file does not name the TPM's attestation key.");
+  throw new AttestryError("VERIFY_EVIDENCE_PLATFORM", "The trust file does not name the TPM's attestation key.", {
+    data: { reason: "untrusted_root" },
+  });
 }
 
 /** @throws VERIFY_EVIDENCE_SIGNATURE; VERIFY_CERTIFICATE when this runtime cannot check the signature */

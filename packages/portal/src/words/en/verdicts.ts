@@ -224,6 +224,7 @@ export const verdicts = {
         tdx: "inside a TDX machine",
         "sev-snp": "inside an SEV-SNP machine",
         vbs: "inside a VBS enclave of Windows",
+        "vbs-key": "with a key that Windows keeps in virtualization-based security",
         tpm: "on a machine whose TPM measured what it booted",
       },
       upToDate: "up to date when it signed",

@@ -228,6 +228,7 @@ export const verdicts: typeof en = {
         tdx: "dentro de una máquina TDX",
         "sev-snp": "dentro de una máquina SEV-SNP",
         vbs: "dentro de un enclave VBS de Windows",
+        "vbs-key": "con una clave que Windows guarda en su seguridad basada en virtualización",
         tpm: "en una máquina cuyo TPM midió lo que arrancó",
       },
       upToDate: "al día cuando firmó",

@@ -1,0 +1,53 @@
+/**
+ * What the instance metadata service of an Azure confidential machine gives for its hardware report (the requests are
+ * those of kinvolk/azure-cvm-tooling).
+ */
+import { encodeBase64Url, encodePemCertificates, encodeUtf8, parsePemCertificates } from "@attestry/core";
+import { appraiseEither } from "@attestry/core/evidence";
+import { type Sources, unavailable } from "../reading.ts";
+
+/** TDREPORT_STRUCT, at the start of the hardware report. */
+const tdReportLength = 1024;
+
+/** Only Azure's host can turn a TDX report into a quote. @throws UNAVAILABLE_EVIDENCE */
+export async function hostQuote(report: Uint8Array, { metadata }: Sources): Promise<Uint8Array> {
+  try {
+    const body = { report: encodeBase64Url(report.subarray(0, tdReportLength)) };
+    const { quote } = (await ask(`${metadata}/acc/tdquote`, body)) as { quote: string };
+    return new Uint8Array(Buffer.from(quote, "base64"));
+  } catch (cause) {
+    throw unavailable(`Azure's metadata service gives no TDX quote: ${(cause as Error).message}.`, cause);
+  }
+}
+
+/**
+ * The chip's certificate chain from Azure's cache (THIM), which has no rate limit. Undefined if it gives none that fits
+ * the report: after a firmware update of the host it has another one.
+ */
+export async function hostCertificates(report: Uint8Array, sources: Sources): Promise<Uint8Array | undefined> {
+  if (!sources.asksMetadataFirst) return undefined;
+  try {
+    const answer = await ask(`${sources.metadata}/metadata/THIM/amd/certification`);
+    const { vcekCert, certificateChain } = answer as { vcekCert: string; certificateChain: string };
+    const certificates = encodeUtf8(
+      encodePemCertificates([vcekCert, certificateChain].flatMap((pem) => parsePemCertificates(pem))),
+    );
+    const parts = new Map(Object.entries({ report, certificates }));
+    await appraiseEither({ kind: "sev-snp", parts }, undefined, "any", Date.now() / 1000);
+    return certificates;
+  } catch {
+    return undefined; // AMD's own service is asked instead
+  }
+}
+
+async function ask(url: string, body?: object): Promise<unknown> {
+  const response = await fetch(url, {
+    headers: { Metadata: "true", "content-type": "application/json" },
+    ...(body !== undefined && { method: "POST", body: JSON.stringify(body) }),
+    signal: AbortSignal.timeout(10_000),
+    redirect: "error",
+  });
+  const answer = await response.text();
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  return JSON.parse(answer);
+}

@@ -1,0 +1,31 @@
+/** Where collateral comes from: the manufacturers' services, or the caches that `--collateral` names. */
+import { AttestryError } from "@attestry/core";
+import type { Sources } from "../reading.ts";
+
+/**
+ * @param text one address for Intel's and AMD's, or a list such as `intel=URL,amd=URL,azure=URL`
+ * @throws USAGE
+ */
+export function parseSources(text: string | undefined): Sources {
+  const named = new Map<string, string>();
+  for (const item of text?.split(/,(?=\w+=)/) ?? []) {
+    const [, maker, url] = /^(?:(intel|amd|azure)=)?(https?:\/\/.+?)\/?$/.exec(item) ?? [];
+    if (url === undefined || !URL.canParse(url))
+      throw new AttestryError(
+        "USAGE",
+        "--collateral takes an address that begins with http:// or https://, or a list like intel=URL,amd=URL,azure=URL.",
+      );
+    for (const name of maker === undefined ? ["intel", "amd"] : [maker]) named.set(name, url);
+  }
+  const intel = named.get("intel");
+  return {
+    intel: intel ?? "https://api.trustedservices.intel.com",
+    intelRootCrl:
+      intel === undefined
+        ? "https://certificates.trustedservices.intel.com/IntelSGXRootCA.der"
+        : `${intel}/sgx/certification/v4/rootcacrl`,
+    amd: named.get("amd") ?? "https://kdsintf.amd.com",
+    metadata: named.get("azure") ?? "http://169.254.169.254", // reachable only from Azure's machines
+    asksMetadataFirst: named.has("azure") || !named.has("amd"),
+  };
+}

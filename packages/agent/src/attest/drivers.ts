@@ -1,0 +1,54 @@
+/** The drivers, by the names that `--attest` takes. Each is loaded on demand. */
+import { AttestryError } from "@attestry/core";
+import type { Driver } from "./reading.ts";
+import type { VbsKey } from "./windows/vbs-key.ts";
+
+export const attesterKinds = ["none", "sgx", "tdx", "sev-snp", "azure-vm", "azure-token", "tpm", "vbs"] as const;
+export type AttesterKind = (typeof attesterKinds)[number];
+
+export interface DriverOptions {
+  /**
+   * Overrides the location of the platform's interface: a folder or a TPM key's handle. For azure-token and vbs it is
+   * the service's address.
+   */
+  readonly from?: string | undefined;
+  /** For azure-token: the hardware to look for. Default: SGX, TDX, SEV-SNP and Azure's virtual TPM at their usual places. */
+  readonly hardware?: readonly Driver[] | undefined;
+  /** For vbs: opens the signing key. */
+  readonly vbsKey?: (() => Promise<VbsKey>) | undefined;
+}
+
+/** @throws UNAVAILABLE_EVIDENCE, USAGE */
+export async function openDriver(kind: Exclude<AttesterKind, "none">, options: DriverOptions): Promise<Driver> {
+  const { from, hardware, vbsKey } = options;
+  switch (kind) {
+    case "sgx":
+      return (await import("./gramine.ts")).gramineDriver(from);
+    case "tdx":
+    case "sev-snp":
+      return (await import("./tsm.ts")).tsmDriver(kind, from);
+    case "azure-vm":
+      return (await import("./tpm.ts")).azureMachineDriver(from);
+    case "tpm":
+      return (await import("./tpm.ts")).tpmDriver(from);
+    case "azure-token": {
+      const service = serviceOf(kind, from);
+      const kinds = ["sgx", "tdx", "sev-snp", "azure-vm"] as const;
+      const candidates = hardware ?? (await Promise.all(kinds.map((one) => openDriver(one, {}))));
+      return (await import("./azure-token.ts")).tokenDriver(service, candidates);
+    }
+    case "vbs": {
+      const service = serviceOf(kind, from);
+      if (vbsKey === undefined) throw new AttestryError("USAGE", "vbs needs a key in Windows: --key vbs:NAME");
+      return (await import("./windows/driver.ts")).vbsDriver(service, await vbsKey());
+    }
+  }
+}
+
+function serviceOf(kind: AttesterKind, from: string | undefined): string {
+  if (from !== undefined && /^https?:\/\//.test(from) && URL.canParse(from)) return from.replace(/\/$/, "");
+  throw new AttestryError(
+    "USAGE",
+    `${kind} needs the address of an Azure Attestation service: --attest-from https://…`,
+  );
+}

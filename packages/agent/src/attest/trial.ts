@@ -1,0 +1,157 @@
+/**
+ * Tries each step of getting and checking hardware evidence, for `attestry doctor --attest`. It stores nothing, and its
+ * result has no secret, so that it can be sent to whoever maintains a driver.
+ */
+import { randomBytes } from "node:crypto";
+import {
+  decodeUtf8,
+  type EvidenceBundle,
+  encodePemCertificates,
+  equalBytes,
+  parsePemCertificates,
+  verifySignature,
+} from "@attestry/core";
+import type { Appraisal } from "@attestry/core/evidence";
+import { parseSources } from "./collateral/sources.ts";
+import { type AttesterKind, type DriverOptions, openDriver } from "./drivers.ts";
+import { asUnavailable, type Parts, unavailable } from "./reading.ts";
+import type { VbsKey } from "./windows/vbs-key.ts";
+
+const stepNames = ["key", "hardware", "collateral", "signatures", "root", "binding", "state"] as const;
+type StepName = (typeof stepNames)[number];
+
+interface TrialStep {
+  readonly check: StepName;
+  /** `unknown`: a step that it needs has failed. */
+  readonly result: "pass" | "warn" | "fail" | "unknown";
+  readonly message: string;
+}
+
+export interface Trial {
+  readonly steps: readonly TrialStep[];
+  /** The entry of a trust file's `evidence` that accepts this machine as it runs now; undefined if a step has failed. */
+  readonly entry: object | undefined;
+}
+
+/** Runs a step. It returns its message, or a warning. A failed step has the value false. */
+type Step = (check: StepName, run: () => Promise<string | { readonly warning: string }>) => Promise<boolean>;
+
+/** @throws USAGE for options that are wrong; what the machine lacks is a failed step */
+export async function tryAttester(
+  kind: Exclude<AttesterKind, "none">,
+  options: DriverOptions & { readonly collateral?: string | undefined },
+): Promise<Trial> {
+  const done = new Map<StepName, TrialStep>();
+  const step: Step = async (check, run) => {
+    try {
+      const said = await run();
+      const [result, message] =
+        typeof said === "string" ? (["pass", said] as const) : (["warn", said.warning] as const);
+      done.set(check, { check, result, message });
+      return true;
+    } catch (thrown) {
+      const error = asUnavailable(thrown);
+      if (error.code === "USAGE") throw error;
+      done.set(check, { check, result: "fail", message: error.message });
+      return false;
+    }
+  };
+  const data = new Uint8Array(64);
+  data.set(randomBytes(32));
+  const obtained = await obtain(kind, options, data, step);
+  const entry = obtained && (await examine(obtained.bundle, data, obtained.key, step));
+  const steps = stepNames
+    .filter((check) => check !== "key" || kind === "vbs")
+    .map((check): TrialStep => done.get(check) ?? { check, result: "unknown", message: "Not tried." });
+  return { steps, entry: steps.some(({ result }) => result === "fail") ? undefined : entry };
+}
+
+async function obtain(
+  kind: Exclude<AttesterKind, "none">,
+  options: DriverOptions & { readonly collateral?: string | undefined },
+  data: Uint8Array,
+  step: Step,
+): Promise<{ readonly bundle: EvidenceBundle; readonly key: VbsKey | undefined } | undefined> {
+  const sources = parseSources(options.collateral);
+  const { openCollateralCache } = await import("./collateral/fetch.ts");
+  const { essentialLack } = await import("@attestry/core/evidence");
+  let key: VbsKey | undefined;
+  const tryKey = async (): Promise<string> => {
+    key = await options.vbsKey?.();
+    if (key !== undefined && (await verifySignature(key.publicKey, data, await key.sign(data))))
+      return "Windows made a key in virtualization-based security, and it signs.";
+    throw unavailable("The key's signature is not valid.");
+  };
+  if (kind === "vbs" && !(await step("key", tryKey))) return undefined;
+  let bundle: EvidenceBundle | undefined;
+  let fetchRest: (() => Promise<string>) | undefined;
+  await step("hardware", async () => {
+    const driver = await openDriver(kind, { ...options, vbsKey: async () => key as VbsKey });
+    const own = await driver.read(data);
+    fetchRest = async () => {
+      const troubles: Error[] = [];
+      const onTrouble = (error: Error): number => troubles.push(error);
+      const context = { fetch: openCollateralCache(undefined)("registered"), sources, onTrouble };
+      bundle = { kind: driver.kind, parts: new Map(own) };
+      const rest = await driver.collateral(bundle.parts, context);
+      bundle = { kind: driver.kind, parts: new Map([...own, ...rest]) };
+      if (troubles.length > 0) throw troubles[0];
+      return rest.length === 0 ? "None is needed." : `Got ${listOf(rest)}.`;
+    };
+    return kind === "vbs" ? "Microsoft's library and the TPM's attestation key are there." : `Got ${listOf(own)}.`;
+  });
+  if (fetchRest !== undefined) await step("collateral", fetchRest);
+  return bundle === undefined || essentialLack(bundle) !== undefined ? undefined : { bundle, key };
+}
+
+async function examine(bundle: EvidenceBundle, data: Uint8Array, key: VbsKey | undefined, step: Step) {
+  const { acceptCode, appraiseEither, isBootRegister } = await import("@attestry/core/evidence");
+  const at = Date.now() / 1000;
+  let found: Appraisal | undefined;
+  await step("signatures", async () => {
+    found = (await appraiseEither(bundle, undefined, "any", at)) as Appraisal;
+    return `All signatures hold. The platform is ${found.platform}, and the measurement ${found.code}.`;
+  });
+  if (found === undefined) return undefined;
+  const appraisal: Appraisal = found;
+  const { platform, code, level, firmware, registers = {}, saidBy, reportData, modulus } = appraisal;
+  const root = ownRoot(bundle);
+  await step("root", async () => {
+    if (root !== undefined) return "No manufacturer vouches for this key; the trust file has to name it.";
+    await appraiseEither(bundle, undefined, [], at);
+    return "The certificates end at the manufacturer's root key.";
+  });
+  await step("binding", async () => {
+    const isKey = key === undefined || (modulus !== undefined && equalBytes(modulus, key.publicKey.bytes));
+    if (isKey && equalBytes(reportData.subarray(0, 32), data.subarray(0, 32)))
+      return "The evidence has the data that was asked for.";
+    throw unavailable("The evidence is for other data, or another key, than was asked for.");
+  });
+  const isBehind = level !== undefined && level !== "UpToDate";
+  await step("state", async () => {
+    acceptCode(appraisal, []);
+    const advisories = appraisal.advisories?.length ? ` (${appraisal.advisories.join(", ")})` : "";
+    if (isBehind) return { warning: `Intel ranks the machine as ${level}${advisories}.` };
+    return "It is not in debug mode, and is not known to be revoked or out of date.";
+  });
+  // PCR 10 changes while Linux runs, and a TPM's code covers the others.
+  const boot = Object.entries(registers).filter(([name]) => isBootRegister(name) && name !== "pcr10");
+  return {
+    ...{ name: "this recorder", platform, service: saidBy, code: [code] },
+    ...(platform !== "tpm" && boot.length > 0 && { registers: Object.fromEntries(boot) }),
+    ...{ levels: isBehind ? [level] : undefined, firmware, roots: root && [root] },
+  };
+}
+
+/** PEM: the key of a TPM or the certificate of a service. Undefined for evidence that has a manufacturer's root. */
+function ownRoot({ kind, parts }: EvidenceBundle): string | undefined {
+  const [spki, chain] = [parts.get("key"), parts.get("certificates")];
+  if (kind === "tpm" && spki !== undefined)
+    return encodePemCertificates([spki]).replaceAll("CERTIFICATE", "PUBLIC KEY");
+  if (kind !== "azure-token" || chain === undefined) return undefined;
+  return encodePemCertificates(parsePemCertificates(decodeUtf8(chain)).slice(-1));
+}
+
+function listOf(parts: Parts): string {
+  return parts.map(([name, { length }]) => `${name} (${length} bytes)`).join(", ");
+}

@@ -1,0 +1,106 @@
+/**
+ * Evidence for a key in Windows' virtualization-based security: a token of Azure Attestation, which checks the TPM's
+ * measured boot and the secure kernel's claim on the key. Microsoft's library (NuGet: Microsoft.Attestation.Client) makes
+ * the messages, as in microsoft/Attestation-Client-Samples; the layouts are those of its att_manager_api_tpm.h.
+ */
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { delimiter, isAbsolute, join } from "node:path";
+import { createLock } from "@attestry/core/lock";
+import { askService, tokenParts } from "../azure-service.ts";
+import { type Driver, storedPart, unavailable } from "../reading.ts";
+import { type Call, isFailure, type Koffi, loadLibrary, statusText, structure } from "./native.ts";
+import type { VbsKey } from "./vbs-key.ts";
+
+const libraryName = "azure-attest-manager.dll";
+const tpmKeyName = "attestry-aik";
+/** ATT_TPM_AIK_TYPE_NCRYPT and ATT_TPM_KEY_TYPE_VBS_NCRYPT */
+const [aikType, vbsKeyType] = [1, 2];
+/** The protocol has two exchanges: a challenge and the request. */
+const mostExchanges = 4;
+
+/** @param service its address, without a final slash @throws UNAVAILABLE_EVIDENCE */
+export async function vbsDriver(service: string, key: VbsKey): Promise<Driver> {
+  const { koffi } = key;
+  const client = loadClient(koffi);
+  const aik = structure(aikType, await key.openTpmKey(tpmKeyName), 0, 0, 0);
+  const requestKey = structure(vbsKeyType, key.handle, 0);
+  const relyingParty = Buffer.from("attestry\0");
+  const lock = createLock();
+
+  async function requestToken(nonce: Buffer): Promise<string> {
+    const pointers = [relyingParty, aik, requestKey].map((buffer) => koffi.address(buffer));
+    const parameters = structure(koffi.address(nonce), nonce.length, ...pointers, 0, 0);
+    const out = structure(0);
+    await client.createSession("TPM", parameters, out);
+    const session = out.readBigUInt64LE();
+    try {
+      await exchangeMessages(client, session, service);
+      return (await client.take((...report) => client.getReport(session, ...report))).toString().replace(/\0$/, "");
+    } finally {
+      await client.closeSession(session);
+      // The library may read both until the session is closed. This keeps them from being collected before.
+      for (const buffer of [nonce, parameters]) buffer.fill(0);
+    }
+  }
+
+  return {
+    kind: "azure-token",
+    // Without the random part, recordings that wait for their tokens would name the same evidence.
+    read: async (data) => Object.entries({ nonce: data.subarray(0, 32), id: new Uint8Array(randomBytes(16)) }),
+    collateral: (parts) =>
+      lock.run(async () => tokenParts(service, await requestToken(Buffer.from(storedPart(parts, "nonce"))))),
+  };
+}
+
+type Client = ReturnType<typeof loadClient>;
+
+async function exchangeMessages(client: Client, session: bigint, service: string): Promise<void> {
+  const isComplete = Buffer.alloc(1);
+  let answer = Buffer.alloc(0);
+  for (let left = mostExchanges; left >= 0; left--) {
+    const input = answer.length === 0 ? null : answer;
+    const message = await client.take((...out) => client.attest(session, input, answer.length, ...out, isComplete));
+    if (isComplete[0] !== 0) return;
+    answer = Buffer.from(
+      await askService(service, "Tpm", { data: message.toString("base64url") }, "data"),
+      "base64url",
+    );
+  }
+  throw unavailable(`${libraryName} does not come to an end with ${service}.`);
+}
+
+function loadClient(koffi: Koffi) {
+  const cure = "Put the folder bin of the NuGet package Microsoft.Attestation.Client on PATH: docs/evidence.md.";
+  const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => isAbsolute(folder));
+  const path = folders.map((folder) => join(folder, libraryName)).find((one) => existsSync(one));
+  if (path === undefined) throw unavailable(`${libraryName} is missing. ${cure}`);
+  const find = loadLibrary(koffi, path, cure);
+  /** The library exports C++ names, which encode the parameters. They are those of its azure-attest-manager.lib. */
+  const checked = (name: string, encoded: string, parameters: string): Call => {
+    const call = find(`?${name}@@YAH${encoded}@Z`, parameters);
+    return async (...values) => {
+      const status = await call(...values);
+      if (isFailure(status))
+        throw unavailable(`${libraryName}: ${name} gives ${statusText(status)} (see att_result.h).`);
+      return status;
+    };
+  };
+  const freeBuffer = checked("att_free_buffer", "PEAE", "uint64_t");
+  return {
+    createSession: checked("att_create_session", "PEBDPEBXPEA_K", "str, void *, void *"),
+    attest: checked("att_attest", "_KPEBE0PEAPEAEPEA_KPEA_N", "uint64_t, void *, uint64_t, void *, void *, void *"),
+    getReport: checked("att_get_report", "_KPEAPEAEPEA_K", "uint64_t, void *, void *"),
+    closeSession: checked("att_close_session", "_K", "uint64_t"),
+    /** Copies and frees a buffer that the library returns by its address and length. */
+    async take(call: (address: Buffer, length: Buffer) => Promise<number>): Promise<Buffer> {
+      const [out, length] = [structure(0), structure(0)];
+      await call(out, length);
+      const address = out.readBigUInt64LE();
+      if (address === 0n) return Buffer.alloc(0);
+      const copy = Buffer.from(koffi.view(address, Number(length.readBigUInt64LE())).slice(0));
+      await freeBuffer(address);
+      return copy;
+    },
+  };
+}

@@ -1,0 +1,60 @@
+/** Calls into Windows' libraries through the package `koffi`, an add-on. Only 64-bit Windows has VBS. */
+import { promisify } from "node:util";
+import { unavailable } from "../reading.ts";
+
+/** The part of `koffi` that is used here. */
+export interface Koffi {
+  config(settings?: { readonly async_stack_size: number }): { readonly async_stack_size: number };
+  load(path: string): { func(name: string, result: string, parameters: readonly string[]): NativeFunction };
+  address(buffer: Buffer): bigint;
+  view(address: bigint, length: number): ArrayBuffer;
+}
+
+interface NativeFunction {
+  async(...parameters: unknown[]): void;
+}
+
+/** Resolves with the function's status as an unsigned number. It runs in another thread, since a TPM takes seconds. */
+export type Call = (...parameters: unknown[]) => Promise<number>;
+
+/** Bytes: that of a thread of Windows, which its libraries may count on. */
+const stackSize = 1024 * 1024;
+
+/**
+ * @param cure says how to get the library
+ * @returns a function that finds one of the library's, by its name and the C types of its parameters
+ * @throws UNAVAILABLE_EVIDENCE
+ */
+export function loadLibrary(koffi: Koffi, path: string, cure: string): (name: string, parameters: string) => Call {
+  const attempt = <T>(load: () => T): T => {
+    try {
+      return load();
+    } catch (cause) {
+      throw unavailable(`${path} cannot be used (${(cause as Error).message}). ${cure}`, cause);
+    }
+  };
+  const library = attempt(() => {
+    if (koffi.config().async_stack_size < stackSize) koffi.config({ async_stack_size: stackSize });
+    return koffi.load(path);
+  });
+  return (name, parameters) => {
+    const call = promisify(attempt(() => library.func(name, "uint32_t", parameters.split(", "))).async);
+    return call as Call;
+  };
+}
+
+/** A C structure whose members each take eight bytes, with their padding. */
+export function structure(...members: readonly (bigint | number)[]): Buffer {
+  const bytes = Buffer.alloc(8 * members.length);
+  for (const [at, member] of members.entries()) bytes.writeBigUInt64LE(BigInt(member), 8 * at);
+  return bytes;
+}
+
+/** Both libraries set the highest bit of a status that is a failure. */
+export function isFailure(status: number): boolean {
+  return status >= 0x8000_0000;
+}
+
+export function statusText(status: number): string {
+  return `0x${status.toString(16).toUpperCase()}`;
+}

@@ -1,0 +1,65 @@
+/**
+ * Collateral that a recorder obtained when it registered a recording, because that of the start was missing or had
+ * expired. The recording's start cannot name it, and need not: its makers sign it (docs/format/evidence.md).
+ */
+import { isAttestryError } from "../errors.ts";
+import type { Appraisal } from "./appraisal.ts";
+import { appraise, type Roots } from "./appraise.ts";
+import { parseHclReport } from "./azure/hcl-report.ts";
+import type { EvidenceBundle } from "./bundle.ts";
+import { intelPartNames } from "./intel/parts.ts";
+
+const collateralNames = new Set([...intelPartNames, "certificates", "crl", "token"]);
+
+/** The part without which no signature of the evidence can be checked; undefined if it is there. */
+export function essentialLack({ kind, parts }: EvidenceBundle): string | undefined {
+  if (kind === "azure-token") return parts.has("token") ? undefined : "the token of Azure Attestation";
+  const hclReport = kind === "azure-vm" ? parts.get("hcl-report") : undefined;
+  const platform = hclReport === undefined ? kind : parseHclReport(hclReport).platform;
+  if (platform === "sev-snp") return parts.has("certificates") ? undefined : "AMD's certificate of the chip";
+  return hclReport === undefined || parts.has("quote") ? undefined : "the TDX quote of Azure's host";
+}
+
+/** The evidence with the later collateral in place of its own. What the hardware signed is never replaced. */
+export function withCollateral({ kind, parts }: EvidenceBundle, later: EvidenceBundle["parts"]): EvidenceBundle {
+  // On an Azure machine the host turns the stored hardware report into a quote, and may not have answered at first.
+  const isTaken = (name: string): boolean =>
+    collateralNames.has(name) || (kind === "azure-vm" && name === "quote" && !parts.has(name));
+  return { kind, parts: new Map([...parts, ...[...later].filter(([name]) => isTaken(name))]) };
+}
+
+/**
+ * Checks the evidence with its own collateral, and with the later one only if its own is missing or not valid then.
+ * @returns the name of the essential part that neither has
+ * @throws as `appraise`
+ */
+export async function appraiseEither(
+  own: EvidenceBundle,
+  later: EvidenceBundle["parts"] | undefined,
+  roots: Roots,
+  at: number,
+): Promise<Appraisal | string> {
+  const attempt = async (bundle: EvidenceBundle): Promise<Appraisal | string> =>
+    essentialLack(bundle) ?? appraise(bundle, roots, at);
+  const first = attempt(own);
+  if (later === undefined || isComplete(await first.catch(unlessOutOfDate))) return first;
+  return (await attempt(withCollateral(own, later)).catch(unlessOutOfDate)) ?? first;
+}
+
+/** Whether collateral is missing, or not valid at that time. Evidence with another fault needs none: it would not help. */
+export function needsCollateral(bundle: EvidenceBundle, at: number): Promise<boolean> {
+  return appraiseEither(bundle, undefined, "any", at).then((found) => !isComplete(found), isOutOfDate);
+}
+
+function isComplete(found: Appraisal | string | undefined): boolean {
+  return typeof found === "object" && found.missing.length === 0;
+}
+
+function isOutOfDate(error: unknown): boolean {
+  if (!isAttestryError(error)) throw error;
+  return error.code === "VERIFY_EVIDENCE_TIME" || ["expired", "not_yet_valid"].includes(String(error.data["reason"]));
+}
+
+function unlessOutOfDate(error: unknown): undefined {
+  if (!isOutOfDate(error)) throw error;
+}
