@@ -1,29 +1,29 @@
 /** `attestry register`: registers of land, births and court orders, kept by rules. */
 
-import { AttestryError } from "@attestry/core";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication, print } from "../register/apply.ts";
 import { addDataCommands } from "../register/data-commands.ts";
+import { addDocuments, applicationNumber } from "../register/documents.ts";
 import { addFollow } from "../register/follow.ts";
+import { addIdentify, approveAll } from "../register/identify.ts";
 import { type ImportOptions, importTable } from "../register/import.ts";
 import { addSigner, common, recordCommand, withRole } from "../register/notary.ts";
 import { addOrder } from "../register/order.ts";
 import { addOwn, writeDocument } from "../register/own.ts";
 import { addReaderKey, type ReadingOptions, readerForSigner, readerWithKey } from "../register/pass.ts";
 import { addRules } from "../register/rules.ts";
+import { addFind } from "../register/search.ts";
 import { printRecord } from "../register/show.ts";
-import { addWork, answer, applicationNumber } from "../register/work.ts";
+import { addWork, answer } from "../register/work.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 
 interface Options extends ReadingOptions {
-  readonly holder?: string;
-  readonly parcel?: string;
   readonly reason: string;
   readonly out: string;
   readonly lang: string;
@@ -53,6 +53,8 @@ export function configure(command: Command): void {
   addShow(command);
   addOwn(command);
   addApplications(command);
+  addIdentify(command);
+  addDocuments(command);
   addDuties(command);
   addRules(command);
   addDataCommands(command);
@@ -101,20 +103,7 @@ function addShow(command: Command): void {
     printRecord(record, output);
     return 0;
   });
-  const find = addAdministratorOptions(common(command.command("find")));
-  find.description("Finds records by a holder's name, in any spelling, or by a parcel's number.");
-  find.option("--holder <name>", "the holder's name").option("--parcel <number>", "the parcel's number");
-  action<Options>(find, async ({ output }, options, register) => {
-    const { holder, parcel } = options;
-    if ((holder === undefined) === (parcel === undefined))
-      throw new AttestryError("USAGE", "Give --holder or --parcel, and not both.");
-    const by = holder === undefined ? { parcel: parcel ?? "" } : { holder };
-    const records = await withRole(options).find(register as string, by);
-    output.value({ records });
-    for (const number of records) output.line(plain(number));
-    if (records.length === 0) output.line("No records found.");
-    return records.length === 0 ? 1 : 0;
-  });
+  addFind(command);
   const extract = addReaderKey(recordCommand(command, "extract"));
   extract.description(
     "Writes a certified extract as a PDF, and its proof beside it. With --key it writes your own extract: the PDF alone, with what you may see. attestry verify checks them.",
@@ -142,7 +131,7 @@ async function writeExtract(
 }
 
 function addApplications(command: Command): void {
-  const apply = common(command.command("apply")).argument("<number>", "the record's");
+  const apply = common(command.command("apply")).argument("<number>", "the record's; new: the office assigns one");
   apply.argument("<step>", "transfer, charge, split, declare, seal, …: attestry register steps lists them");
   apply.description(
     "Applies for a step and signs it with your key. It is registered once all required parties have signed.",
@@ -150,7 +139,10 @@ function addApplications(command: Command): void {
   apply.option("--from <holder>", "who gives a share, or is identified: a name or key");
   apply.option("--to <key>", "the recipient, or the beneficiary of an entry: a public key");
   apply.option("--share <fraction>", "the fraction of the whole (default: all that the giver holds)");
-  apply.option("--name <name>", "the name that belongs to --to; it is kept encrypted");
+  apply.option(
+    "--name <name>",
+    "the name that belongs to --to, kept encrypted; alone: a represented recipient without a key",
+  );
   apply.option("--and <key=share=name...>", "further recipients, such as other heirs: 'ben.pem=1/2=Ben Diaz'");
   apply.option("--add <kind>", "adds an entry: mortgage, easement, restriction, …");
   apply.option("--for <key>", "the added entry's beneficiary if --to receives a share, such as the buyer's lender");
@@ -163,7 +155,10 @@ function addApplications(command: Command): void {
   );
   apply.option("--set <name=value...>", "sets particulars; they are kept encrypted");
   apply.option("--parcel <number:area...>", "the land of a new record, with its square meters");
-  apply.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
+  apply.option(
+    "--into <record=parcels...>",
+    "the records that a split or merge opens: 4711a=P1:400,P2:60; new-1, new-2: the office assigns numbers",
+  );
   apply.option("--with <record...>", "the other records to merge");
   apply.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
   apply.option("--ranks <entry...>", "the charges in their new order");
@@ -172,6 +167,7 @@ function addApplications(command: Command): void {
     "links a related record; the link is kept encrypted if the law requires it to be hidden",
   );
   apply.option("--instrument <file...>", "the supporting documents; their hashes are logged");
+  apply.option("--store", "store those documents in the vault, for the examiner");
   apply.option("--token-file <file>", "as for show, to find --from by name");
   apply.addHelpText(
     "after",
@@ -185,8 +181,12 @@ function addApplications(command: Command): void {
         "merges two titles",
       ],
       [
-        "attestry register apply births B17 declare --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem",
+        "attestry register apply births new declare --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem",
         "a birth",
+      ],
+      [
+        "attestry register apply land 4711 dealing-on-paper --from 'A. Moreau' --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem",
+        "a clerk acts for a seller and a buyer who have no keys",
       ],
       [
         "attestry register apply court-orders 17/26 stay --add stay --until 2027-03-01 --instrument order.pdf",
@@ -212,8 +212,16 @@ function addApplications(command: Command): void {
   approve.description("Shows an application, and signs it with your key.");
   addSigner(approve);
   approve.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
-  action<ApproveOptions>(approve, ({ output }, options, register, application) =>
-    approveApplication(register as string, applicationNumber(application), options, output),
+  approve.addOption(
+    new Option("--all", "also the applications that were lodged with it to identify the same person").conflicts("lift"),
+  );
+  action<ApproveOptions & { readonly all?: boolean }>(approve, ({ output }, options, register, application) =>
+    (options.all === true ? approveAll : approveApplication)(
+      register as string,
+      applicationNumber(application),
+      options,
+      output,
+    ),
   );
 }
 

@@ -1,8 +1,15 @@
 /** Applications from the command line: each party signs exactly the step that it is shown. */
 
 import { AttestryError, decodeBase64Url, encodeHex, isAttestryError, type Signer, sha256 } from "@attestry/core";
-import { type ApplicationState, type RegisterClient, type RegisterRecord, recordStateOf } from "@attestry/core/client";
 import {
+  type ApplicationState,
+  type RegisterClient,
+  type RegisterRecord,
+  type RegisterValue,
+  recordStateOf,
+} from "@attestry/core/client";
+import {
+  type AskedFor,
   describeVacancies,
   encodeStep,
   findVacancies,
@@ -21,11 +28,13 @@ import { hashFile } from "../files/hash-file.ts";
 import { warnIfBehind } from "../settings/behind.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
-import { openSigner, readApplication, type SigningOptions } from "./pass.ts";
-import { type ApplicationWords, wordsFor } from "./words.ts";
+import { readDocuments, storeDocuments } from "./documents.ts";
+import { openParty, openSigner, type SigningOptions } from "./pass.ts";
+import { type ApplicationWords, requestText, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
+  readonly store?: boolean;
 }
 
 type Target = readonly [register: string, number: string, step: string];
@@ -36,9 +45,14 @@ export async function applyFor(
   options: ApplyOptions,
   output: Output,
 ): Promise<ExitCode> {
+  const [register, number, name] = target;
+  const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
   const { state, words } = await submitApplication(target, client, options, () => openSigner(options, output));
-  if (words !== undefined) return print(state, output, words);
-  const [, number, name] = target;
+  if (words !== undefined) {
+    const code = print(state, output, words);
+    if (state.state !== "refused") await storeDocuments(client, register, state.application, documents);
+    return code;
+  }
   output.value(state);
   output.line(`${plain(name)} of ${plain(number)}: ${output.style("red", "refused")}. ${plain(state.message)}`);
   return 1;
@@ -72,8 +86,7 @@ export async function submitApplication(
   if (rule.instrument && (options.instrument ?? []).length === 0)
     throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
   const { change, values } = readChange(options, { name, rule, record, others });
-  const instruments: string[] = [];
-  for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
+  const instruments = await hashInstruments(options.instrument ?? []);
   const signer = await openKey();
   const draft: Step = {
     register,
@@ -86,21 +99,33 @@ export async function submitApplication(
     applicant: partyOf(signer.publicKey),
     at: { number: 0, time: 0 },
   };
-  const lodged = await client.apply(register, encodeStep(draft), values);
-  if (lodged.state === "refused") return { state: lodged };
-  const step = parseStep(decodeBase64Url(lodged.step));
   const known = {
     rules,
     record: isWhole(record) ? recordStateOf(record) : undefined,
     others: others.map(recordStateOf),
   };
-  if (!isAsAsked(step, { ...known, draft }))
-    throw new AttestryError(
-      "VERIFY_DIGEST",
-      "The notary returned a different step than requested. Nothing was signed.",
-    );
-  const words = wordsFor(change, values, record, rule.needs, barredOffices(rules, step));
+  const lodged = await lodge(client, { ...known, draft }, values);
+  if (lodged.state === "refused") return { state: lodged };
+  const step = parseStep(decodeBase64Url(lodged.step));
+  const words = wordsFor(step.change, values, record, rule.needs, barredOffices(rules, step));
   return { state: await sign(client, register, lodged, signer), words: { ...words, ...remarksOn(rules, step) } };
+}
+
+export async function hashInstruments(paths: readonly string[]): Promise<string[]> {
+  const hashes: string[] = [];
+  for (const path of paths) hashes.push(encodeHex((await hashFile(path)).digest));
+  return hashes;
+}
+
+/** Sends the draft, and checks that the notary has returned what was asked for. @throws VERIFY_DIGEST */
+export async function lodge(
+  client: RegisterClient,
+  asked: AskedFor,
+  values: readonly RegisterValue[],
+): Promise<ApplicationState> {
+  const lodged = await client.apply(asked.draft.register, encodeStep(asked.draft), values);
+  if (lodged.state === "refused" || isAsAsked(parseStep(decodeBase64Url(lodged.step)), asked)) return lodged;
+  throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }
 
 /** What is not obvious about the step: a birth is only "declared" after its declaration, or nobody can approve it. */
@@ -148,15 +173,27 @@ export async function approveApplication(
   options: ApproveOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const [, client] = await readApplication(register, number, options, output);
-  const { application, step, words } = await describeApplication(client, register, number);
+  // With the key's pass the notary also shows the names, and the warnings that concern its holder.
+  const { signer, client } = await openParty(options, output);
+  const described = await describeApplication(client, register, number);
+  printApproval(described, output);
+  return print(await sign(client, register, described.application, signer, options.lift), output, described.words);
+}
+
+interface Described {
+  readonly application: ApplicationState;
+  readonly step: Step;
+  readonly words: ApplicationWords;
+}
+
+/** Prints what is about to be approved. @throws as `checkShown` */
+export function printApproval({ application, step, words }: Described, output: Output): void {
   checkShown(application);
-  if (application.state === "received" || application.state === "waiting") {
-    output.line(`You approve application ${number}: ${plain(step.name)} of ${plain(`${register} ${step.record}`)}`);
-    for (const line of words.changes) output.line(`  ${plain(line)}`);
-  }
-  const signer = await openSigner(options, output);
-  return print(await sign(client, register, application, signer, options.lift), output, words);
+  const { application: number, state, warnings = [], requests = [] } = application;
+  if (state !== "received" && state !== "waiting") return;
+  output.line(`You approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`);
+  for (const line of [...words.changes, ...requests.map(requestText)]) output.line(`  ${plain(line)}`);
+  for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
 }
 
 /** @throws POLICY_FORBIDDEN if the notary has sent only a stand-in for the step */
@@ -171,11 +208,17 @@ export async function describeApplication(
   client: RegisterClient,
   register: string,
   number: number,
-): Promise<{ readonly application: ApplicationState; readonly step: Step; readonly words: ApplicationWords }> {
+  known?: Rules,
+): Promise<Described> {
   const application = await client.application(register, number);
   const step = parseStep(decodeBase64Url(application.step));
-  const rules = parseRules((await client.rules(register)).text);
-  const record = await findRecord(client, register, step.record);
+  const rules = known ?? parseRules((await client.rules(register)).text);
+  const { holders, entries } = await findRecord(client, register, step.record);
+  const named = <T extends { readonly party?: string | undefined }>(one: T): T => ({
+    name: application.names?.find(({ party }) => party === one.party)?.name,
+    ...one,
+  });
+  const record = { holders: holders.map(named), entries: entries.map(named) };
   const words = wordsFor(
     step.change,
     application.values,

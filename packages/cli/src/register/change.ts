@@ -1,7 +1,6 @@
 /** Builds the requested change from the options of `attestry register apply`. */
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
-import { AttestryError, encodeBase64Url, encodeHex, parseThumbprintUri, tidyText } from "@attestry/core";
+import { AttestryError, encodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import {
   type Change,
@@ -9,19 +8,21 @@ import {
   type Holder,
   type Holding,
   hidesLink,
+  isRepresented,
   type Money,
   nameFieldOf,
   type Parcel,
   type Party,
   parseMoney,
-  partyOf,
+  partyByName,
+  partyField,
   type StepRule,
   type Successor,
   succeed,
 } from "@attestry/core/register";
 import { moneyProblems, parseShare, type Share } from "@attestry/intake";
-import { publicKeyFrom } from "../settings/public-key.ts";
 import { wholeNumber } from "../settings/settings.ts";
+import { partyFrom, tryParty } from "./party.ts";
 import { endOfEntry } from "./until.ts";
 
 export interface ChangeOptions {
@@ -65,13 +66,19 @@ export interface Given {
 }
 
 /** @throws USAGE when the options do not say what to do, or name nobody on the record */
-export function readChange(options: ChangeOptions, { name, rule, record, others }: Given): Asked {
+export function readChange(given: ChangeOptions, { name, rule, record, others }: Given): Asked {
   const values: RegisterValue[] = [];
   const hashed = (field: string, value: string): string => {
     const salt = new Uint8Array(randomBytes(16));
     values.push({ salt: encodeBase64Url(salt), field, value: tidyText(value) });
     return fieldDigest(salt, field, tidyText(value));
   };
+  const byName = (called: string): Party => {
+    const salt = new Uint8Array(randomBytes(16));
+    values.push({ salt: encodeBase64Url(salt), field: partyField, value: tidyText(called) });
+    return partyByName(salt, tidyText(called));
+  };
+  const options = isRepresented(rule) ? withPartiesByName(given, byName) : given;
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
     ...(record.version === 0
@@ -101,6 +108,16 @@ export function readChange(options: ChangeOptions, { name, rule, record, others 
     "USAGE",
     `Specify the change: the step "${name}" may ${may}. See attestry register apply --help.`,
   );
+}
+
+/** A representative may name a recipient or lender who has no key, by `--name` or `--for-name` alone. */
+function withPartiesByName(options: ChangeOptions, byName: (name: string) => Party): ChangeOptions {
+  const { name, forName, ...others } = options;
+  return {
+    ...others,
+    ...(name !== undefined && (options.to === undefined ? { to: byName(name) } : { name })),
+    ...(forName !== undefined && (options.for === undefined ? { for: byName(forName) } : { forName })),
+  };
 }
 
 function readPair(option: string, form: string, text: string): readonly [string, string] {
@@ -261,25 +278,4 @@ function findHolder({ number, holders }: RecordNow, who: string): { holding: Hol
       ? `--from: "${who}" holds nothing of ${number}. Its holders are ${there}.`
       : `--from: several holders of ${number} are called "${who}". Give the party's id, as attestry register show --json has it.`;
   throw new AttestryError("USAGE", message);
-}
-
-function tryParty(text: string): Party | undefined {
-  try {
-    return partyFrom(text, "");
-  } catch {
-    return undefined;
-  }
-}
-
-/** A party by its key: a PEM file, a key or thumbprint as `attestry key list` shows them, or the thumbprint in hexadecimal. @throws USAGE */
-export function partyFrom(text: string, option: string): Party {
-  if (/^[0-9a-f]{64}$/.test(text)) return text;
-  try {
-    const thumbprint = parseThumbprintUri(text);
-    return thumbprint === undefined ? partyOf(publicKeyFrom(text)) : encodeHex(thumbprint);
-  } catch (cause) {
-    const cure = /\.pem$/i.test(text) && !existsSync(text) ? ` To create one: attestry key new --out ${text}` : "";
-    const message = `${option} takes a public key: a PEM file, or what attestry key list shows. "${text}" is neither.${cure}`;
-    throw new AttestryError("USAGE", message, { cause });
-  }
 }

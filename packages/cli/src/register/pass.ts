@@ -1,6 +1,6 @@
 /** How the commands of `attestry register` open the user's key, and are recognized by it when they read. */
-import { isAttestryError, type Signer } from "@attestry/core";
-import type { ApplicationState, RegisterClient } from "@attestry/core/client";
+import type { Signer } from "@attestry/core";
+import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
 import type { Command } from "commander";
 import { contactNotary } from "../settings/contact.ts";
@@ -49,27 +49,6 @@ export async function readerForSigner(
 ): Promise<RegisterClient> {
   const client = reader(options);
   return (await isPublic(client, register)) ? client : readerWithPass(options, output);
-}
-
-/**
- * Reads an application that the user is about to sign, with a client that may see it. Some applications are shown only
- * to their parties.
- */
-export async function readApplication(
-  register: string,
-  number: number,
-  options: ReadingOptions,
-  output: Output,
-): Promise<[ApplicationState, RegisterClient]> {
-  const client = reader(options);
-  try {
-    const application = (await isPublic(client, register)) ? await client.application(register, number) : undefined;
-    if (application !== undefined && application.withheld !== true) return [application, client];
-  } catch (error) {
-    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  }
-  const own = await readerWithPass(options, output);
-  return [await own.application(register, number), own];
 }
 
 async function isPublic(client: RegisterClient, register: string): Promise<boolean> {

@@ -2,7 +2,15 @@
 import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
-import { type Party, parseRules, type Rules, type StepRule, signApproval } from "@attestry/core/register";
+import {
+  type Party,
+  parseRules,
+  type Rules,
+  type StepRule,
+  shippedRules,
+  signApproval,
+  withAdditions,
+} from "@attestry/core/register";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
@@ -11,13 +19,14 @@ import { addAdministratorOptions } from "../settings/administrator.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
 import { readText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { partyFrom } from "./change.ts";
 import { common, type RegisterOptions, reader, withRole } from "./notary.ts";
+import { partyFrom } from "./party.ts";
 import { openSigner, type SigningOptions } from "./pass.ts";
 
 interface RulesOptions extends RegisterOptions, Omit<SigningOptions, "server" | "data"> {
   readonly out?: string;
   readonly propose?: string;
+  readonly update?: boolean;
   readonly approve?: string;
 }
 
@@ -37,6 +46,10 @@ export function addRules(command: Command): void {
   );
   rules.option("--out <file>", "write the rule file there, for editing");
   rules.option("--propose <file>", "propose this rule file as the next version; requires an administrator");
+  rules.option(
+    "--update",
+    "propose what this version of Attestry adds to the shipped rules; requires an administrator",
+  );
   rules.option("--approve <id>", "approve a change with your key, as an office holder");
   rules.addHelpText(
     "after",
@@ -44,6 +57,7 @@ export function addRules(command: Command): void {
       ["attestry register rules land", "the rules in force, and pending changes"],
       ["attestry register rules land --out land.json", "the rule file, for editing"],
       ["attestry register rules land --propose land.json", "asks the office holders to approve the next version"],
+      ["attestry register rules land --update", "asks them to approve the newer steps, offices and checks"],
       ["attestry register rules land --approve 5a0c91 --key ana.pem", "approves it"],
       ["attestry register rules vehicles --propose vehicles.json", "creates a register of vehicles"],
     ),
@@ -119,6 +133,7 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
     const text = readText(options.propose);
     return printChange(register, await withRole(options, administrator).proposeRules(register, text), output);
   }
+  if (options.update === true) return update(register, options, output);
   const client = reader(options);
   if (options.approve !== undefined) {
     const proposal = findProposal(await client.proposals(register), options.approve);
@@ -157,6 +172,18 @@ async function changeRules(register: string, options: RulesOptions, output: Outp
   if (options.out !== undefined) output.line(`Wrote ${plain(options.out)}`);
   for (const proposal of proposals) printProposal(register, proposal, output);
   return 0;
+}
+
+async function update(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
+  const shipped = shippedRules.get(register);
+  if (shipped === undefined)
+    throw new AttestryError("USAGE", `Attestry ships no rules for "${register}". Use --propose.`);
+  const client = withRole(options, administrator);
+  const inForce = await client.rules(register);
+  const text = withAdditions(inForce.text, shipped);
+  const isNew = parseRules(text).draft !== parseRules(inForce.text).draft;
+  if (!isNew) output.line("The rules have all that this version of Attestry ships.");
+  return printChange(register, isNew ? await client.proposeRules(register, text) : { inForce }, output);
 }
 
 function findProposal(proposals: readonly RulesProposal[], id: string): RulesProposal {

@@ -25,10 +25,16 @@ export function printRecord(record: RegisterRecord, output: Output): void {
   for (const { name, value } of fields) output.line(`  ${plain(`${name}: ${(value ?? "(not shown)").slice(0, 200)}`)}`);
   for (const link of links)
     for (const named of frozenBy([link])) output.line(`  freezes     ${plain(freezeText(named, link))}`);
-  for (const { version: made, name, registeredAt, entryIndex, application, closed, opened } of steps) {
+  for (const { version: made, name, registeredAt, entryIndex, application, closed, opened, represented } of steps) {
     output.line(
       `  version ${String(made).padEnd(3)} ${plain(name)}, application ${application}, ${registeredAt.slice(0, 10)}, entry ${entryIndex} of the log`,
     );
+    if (represented !== undefined) {
+      const { office = "representative", party = "", ground } = represented;
+      output.line(
+        plain(`              the ${office} ${party.slice(0, 16)} acted for those without a key, on a ${ground}`),
+      );
+    }
     const isNew = made === 1;
     if (closed !== undefined)
       output.line(`              ${isNew ? "out of" : "together with"} ${plain(closed.join(", "))}`);

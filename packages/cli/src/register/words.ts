@@ -1,7 +1,15 @@
 /** Describes an application for its signers, with names where the reader may see them, and key prefixes. */
 import { decodeBase64Url } from "@attestry/core";
-import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { type Change, hashOfValue, isByName, type Need, nameFieldOf, type Party } from "@attestry/core/register";
+import type { ApplicationRequest, ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
+import {
+  type Change,
+  hashOfValue,
+  isByName,
+  isNameField,
+  type Need,
+  nameFieldOf,
+  type Party,
+} from "@attestry/core/register";
 import { moneyText } from "./money.ts";
 
 type Missing = NonNullable<ApplicationState["missing"]>[number];
@@ -48,9 +56,14 @@ export function wordsFor(
     values.map(({ salt, field, value }) => [hashOfValue(decodeBase64Url(salt), field, value), value]),
   );
   const fields = new Map(change.flatMap((one) => (one.verb === "set" && one.field ? [[one.field, one.digest]] : [])));
+  const standing = (party: Party): string => {
+    if (holders.some((one) => one.party === party)) return "the holder ";
+    const entry = entries.find((one) => one.party === party);
+    return entry === undefined ? "" : `the ${entry.kind}'s holder `;
+  };
   const person = (party: Party, named = texts.get(fields.get(nameFieldOf(party)) ?? "")): string => {
     const name = named ?? texts.get(party) ?? [...holders, ...entries].find((one) => one.party === party)?.name;
-    return name === undefined ? party : `${name} (${party.slice(0, 16)}…)`;
+    return name === undefined ? `${standing(party)}${party}` : `${name} (${party.slice(0, 16)}…)`;
   };
 
   function changeText(one: Change): string {
@@ -75,7 +88,7 @@ export function wordsFor(
       case "set": {
         const text = texts.get(one.digest ?? "");
         if (one.field === undefined) return "changes the order of the charges";
-        return `sets ${one.field}${text === undefined ? "" : `: ${text.slice(0, 200)}`}`;
+        return `sets ${isNameField(one.field) ? "the name" : one.field}${text === undefined ? "" : `: ${text.slice(0, 200)}`}`;
       }
       case "open":
       case "close":
@@ -99,4 +112,9 @@ export function wordsFor(
       return as === "order" ? "a court" : (reasons[as] ?? `somebody in office as ${as}`);
     },
   };
+}
+
+export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
+  const answer = answeredAt === undefined ? "not answered yet" : `answered on ${answeredAt.slice(0, 10)}`;
+  return `asked for on ${askedAt.slice(0, 10)}: ${text} (${answer})`;
 }

@@ -7,12 +7,14 @@ import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { warnIfBehind } from "../settings/behind.ts";
-import { checkText, wholeNumber } from "../settings/settings.ts";
+import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { print } from "./apply.ts";
-import { partyFrom } from "./change.ts";
+import { applicationNumber } from "./documents.ts";
 import { addSigner, common } from "./notary.ts";
+import { partyFrom } from "./party.ts";
 import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
+import { requestText } from "./words.ts";
 
 interface WorkOptions extends ReadingOptions {
   readonly record?: string;
@@ -50,10 +52,6 @@ export function addWork(command: Command): void {
       answer(kind, register as string, applicationNumber(application), options, output),
     );
   }
-}
-
-export function applicationNumber(text: unknown): number {
-  return wholeNumber(text as string, "<application>", 1, 999_999_999_999_999);
 }
 
 /** Signs an answer to an application, and sends it. */
@@ -103,11 +101,21 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
   output.value(answer);
   warnIfBehind(answer, output);
   if (applications.length === 0) output.line("No applications found.");
-  for (const { application, record, name, lodgedAt, message, warnings = [], objections = [] } of applications) {
+  for (const {
+    application,
+    record,
+    name,
+    lodgedAt,
+    message,
+    warnings = [],
+    objections = [],
+    requests = [],
+  } of applications) {
     output.line(
       `${String(application).padStart(6)}  ${plain(`${record}: ${name}`)}, ${lodgedAt.slice(0, 10)}. ${plain(message)}`,
     );
     for (const warning of warnings) output.line(`        ${output.style("yellow", plain(warning.message))}`);
+    for (const request of requests) output.line(`        ${plain(requestText(request))}`);
     for (const { reason } of objections)
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }

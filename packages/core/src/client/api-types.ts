@@ -88,6 +88,22 @@ export interface AnchorTargetSummary {
   readonly problem?: string;
 }
 
+/** A document of an application, in the vault */
+export interface ApplicationDocument {
+  /** 32 bytes, lower-case hexadecimal */
+  readonly sha256: string;
+  readonly size: number;
+  /** ISO 8601 */
+  readonly addedAt: string;
+  /** The step names it, so the approvals cover it */
+  readonly signed: boolean;
+  /** withheld: the caller may not read it */
+  readonly state: "readable" | "withheld" | "erased";
+  readonly name?: string;
+  /** The id of the vault's object */
+  readonly object?: string;
+}
+
 /** An approval that is missing */
 export interface ApplicationNeed {
   readonly as: string;
@@ -112,8 +128,19 @@ export interface ApplicationQuery {
   readonly party?: string;
   /** `received`: signed, but not listed yet; for registrars and office holders */
   readonly state?: "received" | "waiting" | "registered" | "refused";
+  /** Only pending applications that one officer has lodged with this one, to identify the same person */
+  readonly with?: number;
   /** `next` of the previous page */
   readonly before?: number;
+}
+
+/** What an examiner has asked for; answered once a document is added */
+export interface ApplicationRequest {
+  readonly text: string;
+  /** ISO 8601 */
+  readonly askedAt: string;
+  /** ISO 8601 */
+  readonly answeredAt?: string;
 }
 
 /** An application with its step */
@@ -136,18 +163,26 @@ export interface ApplicationState {
     /** ISO 8601 */
     readonly lodgedAt: string;
   }[];
+  /** For the parties and the officers, while the application is pending */
+  readonly requests?: readonly ApplicationRequest[];
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
   readonly withheld?: boolean;
-  /** What to check before approval; for registrars and auditors */
+  /** What to check before approval, as far as it concerns the caller */
   readonly warnings?: readonly ApplicationWarning[];
   /** Why the notary may lack entries of its log; the answer may then be out of date */
   readonly behind?: string;
   /** The step's bytes, base64url; approvers sign their SHA-256 */
   readonly step: string;
+  /** The names in its records; for its parties, once an official or a holder has signed it */
+  readonly names?: readonly {
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party: string;
+    readonly name: string;
+  }[];
   /** The values behind the hashes in the step; for registrars and auditors */
   readonly values?: readonly RegisterValue[];
 }
@@ -172,20 +207,22 @@ export interface ApplicationSummary {
     /** ISO 8601 */
     readonly lodgedAt: string;
   }[];
+  /** For the parties and the officers, while the application is pending */
+  readonly requests?: readonly ApplicationRequest[];
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
   readonly withheld?: boolean;
-  /** What to check before approval; for registrars and auditors */
+  /** What to check before approval, as far as it concerns the caller */
   readonly warnings?: readonly ApplicationWarning[];
 }
 
 /** Something to check before approval */
 export interface ApplicationWarning {
-  /** DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over */
-  readonly code: "DUPLICATE" | "REPEATED" | "CHARGE" | "RUNS_OUT";
+  /** DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key */
+  readonly code: "DUPLICATE" | "REPEATED" | "CHARGE" | "RUNS_OUT" | "LATE" | "IDENTITY" | "REPRESENTED";
   readonly message: string;
   /** Possible duplicates */
   readonly records?: readonly string[];
@@ -465,6 +502,8 @@ export interface FoundRecord {
   readonly number: string;
   readonly state: string;
   readonly parcels: readonly RegisterParcel[];
+  /** Its names, place and date, as far as the caller may see them */
+  readonly about?: readonly string[];
 }
 
 /** What became of imported records */
@@ -487,6 +526,23 @@ export interface MappedRecord {
   readonly state: string;
   /** A GeoJSON geometry (RFC 7946) */
   readonly outline?: unknown;
+}
+
+/** A party of one record who is known only by name */
+export interface NamedParty {
+  readonly record: string;
+  /** 32 bytes, lower-case hexadecimal */
+  readonly party: string;
+  readonly name: string;
+  /** The name has exactly the words that were asked for, in any order */
+  readonly sameName: boolean;
+  /** The party holds a share */
+  readonly holder: boolean;
+  /** The kinds of the party's entries */
+  readonly entries: readonly string[];
+  readonly place?: string;
+  /** An application on the record that is decided first */
+  readonly pending?: number;
 }
 
 /** A new subscription to events */
@@ -707,6 +763,13 @@ export interface RegisterStep {
   readonly entryIndex: number;
   /** SHA-256 of the supporting documents */
   readonly instruments: readonly string[];
+  /** Who acted for the parties without a key, and on what: a signed paper, a power of attorney */
+  readonly represented?: {
+    readonly ground: string;
+    readonly office?: string;
+    /** 32 bytes, lower-case hexadecimal */
+    readonly party?: string;
+  };
   /** Other records that it closed */
   readonly closed?: readonly string[];
   /** Successors of the closed records */
@@ -813,6 +876,17 @@ export interface StatusHistory {
     readonly kind: "ledger" | "authority";
     readonly delay: readonly (number | null)[];
   }[];
+}
+
+/** Parties without a key who have a name */
+export interface UnidentifiedParties {
+  readonly parties: readonly NamedParty[];
+  /** There are more. Ask again once these have applications */
+  readonly more?: boolean;
+  /** The notary is still indexing words, so records may be missing. Ask again shortly */
+  readonly incomplete?: boolean;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** The vault's keys */

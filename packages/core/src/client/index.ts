@@ -21,6 +21,7 @@ export { judgePaper, type PaperAnswer, type PaperQuestion } from "./judge-paper.
 export * from "./judging.ts";
 export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 export { recordStateOf } from "./record-state.ts";
+export { maxDocumentBytes } from "./register-casework-client.ts";
 export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";
 export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
 export type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";

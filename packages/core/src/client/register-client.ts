@@ -29,17 +29,18 @@ import type {
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
+import { type CaseworkClient, createCaseworkClient } from "./register-casework-client.ts";
 import type { NewCourtOrder, SignedAnswer } from "./register-resources.ts";
 
-export interface RegisterClient {
+export interface RegisterClient extends CaseworkClient {
   registers(): Promise<readonly RegisterSummary[]>;
   rules(register: string): Promise<RegisterRules>;
   record(register: string, number: string): Promise<RegisterRecord>;
   /** Numbers of the records that somebody is a holder of, or that a parcel is in; a thousand at most. */
   find(register: string, by: { readonly holder: string } | { readonly parcel: string }): Promise<readonly string[]>;
   /**
-   * Searches by record or parcel number or a prefix of one, by exact place name, or, if the caller may see names, by a
-   * holder's name. Returns at most fifty.
+   * Searches by record or parcel number or a prefix of one, by words of a place, or, if the caller may see them, by names
+   * and dates. Returns at most fifty.
    */
   search(register: string, text: string): Promise<readonly FoundRecord[]>;
   /** The records around this one on the index map, nearest first; two hundred at most. */
@@ -146,11 +147,13 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     at(register, `/applications/${application}${rest}`);
   const orderAt = (register: string, number: string): string => at(register, `/orders/${encodeURIComponent(number)}`);
   const recordAt = (register: string, number: string): string => at(register, `/records/${encodeURIComponent(number)}`);
+  const casework = createCaseworkClient(send);
   const document =
     (kind: string): RegisterClient["certificate"] =>
     async (register, number, language = "en") =>
       decodeBase64((await postJson<{ pdf: string }>(send, `${recordAt(register, number)}/${kind}`, { language })).pdf);
   return {
+    ...casework,
     ownRecords: async (register) =>
       (await getJson<{ records: FoundRecord[] }>(send, at(register, "/own-records"), ["records"])).records,
     ownExtract: document("own-extract"),
@@ -163,10 +166,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       return (await getJson<{ records: string[] }>(send, at(register, `/records?${query}`), ["records"])).records;
     },
     rules: (register) => getJson(send, at(register, "/rules"), ["hash", "text"]),
-    search: async (register, text) => {
-      const query = new URLSearchParams({ q: text });
-      return (await getJson<{ records: FoundRecord[] }>(send, at(register, `/search?${query}`), ["records"])).records;
-    },
+    search: async (register, text) => (await casework.lookUp(register, text)).records,
     neighbours: async (register, number) => {
       const path = at(register, `/records/${encodeURIComponent(number)}/map`);
       return (await getJson<{ records: MappedRecord[] }>(send, path, ["records"])).records;

@@ -7,7 +7,7 @@ import { proposeNumbers, withNumbers } from "./numbers.ts";
 import { parseRules } from "./rule-file.ts";
 import { birthRules } from "./rules/births.ts";
 import { landRules } from "./rules/land.ts";
-import { withAdditions } from "./rules/update.ts";
+import { withAdditions } from "./rules-update.ts";
 import type { Step } from "./step.ts";
 
 const now = Date.UTC(2026, 11, 27, 12) / 1000;

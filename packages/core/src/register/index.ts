@@ -53,6 +53,7 @@ export {
   rulesContentType,
   rulesSubject,
 } from "./history.ts";
+export { draftIdentification, identifyingStep, isSameIdentification } from "./identification.ts";
 export { encodeLedgerChange, type LedgerChange, ledgerChange, ledgerChangeHash } from "./ledger/change.ts";
 export { commitStep } from "./ledger/commitment.ts";
 export {
@@ -101,8 +102,8 @@ export { birthRules } from "./rules/births.ts";
 export { courtOrderRules } from "./rules/court-orders.ts";
 export { landRules } from "./rules/land.ts";
 export { shippedRules } from "./rules/shipped.ts";
-export { withAdditions } from "./rules/update.ts";
 export { allows, type EntryRule, hidesLink, type Need, type Rules, type StepRule } from "./rules.ts";
+export { withAdditions } from "./rules-update.ts";
 export type { Share } from "./share.ts";
 export {
   type Change,

@@ -25,6 +25,7 @@ import { createAllowance, type StrangerLimits } from "./state/allowance.ts";
 import { isDecided, isPending } from "./state/application.ts";
 import type { ReadContext, RegisterContext, Transaction } from "./state/context.ts";
 import { openRegisterState } from "./state/open.ts";
+import { createWordIndex } from "./state/word-index.ts";
 import { openRegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
@@ -118,7 +119,20 @@ export async function openRegisters({
     },
   });
   const allowance = createAllowance(now, strangerLimits);
-  const reads: ReadContext = { allowance, reader, ledgers, rules, issuer, earlierIssuers, notaryParty, now, secrets };
+  const words = createWordIndex(store, () => key.secrets());
+  opening.defer(words.close);
+  const reads: ReadContext = {
+    allowance,
+    reader,
+    words,
+    ledgers,
+    rules,
+    issuer,
+    earlierIssuers,
+    notaryParty,
+    now,
+    secrets,
+  };
   const context: RegisterContext = {
     ...reads,
     renewRules: (register) => renewals.renew(register),

@@ -10,6 +10,7 @@ import { signersOf } from "./applications/approvals.ts";
 import { findKnown } from "./applications/strangers.ts";
 import { confidentialityOf } from "./audience/confidential.ts";
 import { anybody, type Viewer, withParties } from "./audience/viewer.ts";
+import { createCasework } from "./casework.ts";
 import { issueRecordCredential } from "./extracts/credentials.ts";
 import { findExtract, findExtractOfVersion, type IssueExtractOptions, issueExtract } from "./extracts/extracts.ts";
 import { exportRecords } from "./import/export.ts";
@@ -98,6 +99,7 @@ export function createRegisters(
           : findByHolder(context, register, by.holder, mostFound),
       ),
 
+    casework: (vault) => createCasework(context, vault),
     async lodge(register, draft, values, viewer = anybody, address) {
       const outcome = await lodge(context, register, draft, values, viewer, address);
       return view(register, viewer).outcome(outcome, "step");

@@ -8,7 +8,6 @@ import type {
   ErasureAnswer,
   ExportPage,
   ExtractStatus,
-  FoundRecord,
   MappedRecord,
   RegisterNews,
   RegisterRecord,
@@ -24,7 +23,9 @@ import type { RegisterHost } from "../anchoring/ledger-config.ts";
 import type { MailAlerts } from "./alerts/mail.ts";
 import type { Alerts } from "./alerts/webhooks.ts";
 import type { SignedAnswer, setAside } from "./applications/answers.ts";
+import type { DocumentVault } from "./applications/documents.ts";
 import type { Viewer } from "./audience/viewer.ts";
+import type { Casework } from "./casework.ts";
 import type { IssueCredentialOptions, IssuedCredential } from "./extracts/credentials.ts";
 import type { IssuedExtract, IssueExtractOptions } from "./extracts/extracts.ts";
 import type { ExportOptions } from "./import/export.ts";
@@ -32,7 +33,7 @@ import type { Imported, ImportOptions } from "./import/import.ts";
 import type { NewOrder } from "./orders/orders.ts";
 import type { Erase } from "./records/erase.ts";
 import type { OwnRecords } from "./view/own.ts";
-import type { ApplicationQuery, NewsQuery, ShownPage } from "./view/queries.ts";
+import type { ApplicationQuery, NewsQuery, SearchResult, ShownPage } from "./view/queries.ts";
 import type { Shown } from "./view/view.ts";
 
 /** Called first; the change is made only after it resolves. */
@@ -61,13 +62,16 @@ export interface Registers extends OwnRecords {
   record(register: string, number: string, viewer: Viewer): Promise<Shown<RegisterRecord>>;
   /** The records around this one, nearest first. */
   neighbours(register: string, number: string, viewer: Viewer): Promise<Shown<MappedRecord>[]>;
-  search(register: string, text: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
+  search(register: string, text: string, viewer: Viewer): Promise<SearchResult>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
   find(
     register: string,
     by: { readonly holder: string } | { readonly parcel: string },
     viewer: Viewer,
   ): Promise<Shown<string[]>>;
+
+  /** @param vault where the documents of applications are stored */
+  casework(vault: DocumentVault): Casework;
 
   /** @throws MALFORMED_STEP */
   lodge(

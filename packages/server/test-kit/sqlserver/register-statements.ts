@@ -29,6 +29,7 @@ const row = (look_up: Uint8Array): Record<string, unknown> => ({
     state: JSON.stringify(state),
     after: "[]",
     supplied: "[]",
+    notes: "",
     statement: bytes,
     approvals: "[]",
     applications: "[]",

@@ -354,11 +354,15 @@ export const terms = {
       PUSHBACK: "The notary is busy. Try again in a minute.",
     },
   },
-  /** Warnings about an application, shown to officers. */
+  /** Warnings about an application, for those whom they concern. */
   warnings: {
     DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child:",
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
     CHARGE: "A mortgage stays on the record: whoever buys takes it over.",
+    LATE: "This was reported late. Check whether it needs a late registration.",
+    IDENTITY: "Check the person’s identity, and that “Your passkey” on their own device shows a code that begins with",
+    REPRESENTED:
+      "People without a passkey do not approve this themselves. Check the paper or power of attorney of each.",
     RUNS_OUT: "It expires soon. Approvals are missing, and can be given until",
   },
 };

@@ -363,6 +363,11 @@ export const terms: typeof en = {
     DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura:",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
     CHARGE: "Una hipoteca sigue en la inscripción: pasa a quien compra.",
+    LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",
+    IDENTITY:
+      "Compruebe la identidad de la persona, y que «Su llave de acceso» muestra en su propio dispositivo un código que empieza por",
+    REPRESENTED:
+      "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",
   },
 };

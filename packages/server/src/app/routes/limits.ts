@@ -25,7 +25,7 @@ const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET 
 const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
 
 type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
-type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow" | "document";
+type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow" | "document" | "attach";
 
 export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
@@ -39,7 +39,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get("/log/checkpoint", "/log/tile/*", "/log/tile/:level/:index"),
       ...get("/v1/registers", "/v1/extracts/:sha256", `${register}/rules`, `${register}/rules/proposals`),
       ...get(`${register}/records/:number`, `${register}/orders/:number`, application),
-      ...get(`${register}/records/:number/extracts/:version`),
+      ...get(`${application}/documents`, `${register}/records/:number/extracts/:version`),
     ],
     body: 0,
     requests: rate(100, 1000),
@@ -141,9 +141,9 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     applies: "strangers",
   },
   sign: {
-    what: "approvals, refusals, withdrawals, ending a subscription",
+    what: "approvals, refusals, withdrawals, requests for more, ending a subscription",
     routes: post(
-      ...["approvals", "refusal", "withdrawal"].map((act) => `${application}/${act}`),
+      ...["approvals", "refusal", "withdrawal", "requests"].map((act) => `${application}/${act}`),
       `${register}/orders/:number/withdrawal`,
       `${register}/rules/proposals/:proposal/approvals`,
       `${register}/follows/:follow/end`,
@@ -171,6 +171,15 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     body: KiB,
     requests: rate(0.02, 10),
     bytes: rate(KiB, 64 * KiB),
+    applies: "strangers",
+  },
+  attach: {
+    what: "adding and reading the documents of applications",
+    routes: [...post(`${application}/documents`), ...get(`${application}/documents/:sha256`)],
+    body: 20 * MiB,
+    requests: rate(1, 100),
+    bytes: rate(256 * KiB, 64 * MiB),
+    underWay: 128 * MiB,
     applies: "strangers",
   },
   // Each request makes the notary call an address that the client chose.

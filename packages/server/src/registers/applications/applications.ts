@@ -26,7 +26,7 @@ import { readRights } from "../audience/damage.ts";
 import { mayExamine } from "../audience/grants.ts";
 import { standInHash } from "../audience/stand-in.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
-import { findFault, newNumbersOf, newParcelsOf } from "../fields/form.ts";
+import { findFault, findFieldFault, newNumbersOf, newParcelsOf } from "../fields/form.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import {
   type Application,
@@ -42,6 +42,7 @@ import type { Secret } from "../store.ts";
 import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter, reconsiderWaiting } from "./advance.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
+import { assignNumbers } from "./numbers.ts";
 import { makeRoom, withSignature } from "./strangers.ts";
 
 /** Milliseconds that the last signer waits for the ledger; after that the application is reported as in progress. */
@@ -96,16 +97,17 @@ async function receive(
   sender: Viewer,
   address?: string,
 ): Promise<Outcome> {
-  const fault = findFault(newNumbersOf(draft), values, newParcelsOf(draft));
+  const { rules } = tx.rules.current(draft.register);
+  const fault =
+    findFault(newNumbersOf(draft), values, newParcelsOf(draft)) ?? findFieldFault(rules, draft, values, tx.now());
   if (fault !== undefined) throw new AttestryError("MALFORMED_STEP", `The application is refused: ${fault}.`);
   const secrets = await sealValues(tx, draft, values);
-  const { rules } = tx.rules.current(draft.register);
   const evaluator = createEvaluator(tx, rules);
   const rights = isPublicRegister(rules) ? [] : await readRights(tx, rules, draft);
   const isExamined = mayExamine(rules, sender, draft, rights);
   if (isExamined) await evaluator.expect(recordsOf(draft));
   return tx.withNextNumber(draft.register, async (number) => {
-    const arrived: Step = { ...draft, at: { number, time: tx.now() } };
+    const arrived = await assignNumbers(tx, rules, { ...draft, at: { number, time: tx.now() } });
     const step = rules.ledger === undefined ? arrived : commitStep(await evaluator.question(arrived, []));
     const application = createApplication(step, encodeStep(step));
     const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));
@@ -222,7 +224,7 @@ export async function end(
 }
 
 /** @throws NOT_FOUND */
-async function findApplication({ reader }: ReadContext, register: string, number: number): Promise<Application> {
+export async function findApplication({ reader }: ReadContext, register: string, number: number): Promise<Application> {
   const application = await reader.readApplication(register, number);
   if (application === undefined) throw noApplication(register, number);
   return application;

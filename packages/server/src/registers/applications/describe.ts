@@ -11,7 +11,7 @@ import type { ReadContext } from "../state/context.ts";
 import type { Outcome } from "./advance.ts";
 import { signedBy } from "./approvals.ts";
 import { createEvaluator } from "./evaluator.ts";
-import { findWarnings } from "./warnings.ts";
+import { findWarnings, type WarningCode } from "./warnings.ts";
 
 /** The fields that do not depend on the current time. */
 function stateOf({ number, record, time, state, message, step, bytes }: Application): ApplicationState {
@@ -39,13 +39,13 @@ function outlookOf(decision: Decision): Partial<Pick<ApplicationSummary, "reason
   return { reason, message, missing, ...(until === undefined ? {} : { until: isoTime(until) }) };
 }
 
-/** @param withWarnings true for the officers who decide */
-export type Describe = (application: Application, withWarnings?: boolean) => Promise<ApplicationState>;
+/** @param warnings those that concern the reader */
+export type Describe = (application: Application, warnings?: readonly WarningCode[]) => Promise<ApplicationState>;
 
 /** Describes applications as the rules evaluate them now. */
 export function createDescriber(context: ReadContext, rules: Rules): Describe {
   const evaluator = createEvaluator(context, rules);
-  return async (application, withWarnings = false) => {
+  return async (application, warnings = []) => {
     const state = stateOf(application);
     if (isDecided(application)) return state;
     const { step } = application;
@@ -53,19 +53,28 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
     const isHeldBack = application.state === "received" && decision.decision === "wait";
     const problem = isHeldBack ? application.message : context.ledgers.problemOf(rules.register, application.number);
     const outlook = problem === undefined ? outlookOf(decision) : { ...outlookOf(decision), message: problem };
-    const described = { ...state, ...outlook, ...(await objectionsTo(context, application)) };
-    if (!withWarnings) return described;
+    const described = {
+      ...state,
+      ...outlook,
+      ...(await objectionsTo(context, application)),
+      ...requestsOf(application),
+    };
+    if (warnings.length === 0) return described;
     return {
       ...described,
-      warnings: await findWarnings({
-        application: application.number,
-        rules,
-        step,
-        decision,
-        now: context.now(),
-        read: evaluator.read,
-        reader: context.reader,
-      }),
+      warnings: await findWarnings(
+        {
+          application: application.number,
+          rules,
+          step,
+          decision,
+          now: context.now(),
+          read: evaluator.read,
+          reader: context.reader,
+          secrets: context.secrets,
+        },
+        warnings,
+      ),
     };
   };
 }
@@ -75,6 +84,16 @@ export function canApprove(party: Party, missing: readonly Missing[], { official
   return missing.some(({ as, party: one }) =>
     one === undefined ? officials[as === "order" ? "court" : as]?.includes(party) === true : one === party,
   );
+}
+
+/** A request counts as answered once a document is added after it. */
+function requestsOf({ notes = [] }: Application): Pick<ApplicationSummary, "requests"> {
+  const requests = notes.flatMap((note, at) => {
+    if (note.kind !== "request") return [];
+    const answer = notes.slice(at).find(({ kind }) => kind === "document");
+    return [{ text: note.text, askedAt: isoTime(note.time), ...(answer && { answeredAt: isoTime(answer.time) }) }];
+  });
+  return requests.length === 0 ? {} : { requests };
 }
 
 async function objectionsTo(

@@ -1,7 +1,17 @@
-/** Warnings for an officer to check before approving an application. They are advisory: people decide. */
+/** Warnings to check before approving an application. They are advisory: people decide. */
 import type { ApplicationWarning } from "@attestry/core/client";
-import { charges, type Decision, type RecordState, type Rules, type Step } from "@attestry/core/register";
-import type { RegisterReader } from "../state/reader.ts";
+import {
+  charges,
+  type Decision,
+  isRepresented,
+  type RecordState,
+  type Rules,
+  type Step,
+  valuesIn,
+} from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+
+export type WarningCode = ApplicationWarning["code"];
 
 export interface Warned {
   /** The application's own number. */
@@ -12,21 +22,74 @@ export interface Warned {
   /** Seconds of Unix time. */
   readonly now: number;
   readonly read: (record: string) => Promise<RecordState | undefined>;
-  readonly reader: RegisterReader;
+  readonly reader: ReadContext["reader"];
+  readonly secrets: ReadContext["secrets"];
 }
 
 /** Seconds before an application's deadline at which the warning starts. */
 const soon = 5 * 24 * 3600;
 
-export async function findWarnings(asked: Warned): Promise<ApplicationWarning[]> {
-  const { step, decision, now, read } = asked;
+type Find = (asked: Warned) => ApplicationWarning[] | Promise<ApplicationWarning[]>;
+
+const finders: Readonly<Record<WarningCode, Find>> = {
+  DUPLICATE: likenessWarnings,
+  REPEATED: repetitionWarnings,
+  LATE: lateWarnings,
+  IDENTITY: identityWarnings,
+  REPRESENTED: representationWarnings,
+  CHARGE: chargeWarnings,
+  RUNS_OUT: timeWarnings,
+};
+
+export const warningCodes = Object.keys(finders) as WarningCode[];
+
+/** @param codes the warnings that concern the reader */
+export async function findWarnings(asked: Warned, codes: readonly WarningCode[]): Promise<ApplicationWarning[]> {
+  const found: ApplicationWarning[] = [];
+  for (const code of warningCodes) if (codes.includes(code)) found.push(...(await finders[code](asked)));
+  return found;
+}
+
+function identityWarnings({ rules, step }: Warned): ApplicationWarning[] {
+  if (rules.steps[step.name]?.replaces !== true) return [];
+  const message = `Check the person's identity, and that the key on their own device begins with ${step.applicant.slice(0, 16)}.`;
+  return [{ code: "IDENTITY", message }];
+}
+
+function representationWarnings({ rules, step }: Warned): ApplicationWarning[] {
+  const rule = rules.steps[step.name];
+  if (rule === undefined || !isRepresented(rule)) return [];
+  const message = `Those without a key do not approve this themselves. Check the ${rule.ground} of each.`;
+  return [{ code: "REPRESENTED", message }];
+}
+
+/** Dates that the step sets, or that the record has when the step changes its state, and that were reported late. */
+async function lateWarnings({
+  application,
+  rules,
+  step,
+  read,
+  reader,
+  secrets,
+}: Warned): Promise<ApplicationWarning[]> {
+  if (rules.steps[step.name]?.to === undefined) return [];
   const record = await read(step.record);
-  return [
-    ...(await likenessWarnings(asked, record)),
-    ...(await repetitionWarnings(asked)),
-    ...chargeWarnings(step, record),
-    ...timeWarnings(decision, now),
-  ];
+  const dates = [...(record?.fields ?? []), ...valuesIn(step.change)].filter(({ name }) => rules.fields[name]?.late);
+  if (dates.length === 0) return [];
+  const of = { register: step.register, number: application };
+  const opened = await (await secrets()).open(
+    dates.map(({ digest }) => digest),
+    of,
+  );
+  const [first] = record === undefined ? [] : await reader.readSteps(step.register, step.record);
+  const reported = (first?.parsed ?? step).at.time;
+  return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
+    const late = rules.fields[name]?.late ?? 0;
+    const isLate = reported - Date.parse(opened(digest)?.value ?? "") / 1000 > (late + 1) * 86_400;
+    return isLate
+      ? [{ code: "LATE" as const, message: `It was reported more than ${late} days after the ${name}.` }]
+      : [];
+  });
 }
 
 /** Earlier pending applications for the same step on the same record. */
@@ -43,10 +106,8 @@ function contentOf({ record, name, change }: Step): string {
 }
 
 /** Warns of possible duplicates, but only for steps that change the record's state, not for each later certificate. */
-async function likenessWarnings(
-  { rules, step, reader }: Warned,
-  record: RecordState | undefined,
-): Promise<ApplicationWarning[]> {
+async function likenessWarnings({ rules, step, read, reader }: Warned): Promise<ApplicationWarning[]> {
+  const record = await read(step.record);
   const to = rules.steps[step.name]?.to;
   if (rules.held.length > 0 || to === undefined || to === record?.state) return [];
   const records = await reader.findAlike(step.register, step.record, step.at.number);
@@ -54,15 +115,18 @@ async function likenessWarnings(
 }
 
 /** Warns of each charge that stays on the record in a transfer, since the buyer takes it over. */
-function chargeWarnings({ change }: Step, record: RecordState | undefined): ApplicationWarning[] {
-  if (record === undefined || !change.some(({ verb }) => verb === "move")) return [];
+async function chargeWarnings({ rules, step, read }: Warned): Promise<ApplicationWarning[]> {
+  const { change, name } = step;
+  const isTransfer = change.some(({ verb }) => verb === "move") && rules.steps[name]?.replaces !== true;
+  const record = isTransfer ? await read(step.record) : undefined;
+  if (record === undefined) return [];
   const ended = new Set(change.flatMap((one) => (one.verb === "end" ? [one.entry] : [])));
   return charges(record).flatMap(({ id, kind }) =>
     ended.has(id) ? [] : [{ code: "CHARGE" as const, message: `The ${kind} ${id} stays on the record.` }],
   );
 }
 
-function timeWarnings(decision: Decision, now: number): ApplicationWarning[] {
+function timeWarnings({ decision, now }: Warned): ApplicationWarning[] {
   if (decision.decision !== "wait" || decision.missing.length === 0 || decision.until === undefined) return [];
   const left = decision.until - now;
   if (left > soon) return [];

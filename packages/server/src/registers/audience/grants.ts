@@ -3,6 +3,7 @@ import {
   coversDecisions,
   type Grants,
   isPublicRegister,
+  isRepresented,
   type Party,
   partiesIn,
   partiesOf,
@@ -75,13 +76,27 @@ export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, rec
  */
 function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   const isOwn = ({ party }: { readonly party?: Party | undefined }): boolean => viewer.parties.includes(party ?? "");
-  return (rules.steps[step.name]?.needs.flat() ?? []).some((word) => {
+  const rule = rules.steps[step.name];
+  if (rule !== undefined && isRepresented(rule) && rules.held.length > 0 && isRecordParty(viewer, records)) return true;
+  return (rule?.needs.flat() ?? []).some((word) => {
     if (word === "losers" || word === "holder") return isRecordParty(viewer, records);
     if (word === "owner") return records.some(({ holders }) => holders.some(isOwn));
     if (word in rules.entries)
       return records.some(({ entries }) => entries.some((one) => one.kind === word && isOwn(one)));
     return holdsOffice(rules, viewer, word === "order" ? "court" : word);
   });
+}
+
+/**
+ * Whether the viewer holds an office that decides the step. One who acts in it for the parties does not, if the rules
+ * keep other offices apart: conveyancers must not read each other's files.
+ */
+export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name }: Step): boolean {
+  const rule = rules.steps[name];
+  const offices = rule?.needs.flat().map((word) => (word === "order" ? "court" : word)) ?? [];
+  const apart = offices.filter((office) => rules.apart.includes(office));
+  const deciding = rule !== undefined && isRepresented(rule) && apart.length > 0 ? apart : offices;
+  return deciding.some((office) => holdsOffice(rules, viewer, office));
 }
 
 /**

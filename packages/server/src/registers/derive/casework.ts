@@ -97,7 +97,7 @@ async function checkApplication(parts: CaseworkParts, row: StoredApplication): P
     ? []
     : (await store.listSupplied(register, row.number)).filter((hash) => hashes.includes(hash));
   const signedAt = times.get("waiting") ?? (isPending(stored) ? row.time : undefined);
-  const application = { ...stored, supplied, signedAt, decidedAt: times.get(stored.state) };
+  const application = { ...stored, supplied, notes: undefined, signedAt, decidedAt: times.get(stored.state) };
   const logged = scratch.readStep(register, row.number);
   if (logged === hashOf(stored)) {
     const times = { signedAt: signedAt ?? row.time, decidedAt: application.decidedAt ?? row.time };

@@ -1,5 +1,14 @@
-/** Record numbers and values that a new record may not have, because they could not be stored or displayed. */
-import type { Step } from "@attestry/core/register";
+/** Record numbers and values that a new record may not have: the rules forbid them, or they could not be stored or shown. */
+import { decodeBase64Url } from "@attestry/core";
+import type { RegisterValue } from "@attestry/core/client";
+import {
+  describeFieldProblem,
+  fieldDigest,
+  findFieldProblem,
+  type Rules,
+  type Step,
+  valuesIn,
+} from "@attestry/core/register";
 import { measureJson } from "../../system/json-shape.ts";
 import { isOutlineField, maxOutlineDepth } from "./places.ts";
 
@@ -31,4 +40,27 @@ export function findFault(
   if (number !== undefined) return `the number "${number}" cannot be part of an address; choose another`;
   const isDeep = values.some(({ field, value }) => isOutlineField(field) && measureJson(value).depth > maxOutlineDepth);
   return isDeep ? `its outline is nested deeper than ${maxOutlineDepth} levels` : undefined;
+}
+
+/**
+ * Why a value of the step does not fit its field's rule: the end of a sentence. Such a field needs its value, since a
+ * hash alone cannot be checked.
+ */
+export function findFieldFault(
+  { fields }: Rules,
+  { change }: Step,
+  values: readonly RegisterValue[],
+  now: number,
+): string | undefined {
+  for (const { of, name, digest } of valuesIn(change)) {
+    const rule = of === "field" ? fields[name] : undefined;
+    if (rule === undefined) continue;
+    const given = values.find(
+      ({ salt, field, value }) => field === name && fieldDigest(decodeBase64Url(salt), field, value) === digest,
+    );
+    if (given === undefined) return `the value of "${name}" did not come with it`;
+    const problem = findFieldProblem(rule, given.value, now);
+    if (problem !== undefined) return `"${name}" ${describeFieldProblem(rule, problem)}`;
+  }
+  return undefined;
 }

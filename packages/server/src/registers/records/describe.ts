@@ -6,9 +6,11 @@ import {
   isGranted,
   isNameField,
   isPartlyGranted,
+  isRepresented,
   nameFieldOf,
   type Part,
   type Party,
+  partyOf,
   type RecordState,
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
@@ -49,7 +51,7 @@ export async function describeRecord(
   ]);
   const { nameOf, openValue } = names?.(record) ?? nobody;
   const outline = findOutline(open, record);
-  const steps = history.map((step, at) => describeStep(step, at, number, grants));
+  const steps = history.map((step, at) => describeStep(context, step, at, number, grants));
   const links = granted("links", record.links).flatMap(({ kind, record: other, digest }) => {
     const linked = other ?? openValue(digest);
     return linked === undefined ? [] : [{ kind, record: linked }];
@@ -101,7 +103,7 @@ function ordered({ reliances }: RecordState, steps: readonly RegisterStep[], ent
 type Open = (digest: string | undefined) => string | undefined;
 
 /** A grant of the field "place" applies only to land. In other records a place may be somebody's home. */
-function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
+export function isFieldGranted({ parcels }: RecordState, name: string, grants: Grants): boolean {
   return isGranted(grants, "field", isPlaceField(name) && parcels.length === 0 ? undefined : name);
 }
 
@@ -173,6 +175,7 @@ const valued = (value: string | undefined): { value?: string } => (value === und
 
 /** Each step makes one version of every record that it touches. */
 function describeStep(
+  context: ReadContext,
   { number, registered, parsed, entry }: HistoryStep,
   at: number,
   record: string,
@@ -195,7 +198,27 @@ function describeStep(
     ...when,
     name,
     instruments,
+    ...representationIn(context, parsed, registered),
     ...(closed.length > 0 && { closed }),
     ...(opened.length > 0 && { opened }),
   };
+}
+
+/** Who acted in the step for people without a key: the first approver from the first office that its rule needs. */
+function representationIn(
+  { rules }: ReadContext,
+  { register, rules: hash, name }: HistoryStep["parsed"],
+  { approvals }: HistoryStep["registered"],
+): Pick<RegisterStep, "represented"> {
+  const files = rules.all(register).map((file) => file.rules);
+  const since = files.slice(files.findIndex((file) => file.hash === hash)); // officials may have changed meanwhile
+  const rule = since[0]?.steps[name];
+  if (rule?.ground === undefined || !isRepresented(rule)) return {};
+  const signers = approvals.map(({ key }) => partyOf(key));
+  const [acting] = since.flatMap(({ officials }) =>
+    (rule.needs[0] ?? []).flatMap((office) =>
+      signers.filter((party) => officials[office]?.includes(party)).map((party) => ({ office, party })),
+    ),
+  );
+  return { represented: { ground: rule.ground, ...acting } };
 }

@@ -111,6 +111,16 @@ const summary = {
       description: "Open objections, which block the application",
     }),
   ),
+  requests: Type.Optional(
+    Type.Array(
+      resource("ApplicationRequest", "What an examiner has asked for; answered once a document is added", {
+        text: Type.String(),
+        askedAt: time,
+        answeredAt: Type.Optional(time),
+      }),
+      { description: "For the parties and the officers, while the application is pending" },
+    ),
+  ),
   until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: time,
   withheld: Type.Optional(
@@ -123,15 +133,15 @@ const summary = {
     Type.Array(
       resource("ApplicationWarning", "Something to check before approval", {
         code: Type.String({
-          enum: ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT"],
+          enum: ["DUPLICATE", "REPEATED", "CHARGE", "RUNS_OUT", "LATE", "IDENTITY", "REPRESENTED"],
           description:
-            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over",
+            "DUPLICATE: the record may exist already. REPEATED: an earlier application asks for the same. CHARGE: one stays on the record. RUNS_OUT: the time for the missing approvals is nearly over. LATE: a date was reported late. IDENTITY: a key takes over somebody's rights. REPRESENTED: somebody acts for parties without a key",
         }),
         message: Type.String(),
         records: Type.Optional(Type.Array(Type.String(), { description: "Possible duplicates" })),
       }),
       {
-        description: "What to check before approval; for registrars and auditors",
+        description: "What to check before approval, as far as it concerns the caller",
       },
     ),
   ),
@@ -147,6 +157,11 @@ export const applicationSchema: TSchema = resource("ApplicationState", "An appli
   ...summary,
   behind,
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
+  names: Type.Optional(
+    Type.Array(Type.Object({ party: hash, name: Type.String() }), {
+      description: "The names in its records; for its parties, once an official or a holder has signed it",
+    }),
+  ),
   values: Type.Optional(
     Type.Array(
       resource("RegisterValue", "A value that a hash in a step stands for; `salt` has 16 bytes, base64url", {
@@ -179,6 +194,7 @@ export interface ApplicationsQuery {
   readonly record?: string;
   readonly party?: string;
   readonly state?: "received" | "waiting" | "registered" | "refused";
+  readonly with?: number;
   readonly before?: number;
 }
 export const applicationsQuery: TSchema = resource(
@@ -193,6 +209,10 @@ export const applicationsQuery: TSchema = resource(
         { description: "`received`: signed, but not listed yet; for registrars and office holders" },
       ),
     ),
+    with: Type.Optional({
+      ...positive,
+      description: "Only pending applications that one officer has lodged with this one, to identify the same person",
+    }),
     before: Type.Optional({ ...positive, description: "`next` of the previous page" }),
   },
   strict,

@@ -1,9 +1,11 @@
 /** What the registers' routes get. */
 import type { AccessRouteContext } from "../../access/routes/context.ts";
+import type { Vault } from "../../vault/vault.ts";
 import type { Registers } from "../registers.ts";
 
 export interface RegisterRouteContext extends AccessRouteContext {
   readonly registers: Registers | undefined;
+  readonly vault: Vault | undefined;
   /** Why the notary has no registers. */
   readonly noRegisters: string | undefined;
 }

@@ -59,14 +59,13 @@ export function addRegisterRecords(
     schema: {
       tags,
       summary: "Search records",
-      description: "At most 50, without names. Registrars and auditors can also search by a holder's name.",
+      description: "At most 50. Registrars and auditors can also search by names and dates.",
       params: registerParams,
       querystring: searchQuery,
       response: { 200: searchAnswer, ...failures },
     },
-    handler: async (request) => ({
-      records: await registers.search(request.params.register, request.query.q, await viewerOf(registers, request)),
-    }),
+    handler: async (request) =>
+      registers.search(request.params.register, request.query.q, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: RegisterParams; Querystring: FindQuery }>("/v1/registers/:register/records", {

@@ -8,6 +8,7 @@ import { forbidCaching } from "../../http/no-store.ts";
 import { accountOf } from "./access.ts";
 import { addRegisterApplications } from "./applications.ts";
 import { type BehindParts, doubtAbsence, markWhenBehind } from "./behind.ts";
+import { addRegisterCasework } from "./casework.ts";
 import type { RegisterRouteContext } from "./context.ts";
 import { addRegisterData } from "./data.ts";
 import { addRegisterDuties } from "./duties.ts";
@@ -28,6 +29,7 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
   addRegisterRecords(app, registers, context);
   addOwnRecords(app, registers, context);
   addRegisterApplications(app, registers);
+  if (context.vault !== undefined) await addRegisterCasework(app, registers, registers.casework(context.vault));
   addRegisterNews(app, registers, context);
   addMailAlerts(app, registers);
   addRegisterOrders(app, registers);

@@ -1,6 +1,6 @@
 /** JSON schemas of registers and their records. */
 import type { OldRecord } from "@attestry/core/client";
-import { type TSchema, Type } from "typebox";
+import { type TBoolean, type TOptional, type TSchema, Type } from "typebox";
 import { resource } from "../../http/resource.ts";
 import { applicationSummary } from "./application-schemas.ts";
 import { oldRecord } from "./data-schemas.ts";
@@ -135,11 +135,15 @@ export const rulesSchema: TSchema = resource("RegisterRules", "The rule file in 
   text: Type.String({ description: "The rule file (JSON); its SHA-256 is the hash" }),
 });
 
+export const incomplete: TOptional<TBoolean> = Type.Optional(
+  Type.Boolean({ description: "The notary is still indexing words, so records may be missing. Ask again shortly" }),
+);
+
 export interface SearchQuery {
   readonly q: string;
 }
 export const searchQuery: TSchema = Type.Object(
-  { q: { ...text, description: "A record or parcel number, a prefix of one, or a complete place name" } },
+  { q: { ...text, description: "A record or parcel number, or words of a place, a name or a date" } },
   strict,
 );
 export const searchAnswer: TSchema = Type.Object({
@@ -148,8 +152,12 @@ export const searchAnswer: TSchema = Type.Object({
       number: Type.String(),
       state: Type.String(),
       parcels: Type.Array(parcel),
+      about: Type.Optional(
+        Type.Array(Type.String(), { description: "Its names, place and date, as far as the caller may see them" }),
+      ),
     }),
   ),
+  incomplete,
   behind,
 });
 
@@ -226,6 +234,14 @@ export const recordSchema: TSchema = resource(
         registeredAt: time,
         entryIndex: uint,
         instruments: Type.Array(hash, { description: "SHA-256 of the supporting documents" }),
+        represented: Type.Optional(
+          Type.Object(
+            { ground: Type.String(), office: Type.Optional(Type.String()), party: Type.Optional(hash) },
+            {
+              description: "Who acted for the parties without a key, and on what: a signed paper, a power of attorney",
+            },
+          ),
+        ),
         closed: Type.Optional(Type.Array(Type.String(), { description: "Other records that it closed" })),
         opened: Type.Optional(Type.Array(Type.String(), { description: "Successors of the closed records" })),
       }),

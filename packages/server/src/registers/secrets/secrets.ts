@@ -18,6 +18,7 @@ import { type Hash, hashOfValue, isNameField, type RecordState } from "@attestry
 import { isLikenessField } from "../fields/likeness.ts";
 import { cellOf } from "../fields/map-cells.ts";
 import { isOutlineField, isPlaceField } from "../fields/places.ts";
+import { withPlainLetters } from "../fields/words.ts";
 import type { Application, RegisterStore, Secret } from "../store.ts";
 
 /** A value and its hash's salt. */
@@ -163,26 +164,10 @@ function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, loc
   }
 }
 
-/** Letters that Unicode does not decompose, with their usual ASCII spellings. */
-const plainLetters: Readonly<Record<string, string>> = {
-  ß: "ss",
-  æ: "ae",
-  œ: "oe",
-  þ: "th",
-  ð: "d",
-  đ: "d",
-  ł: "l",
-  ø: "o",
-  ı: "i",
-  ħ: "h",
-  ŧ: "t",
-};
-
 /** "Łukasz O’Neill-Weiß" is "lukaszoneillweiss". */
 function lettersOf(name: string): string {
   if (/^[ -~]*$/.test(name)) return name.toLowerCase().replace(/[^a-z0-9]+/g, "");
-  const letters = plainName(name).replace(/[^\p{L}\p{N}]+/gu, "");
-  return [...letters].map((letter) => plainLetters[letter] ?? letter).join("");
+  return withPlainLetters(plainName(name).replace(/[^\p{L}\p{N}]+/gu, ""));
 }
 
 function plainName(name: string): string {

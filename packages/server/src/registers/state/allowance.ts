@@ -32,6 +32,9 @@ export interface StrangerLimits {
   readonly objectionsInAll: number;
   /** While this many objections by strangers are open, each further one is charged to its network's daily share. */
   readonly openObjections: number;
+  /** Bytes of documents that strangers may add to their applications in a day, and one network's share of those. */
+  readonly documentBytes: number;
+  readonly documentBytesOfNetwork: number;
   /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;
   readonly followsOfRecord: number;
@@ -47,6 +50,8 @@ export const strangerLimits: StrangerLimits = {
   objections: 128,
   objectionsInAll: 1024,
   openObjections: 8,
+  documentBytes: 1024 * MiB,
+  documentBytesOfNetwork: 64 * MiB,
   follows: 100_000,
   followsOfRecord: 1000,
 };
@@ -75,6 +80,8 @@ export interface Allowance {
    * address's network and to the register's allowance for subscriptions. False when either is used up.
    */
   admitSubscription(register: string, address?: string): boolean;
+  /** Charges a document to the daily allowances of its network and of all strangers. False when either is used up. */
+  admitDocument(bytes: number, address?: string): boolean;
   /** Counts an objection from that IP address. False if its network has objected to the application before. */
   countObjection(application: Unlisted, address: string): boolean;
 }
@@ -105,6 +112,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     createRateLimiter({ perSecond: bytes / 86_400, burst: bytes }, () => now() * 1000);
   const [ofRegister, ofNetwork] = [daily(limits.listedBytes), daily(limits.listedBytesOfNetwork)];
   const ofSubscriptions = daily(limits.listedBytes);
+  const [documents, documentsOfNetwork] = [daily(limits.documentBytes), daily(limits.documentBytesOfNetwork)];
   const objectors = new Set<string>();
   let total = 0;
   /** Bytes that the networks' reserved space protected from the last deletion. */
@@ -160,6 +168,12 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     spend: (address = "") => charge(siteOf(address), limits.changeBytes),
     admitSubscription: (register, address = "") =>
       charge(siteOf(address), limits.changeBytes) && tryTake(ofSubscriptions, register, limits.changeBytes),
+    admitDocument(bytes, address = "") {
+      const cost = Math.max(bytes, MiB); // each one also adds entries to the log
+      return (
+        (isLoopback(address) || tryTake(documentsOfNetwork, siteOf(address), cost)) && tryTake(documents, "", cost)
+      );
+    },
     countObjection(application, address) {
       const key = `${keyOf(application)} ${siteOf(address)}`;
       if (objectors.size >= mostObjectors) objectors.delete(objectors.values().next().value as string);

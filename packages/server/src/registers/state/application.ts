@@ -54,7 +54,7 @@ export interface Status {
   readonly message: string;
 }
 
-export interface Application extends Status, Pick<StoredApplication, "supplied" | "signedAt" | "decidedAt"> {
+export interface Application extends Status, Pick<StoredApplication, "supplied" | "notes" | "signedAt" | "decidedAt"> {
   readonly register: string;
   readonly number: number;
   readonly record: string;
@@ -113,6 +113,7 @@ export function encodeApplication(application: Application): StoredApplication {
     reason,
     reasonCode: code,
     supplied,
+    ...(application.notes && { notes: application.notes }),
     signedAt,
     decidedAt,
   };

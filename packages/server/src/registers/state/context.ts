@@ -8,11 +8,13 @@ import type { Allowance } from "./allowance.ts";
 import type { RegisterReader } from "./reader.ts";
 import type { RuleBook } from "./rule-book.ts";
 import type { CheckedSecrets } from "./values.ts";
+import type { WordIndex } from "./word-index.ts";
 import type { RegisterWriter } from "./writer.ts";
 
 /** What is available both inside and outside a transaction. */
 export interface ReadContext {
   readonly reader: RegisterReader;
+  readonly words: WordIndex;
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
   /** How much strangers may still store. */

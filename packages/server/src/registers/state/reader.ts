@@ -32,6 +32,8 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
+  /** As `readRecords`, for candidates from an index: it leaves out damaged records too. */
+  readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Records that the index has in these geographic grid cells. The caller must check their real location. */
   findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
@@ -144,6 +146,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
   return {
     readRecord: (register, record) => one("record", register, record),
     readRecords: (register, records) => all("record", register, records),
+    readIntact: (register, records) => prover.fitting("record", register, records),
     async scanRecords(register, after, limit) {
       const numbers = (await store.scanRecords(register, after, limit)).map(({ record }) => record);
       const records = await prover.fitting("record", register, numbers);

@@ -20,6 +20,7 @@ import {
   type Extract,
   type ItemKind,
   type ItemValues,
+  type Note,
   type Objection,
   type Proposal,
   type RegisterStore,
@@ -54,6 +55,8 @@ export interface RegisterWriter {
    * @throws as `transition`
    */
   putApplication(application: Application, status: Status, secrets?: readonly Secret[]): Promise<Application>;
+  /** Adds a note to an application that is in the log, whatever its state, and returns the application. */
+  addNote(application: Application, note: Note): Promise<Application>;
   /** Deletes unsigned applications from before that time, with their values. Runs at most once a minute. */
   dropUnsigned(before: number): Promise<void>;
   /** Deletes those of these applications that were never listed, with their values. Returns how many. */
@@ -200,6 +203,11 @@ export function createWriter(parts: WriterParts, { prover, seen, reader }: Readi
         const row = encodeApplication(next);
         await store.putReceived(row, encodeBase64(await sealApplication(row, issuer.signer)), secrets);
       } else await writeState(register, (draft) => draftApplication(draft, next), number);
+      return next;
+    },
+    async addNote(application, note) {
+      const next = { ...application, notes: [...(application.notes ?? []), note] };
+      await writeState(next.register, (draft) => draftApplication(draft, next), next.number);
       return next;
     },
     dropUnsigned: (before) => store.dropReceived(before),

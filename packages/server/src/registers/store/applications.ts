@@ -157,6 +157,7 @@ function fromRow(row: RegisterTables["applications"]): Application {
   const { register, number, record, time, step, reason, reason_code: reasonCode } = row;
   const lists = { approvals: fromJson<never>(row.approvals), supplied: fromJson<never>(row.supplied) };
   const times = { signedAt: row.signed_at || undefined, decidedAt: row.decided_at || undefined };
+  const notes = row.notes ? { notes: fromJson<never>(row.notes) } : {};
   const state = row.state as Application["state"];
-  return { register, number, record, time, step, state, reason, reasonCode, ...lists, ...times };
+  return { register, number, record, time, step, state, reason, reasonCode, ...lists, ...times, ...notes };
 }

@@ -15,7 +15,8 @@ export async function writeApplication(on: RegisterSql, application: Application
   const { register, number, record, time, step, state, reason, signedAt = 0, decidedAt = 0 } = application;
   const lists = { approvals: JSON.stringify(application.approvals), supplied: JSON.stringify(application.supplied) };
   const status = { state, reason, reason_code: application.reasonCode, signed_at: signedAt, decided_at: decidedAt };
-  const row = { register, number, record, time, step, seal, ...lists, ...status };
+  const notes = application.notes === undefined ? "" : JSON.stringify(application.notes);
+  const row = { register, number, record, time, step, seal, notes, ...lists, ...status };
   await putRows(on, "applications", ["register", "number"], [row]);
   const others = othersOf(step).map((other) => ({ register, record: other, number }));
   await addMissingRows(on, "also_about", ["register", "record", "number"], others);

@@ -223,4 +223,5 @@ export const migrations: readonly Migration[] = [
   { up: addProofs, isOptionalForReaders: true },
   { up: ({ addColumn }) => addColumn("followed", "seal", "long", ""), isOptionalForReaders: true },
   { up: addSentAlerts, isOptionalForReaders: true },
+  { up: ({ addColumn }) => addColumn("applications", "notes", "long", ""), isOptionalForReaders: true },
 ];

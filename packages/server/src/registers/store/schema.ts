@@ -32,6 +32,8 @@ export interface RegisterTables {
     reason: string;
     reason_code: string;
     supplied: string;
+    /** JSON; empty if there are none. */
+    notes: string;
     /** When the application first had priority, in seconds of Unix time; 0 if it never had. */
     signed_at: number;
     decided_at: number;

@@ -84,9 +84,27 @@ export interface Application {
   readonly reasonCode: string;
   /** The hashes in its step whose values came with it. */
   readonly supplied: readonly Hash[];
+  /** Oldest first; undefined, never empty, if there are none. */
+  readonly notes?: readonly Note[] | undefined;
   /** When the application first had priority (`signedAt`) and was decided (`decidedAt`), in seconds of Unix time. */
   readonly signedAt?: number | undefined;
   readonly decidedAt?: number | undefined;
+}
+
+/** What was added to an application after it was lodged. `time` is in seconds of Unix time. */
+export type Note =
+  /** An examiner asks for more. */
+  { readonly kind: "request"; readonly text: string; readonly time: number } | DocumentNote;
+
+export interface DocumentNote {
+  readonly kind: "document";
+  readonly hash: Hash;
+  readonly size: number;
+  /** The id of the vault's object that contains it. */
+  readonly object: string;
+  /** Who may read it besides the examiners. */
+  readonly by: readonly Party[];
+  readonly time: number;
 }
 
 export type StoredApproval = WrittenApproval;

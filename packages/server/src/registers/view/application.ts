@@ -93,7 +93,19 @@ export function showApplication(
   described: ApplicationState,
   relation: Relation,
 ): ApplicationState {
-  const { application: number, record, name, state, lodgedAt, step, missing, until, objections, warnings } = described;
+  const {
+    application: number,
+    record,
+    name,
+    state,
+    lodgedAt,
+    step,
+    missing,
+    until,
+    objections,
+    requests,
+    warnings,
+  } = described;
   const { viewer, grants, readsFreeText, known, isWithheld } = relation;
   const own = [application.step.applicant, ...viewer.parties];
   const isHarmless = ({ party, entry }: NonNullable<typeof missing>[number]): boolean =>
@@ -119,7 +131,9 @@ export function showApplication(
           : { ...one, party: known?.has(one.party) ? one.party : unnamedParty, reason: "" },
       ),
     }),
-    ...(warnings && { warnings }),
+    ...(requests && readsFreeText && { requests }),
+    // Staff are told that there is nothing to check.
+    ...(warnings && (warnings.length > 0 || viewer.roles.length > 0) && { warnings }),
   };
 }
 

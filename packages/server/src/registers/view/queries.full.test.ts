@@ -6,6 +6,7 @@ import { type ApplicationState, createRegisterClient } from "@attestry/core/clie
 import { type Change, encodeStep, parseRules, partyOf, signApproval } from "@attestry/core/register";
 import { createIssuer, startTestServer } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
+import { countyAt, opening } from "../../../test-kit/registers/county.ts";
 
 test("anybody finds a title and what is applied for; only those with a role find a person", async (t) => {
   const server = await startTestServer(t);
@@ -83,11 +84,12 @@ test("anybody finds a title and what is applied for; only those with a role find
 });
 
 test("an office holder's application appears on the work list of those who must approve it", async (t) => {
-  const { registrar, administrator, apply, approve } = await startRegister(t);
+  const { server, registrar, administrator, apply, approve } = await startRegister(t);
   const [clerk, officer, other] = [person(), person(), person()];
   await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party, other.party] });
   const birth = { register: "births", record: "B17" };
-  await apply({ ...birth, name: "declare", change: [{ verb: "open", holders: [] }] }, clerk);
+  const set = { "date-of-birth": "2026-03-01" };
+  await countyAt(server).apply({ about: ["births", "B17", "declare"], change: [opening], set }, clerk);
   const awaiting = async ({ party }: typeof clerk): Promise<number[]> =>
     (await registrar.applications("births", { party })).applications.map(({ application }) => application);
   for (const applicant of [clerk, officer]) {

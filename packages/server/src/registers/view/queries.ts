@@ -1,11 +1,13 @@
 /** Lists and searches. They skip what the view hides, so that neither a page's length nor its end reveals it. */
 import { AttestryError, tidyText } from "@attestry/core";
 import type { ApplicationSummary, FoundRecord, RegisterNews } from "@attestry/core/client";
-import { isGranted, isPartlyGranted, isPublicRegister, type Party } from "@attestry/core/register";
+import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
+import { isTogether } from "../applications/identification.ts";
 import { isOfficial, ownGrants } from "../audience/grants.ts";
 import { searchRecords } from "../records/search.ts";
+import { searchByWords } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
@@ -17,6 +19,8 @@ export interface ApplicationQuery {
   readonly party?: Party | undefined;
   /** `received`: those that their applicant has signed, but that are not listed. For officers and office holders. */
   readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
+  /** Only the pending ones that identify the same person as this application. */
+  readonly with?: number | undefined;
   /** Only those with smaller numbers. */
   readonly before?: number | undefined;
 }
@@ -33,7 +37,7 @@ const pageLength = 50;
 export async function listApplications(
   { reader }: ReadContext,
   view: View,
-  { record, party, state, before }: ApplicationQuery,
+  { record, party, state, before, with: together }: ApplicationQuery,
 ): Promise<ShownPage> {
   const { rules, viewer, grants } = view;
   const found: Shown<ApplicationSummary>[] = [];
@@ -41,11 +45,16 @@ export async function listApplications(
     return { applications: [] };
   const seesOthers = isPartlyGranted(grants, "application");
   if (!seesOthers && viewer.parties.length === 0) return { applications: [] };
+  const first = together === undefined ? undefined : await view.readApplication(together);
+  if (together !== undefined && (first && (await view.applicationSummary(first))) === undefined)
+    return { applications: [] };
   // Anybody can make a key, so a key alone does not allow a search through a whole register's history.
-  const isPendingOnly = state !== "received" && (party !== undefined || (!seesOthers && record === undefined));
+  const isPendingOnly =
+    state !== "received" && (party !== undefined || first !== undefined || (!seesOthers && record === undefined));
   if (isPendingOnly && party === undefined && (state ?? "waiting") !== "waiting") return { applications: [] };
   // Somebody else's damaged record must neither block a party's list nor show in it.
   const summarize = (application: Application): Promise<Shown<ApplicationSummary> | undefined> => {
+    if (first !== undefined && !isTogether(rules, first, application)) return Promise.resolve(undefined);
     const summary = view.applicationSummary(application);
     return seesOthers || record !== undefined ? summary : summary.catch(skipMismatch(undefined));
   };
@@ -73,19 +82,37 @@ export async function listApplications(
 /** The most records that a search returns, and the most that it examines if some are hidden from the viewer. */
 const [mostFound, mostExamined] = [50, 1000];
 
-/** Searches only in what the viewer may see. */
-export async function search(context: ReadContext, view: View, text: string): Promise<Shown<FoundRecord>[]> {
+export interface SearchResult {
+  readonly records: readonly Shown<FoundRecord>[];
+  /** The index of words is still being built, so a search for part of a name or place may miss records. */
+  readonly incomplete?: true;
+}
+
+/** Searches only in what the viewer may see. Whole numbers, names and places come first. */
+export async function search(context: ReadContext, view: View, typed: string): Promise<SearchResult> {
   const { rules, viewer, grants } = view;
-  if (!isGranted(grants, "record") && viewer.parties.length === 0) return [];
-  const limit = isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "record") ? mostFound : mostExamined;
+  if (!isGranted(grants, "record") && viewer.parties.length === 0) return { records: [] };
+  const [{ register }, text] = [rules, tidyText(typed)];
+  const seesAll = isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "record");
   // A confidential record must not be found by a field that is public in other records.
   const searched = rules.visibility.confidentialBy === undefined ? grants : ownGrants(rules, viewer);
-  const found: Shown<FoundRecord>[] = [];
-  for (const record of await searchRecords(context, rules.register, tidyText(text), searched, limit)) {
-    const one = await view.found(record);
-    if (one !== undefined && found.push(one) === mostFound) break;
+  const found = new Map<string, Shown<FoundRecord>>();
+  const add = async (records: readonly RecordState[]): Promise<void> => {
+    const unseen = records.filter(({ number }) => !found.has(number));
+    for (const one of await Promise.all(
+      unseen.map((record) => view.found(record, true).catch(skipMismatch(undefined))),
+    ))
+      if (one !== undefined && found.size < mostFound) found.set(one.number, one);
+  };
+  await add(await searchRecords(context, register, text, searched, seesAll ? mostFound : mostExamined));
+  // Whether the index is complete would tell others how large a hidden register is.
+  if (!seesAll || found.size === mostFound) return { records: [...found.values()] };
+  const isComplete = await context.words.catchUp(register);
+  for await (const records of searchByWords(context, register, text, searched, mostExamined)) {
+    await add(records);
+    if (found.size === mostFound) break;
   }
-  return found;
+  return { records: [...found.values()], ...(!isComplete && { incomplete: true }) };
 }
 
 /** Filters events by record and id. */

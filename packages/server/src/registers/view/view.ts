@@ -6,6 +6,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type {
+  ApplicationDocument,
   ApplicationState,
   ApplicationSummary,
   CourtOrder,
@@ -21,6 +22,7 @@ import { type Grants, isGranted, type RecordState, type Rules, versionStatus } f
 import { isoTime } from "../../system/iso-time.ts";
 import type { Outcome } from "../applications/advance.ts";
 import { createDescriber, describeOutcome } from "../applications/describe.ts";
+import type { ListDocuments } from "../applications/documents.ts";
 import { isConfidentialOrder, publicGrants } from "../audience/confidential.ts";
 import { holdsOffice, isRecordParty, ownGrants } from "../audience/grants.ts";
 import { mayKnowLinked } from "../audience/links.ts";
@@ -35,6 +37,7 @@ import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
 import type { NewsItem } from "../store.ts";
 import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
+import { accessTo, showNames, showTexts, warningsFor } from "./approver.ts";
 
 declare const isShown: unique symbol;
 
@@ -62,7 +65,8 @@ export interface View {
   readOrder(number: string): Promise<CourtOrder>;
   summary(): Promise<Shown<RegisterSummary>>;
   record(record: RecordState): Promise<Shown<RegisterRecord> | undefined>;
-  found(record: RecordState): Promise<Shown<FoundRecord> | undefined>;
+  /** @param withTexts adds the names and the place, by which people recognize a record */
+  found(record: RecordState, withTexts?: boolean): Promise<Shown<FoundRecord> | undefined>;
   mapped(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
   /**
    * Whether an issued extract of that version is still current. Whoever holds an extract may learn this, even of a
@@ -73,6 +77,8 @@ export interface View {
   application(application: Application): Promise<Shown<ApplicationState> | undefined>;
   /** A summary of the application, for lists. */
   applicationSummary(application: Application): Promise<Shown<ApplicationSummary> | undefined>;
+  /** The application's stored documents, if the viewer is a party or an officer, with whether they may read each. */
+  documents(application: Application, list: ListDocuments): Promise<Shown<ApplicationDocument[]> | undefined>;
   /** The answer to a request of the viewer's that was accepted. */
   outcome(outcome: Outcome, sent: Sent): Promise<Shown<ApplicationState>>;
   news(item: NewsItem, base: string): Promise<Shown<RegisterNews> | undefined>;
@@ -96,8 +102,6 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   const describe = createDescriber(context, rules);
   const relate = (application: Application): Promise<Relation | undefined> =>
     relationTo(context, rules, viewer, application);
-  // Warnings name other records and applications, so only staff who may see applications get them.
-  const getsWarnings = viewer.roles.length > 0 && isGranted(own, "application");
 
   /** What the viewer is granted of every record, confidential or not. */
   const everywhere = rules.visibility.confidentialBy === undefined ? grants : own;
@@ -113,7 +117,8 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   async function summarize(application: Application, withWarnings: boolean): Promise<ApplicationSummary | undefined> {
     const relation = await relate(application);
     if (relation === undefined) return undefined;
-    const { step: _, ...summary } = showApplication(application, await describe(application, withWarnings), relation);
+    const warnings = withWarnings ? warningsFor(rules, application, relation) : [];
+    const { step: _, ...summary } = showApplication(application, await describe(application, warnings), relation);
     return summary;
   }
 
@@ -183,11 +188,13 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
         applications: applications.filter((one) => one !== undefined),
       });
     },
-    async found(record) {
+    async found(record, withTexts = false) {
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
       const parcels = isGranted(granted, "parcels") ? record.parcels : [];
-      return shown({ number: record.number, state: showState(record, granted), parcels });
+      const about = withTexts ? await showTexts(context, record, granted) : [];
+      const state = showState(record, granted);
+      return shown({ number: record.number, state, parcels, ...(about.length > 0 && { about }) });
     },
     async mapped(record) {
       const granted = await grantsOn(record);
@@ -209,13 +216,19 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     async application(application) {
       const relation = await relate(application);
       if (relation === undefined) return undefined;
-      const state = showApplication(application, await describe(application, getsWarnings), relation);
+      const described = await describe(application, warningsFor(rules, application, relation));
+      const names = await showNames(context, rules, application, relation);
+      const state = { ...showApplication(application, described, relation), ...(names.length > 0 && { names }) };
       const values = await showValues(context, rules, application, relation);
       return shown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },
     async applicationSummary(application) {
-      const summary = await summarize(application, getsWarnings);
+      const summary = await summarize(application, true);
       return summary && shown(summary);
+    },
+    async documents(application, list) {
+      const relation = await relate(application);
+      return relation && shown(await list((note) => accessTo(rules, application, relation, note)));
     },
     outcome: async (outcome, sent) => shown(await showOutcome(outcome, describeOutcome(outcome), sent)),
     async news(row, base) {

@@ -1,5 +1,5 @@
 /** Brings what a later version of Attestry has added to a shipped rule file into a register's own file. */
-import { parseRules } from "../rule-file.ts";
+import { parseRules } from "./rule-file.ts";
 
 type Table = Record<string, unknown>;
 

@@ -1,0 +1,26 @@
+/** Parties as the command line names them. */
+import { existsSync } from "node:fs";
+import { AttestryError, encodeHex, parseThumbprintUri } from "@attestry/core";
+import { type Party, partyOf } from "@attestry/core/register";
+import { publicKeyFrom } from "../settings/public-key.ts";
+
+export function tryParty(text: string): Party | undefined {
+  try {
+    return partyFrom(text, "");
+  } catch {
+    return undefined;
+  }
+}
+
+/** A party by its key: a PEM file, a key or thumbprint as `attestry key list` shows them, or the thumbprint in hexadecimal. @throws USAGE */
+export function partyFrom(text: string, option: string): Party {
+  if (/^[0-9a-f]{64}$/.test(text)) return text;
+  try {
+    const thumbprint = parseThumbprintUri(text);
+    return thumbprint === undefined ? partyOf(publicKeyFrom(text)) : encodeHex(thumbprint);
+  } catch (cause) {
+    const cure = /\.pem$/i.test(text) && !existsSync(text) ? ` To create one: attestry key new --out ${text}` : "";
+    const message = `${option} takes a public key: a PEM file, or what attestry key list shows. "${text}" is neither.${cure}`;
+    throw new AttestryError("USAGE", message, { cause });
+  }
+}

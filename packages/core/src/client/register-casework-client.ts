@@ -1,0 +1,55 @@
+/** The calls of an office's casework: searching, finding who has no key yet, documents, and requests for more. */
+import { encodeHex } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import type { Hash } from "../register/index.ts";
+import type { ApplicationDocument, ApplicationState, FoundRecord, UnidentifiedParties } from "./api-types.ts";
+import type { Send } from "./http.ts";
+import { getJson, postJson } from "./notary-client.ts";
+
+/** The most bytes of one document. */
+export const maxDocumentBytes: number = 20 * 1024 * 1024;
+
+export interface CaseworkClient {
+  /** As `search`. With `incomplete`, the notary is still indexing, and the same search may soon find more. */
+  lookUp(
+    register: string,
+    text: string,
+  ): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
+  /** The parties without a key whose names have these words, with their records. For registrars and auditors. */
+  unidentified(register: string, name: string): Promise<UnidentifiedParties>;
+  /** Empty for whoever is neither a party nor an officer. */
+  documents(register: string, application: number): Promise<readonly ApplicationDocument[]>;
+  /** Stores a file in the vault, with a listed application. Sending it again is safe. @throws POLICY_TOO_LARGE */
+  addDocument(register: string, application: number, content: Uint8Array, name: string): Promise<void>;
+  /** @throws VERIFY_DIGEST if the notary sends another file, POLICY_ERASED */
+  readDocument(register: string, application: number, hash: Hash): Promise<Uint8Array>;
+  /** Asks the parties for more, without refusing. For registrars, and officials who decide the step. */
+  ask(register: string, application: number, text: string): Promise<ApplicationState>;
+}
+
+export function createCaseworkClient(send: Send): CaseworkClient {
+  const at = (register: string, rest: string): string => `/v1/registers/${encodeURIComponent(register)}/${rest}`;
+  const documentsAt = (register: string, number: number): string => at(register, `applications/${number}/documents`);
+  return {
+    lookUp: (register, q) => getJson(send, at(register, `search?${new URLSearchParams({ q })}`), ["records"]),
+    unidentified: (register, name) =>
+      getJson(send, at(register, `parties?${new URLSearchParams({ name })}`), ["parties"]),
+    documents: async (register, application) =>
+      (await getJson<{ documents: ApplicationDocument[] }>(send, documentsAt(register, application), ["documents"]))
+        .documents,
+    async addDocument(register, application, body, name) {
+      if (body.length > maxDocumentBytes)
+        throw new AttestryError("POLICY_TOO_LARGE", "A document has at most 20 MiB. Scan it smaller, or in parts.");
+      const path = `${documentsAt(register, application)}?${new URLSearchParams({ name })}`;
+      await send({ path, method: "POST", body, contentType: "application/octet-stream" });
+    },
+    async readDocument(register, application, hash) {
+      const content = await send({ path: `${documentsAt(register, application)}/${hash}` });
+      if (encodeHex(sha256(content)) === hash) return content;
+      throw new AttestryError("VERIFY_DIGEST", "The notary sent another file than the application's document.");
+    },
+    ask: (register, application, text) =>
+      postJson(send, at(register, `applications/${application}/requests`), { text }),
+  };
+}

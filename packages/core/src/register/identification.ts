@@ -1,0 +1,36 @@
+/** The steps that give one key the rights of somebody who was known only by name, record by record. */
+import { held } from "./holders.ts";
+import type { Party, RecordState } from "./record.ts";
+import type { Rules } from "./rules.ts";
+import { share } from "./share.ts";
+import type { Change, Step } from "./step.ts";
+
+/** The name of the step that does it; undefined if the rules have none. */
+export function identifyingStep({ steps }: Rules): string | undefined {
+  return Object.entries(steps).find(([, { replaces, checks }]) => replaces && checks.includes("by name"))?.[0];
+}
+
+/**
+ * The draft for one record.
+ * @param parties the person's parties in it: an import makes one for each share and entry. A ledger replaces one at a
+ *   time, so there the draft has only the first.
+ */
+export function draftIdentification(
+  rules: Rules,
+  { number, version, holders }: RecordState,
+  parties: readonly Party[],
+  { applicant, instruments }: Pick<Step, "applicant" | "instruments">,
+): Step {
+  const change = parties.slice(0, rules.ledger === undefined ? undefined : 1).map((party): Change => {
+    const all = held(holders, party);
+    return { verb: "move", from: { party }, to: { party: applicant }, share: all[0] > 0n ? share(all) : [1, 1] };
+  });
+  const about = { register: rules.register, rules: rules.hash, record: number, version };
+  return { ...about, name: identifyingStep(rules) ?? "", change, instruments, applicant, at: { number: 0, time: 0 } };
+}
+
+/** Whether two steps give the same key somebody's rights, on the same documents. */
+export function isSameIdentification({ steps }: Rules, one: Step, other: Step): boolean {
+  const caseOf = ({ name, applicant, instruments }: Step): string => [name, applicant, ...instruments].join();
+  return steps[one.name]?.replaces === true && caseOf(one) === caseOf(other);
+}

@@ -1,0 +1,144 @@
+/**
+ * An application's documents, in the vault, and an examiner's requests for more. The application's notes say which
+ * objects are its own, so naming somebody else's document by its hash gives no access to it.
+ */
+import { randomBytes } from "node:crypto";
+import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import type { ApplicationDocument } from "@attestry/core/client";
+import type { Party } from "@attestry/core/register";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Actor, Vault } from "../../vault/vault.ts";
+import type { Application } from "../state/application.ts";
+import type { RegisterContext } from "../state/context.ts";
+import type { DocumentNote, Note } from "../store.ts";
+import { findApplication } from "./applications.ts";
+
+export type DocumentVault = Pick<
+  Vault,
+  "begin" | "append" | "addLabel" | "commit" | "cancel" | "label" | "object" | "read"
+>;
+
+export type DocumentAccess = "read" | "list" | "none";
+export type ListDocuments = (accessTo: (note: DocumentNote) => DocumentAccess) => Promise<ApplicationDocument[]>;
+
+export interface NewDocument {
+  readonly content: Uint8Array;
+  readonly name: string;
+  /** Who may read it besides the examiners. */
+  readonly by: readonly Party[];
+  /** Who adds it, for the custody record. */
+  readonly who: string;
+}
+
+/** The most documents and requests of one application. */
+const mostNotes = 64;
+
+/** The content type of the notary's statements about stored documents. */
+const documentContentType = "application/vnd.attestry.register-document";
+
+export function documentsOf({ notes = [] }: Application): DocumentNote[] {
+  return notes.filter((note) => note.kind === "document");
+}
+
+/** @throws POLICY_FORBIDDEN, POLICY_TOO_LARGE, CONFLICT_EXISTS */
+export function checkTakesNotes({ number, state, notes = [] }: Application, isNamedInStep = false): void {
+  if (state === "received") {
+    const message = `Application ${number} is not listed yet. Approve it first, or have an officer or a holder sign it.`;
+    throw new AttestryError("POLICY_FORBIDDEN", message);
+  }
+  // One signature may register an application before its documents have arrived.
+  if (state === "refused" || (state === "registered" && !isNamedInStep))
+    throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${state}.`);
+  if (notes.length >= mostNotes)
+    throw new AttestryError("POLICY_TOO_LARGE", `An application has at most ${mostNotes} documents and requests.`);
+}
+
+/** Adds the note to the application as it is now. A document that it has already is not added again. */
+export function addNote(context: RegisterContext, known: Application, note: Note): Promise<Application> {
+  return context.transact(async (tx) => {
+    const application = await findApplication(tx, known.register, known.number);
+    if (note.kind === "request") checkTakesNotes(application);
+    else if (documentsOf(application).some(({ hash }) => hash === note.hash)) return application;
+    else checkTakesNotes(application, true); // it is in the vault by now, and must not be left without an owner
+    return tx.addNote(application, note);
+  }, known.step);
+}
+
+/**
+ * Stores the document inside a message (RFC 5322) with a random id. The notary's statement is then about that message:
+ * one about the file itself would let anybody have a forged extract registered under the notary's own key.
+ */
+export async function storeDocument(
+  context: RegisterContext,
+  vault: DocumentVault,
+  application: Application,
+  { content, name, by, who }: NewDocument,
+): Promise<Application> {
+  const headers = [
+    `Message-ID: <${randomBytes(16).toString("hex")}@attestry.invalid>`,
+    "MIME-Version: 1.0",
+    "Content-Type: application/octet-stream",
+    `Content-Disposition: attachment; filename*=UTF-8''${Buffer.from(name).toString("hex").replace(/../g, "%$&")}`,
+    "Content-Transfer-Encoding: binary",
+  ];
+  const message = concatBytes(encodeUtf8(`${headers.join("\r\n")}\r\n\r\n`), content);
+  const { id } = await vault.begin({ who, contentType: "message/rfc822", size: message.length });
+  try {
+    await vault.append(id, 0, [message]);
+    await vault.addLabel(id, { file: { name } });
+    const about = { contentType: documentContentType, subject: `document ${randomBytes(16).toString("hex")}` };
+    const { index } = await context.issuer.register(message, about);
+    await vault.commit(id, { entryIndex: index }, actorFor(application, who));
+  } catch (error) {
+    await vault.cancel(id);
+    throw error;
+  }
+  const note = { kind: "document", hash: encodeHex(sha256(content)), size: content.length, object: id, by } as const;
+  return addNote(context, application, { ...note, time: context.now() });
+}
+
+const actorFor = ({ register, number }: Application, who: string): Actor => ({
+  who,
+  purpose: `application ${number} in the register ${register}`,
+});
+
+export function listDocuments(vault: DocumentVault, application: Application): ListDocuments {
+  return (accessTo) =>
+    Promise.all(
+      documentsOf(application)
+        .filter((note) => accessTo(note) !== "none")
+        .map(async (note): Promise<ApplicationDocument> => {
+          const { hash, size, time, object } = note;
+          const listed = {
+            sha256: hash,
+            size,
+            addedAt: isoTime(time),
+            signed: application.step.instruments.includes(hash),
+          };
+          if (accessTo(note) !== "read") return { ...listed, state: "withheld" };
+          try {
+            const { file } = await vault.label(object);
+            return { ...listed, state: "readable", object, ...(file && { name: file.name }) };
+          } catch (error) {
+            if (isAttestryError(error) && error.code === "POLICY_ERASED") return { ...listed, state: "erased", object };
+            throw error;
+          }
+        }),
+    );
+}
+
+/** The reading is in the object's custody record. @throws POLICY_ERASED, FATAL_CORRUPT */
+export async function readDocument(
+  vault: DocumentVault,
+  application: Application,
+  { sha256: hash, size, object = "" }: ApplicationDocument,
+  who: string,
+): Promise<Uint8Array> {
+  const start = (await vault.object(object)).size - size;
+  const parts: Uint8Array[] = [];
+  for await (const part of (await vault.read(object, actorFor(application, who), { start })).content)
+    parts.push(Buffer.from(part)); // the vault may reuse its memory
+  const content = Buffer.concat(parts);
+  if (encodeHex(sha256(content)) === hash) return content;
+  throw new AttestryError("FATAL_CORRUPT", `The vault's object ${object} is not the application's document.`);
+}

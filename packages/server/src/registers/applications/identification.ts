@@ -1,0 +1,71 @@
+/**
+ * Identifying a person or bank once, for all their titles and charges. Each record gets an application of its own, since
+ * a ledger and an extract check every step by itself. They are found, lodged and approved as a set.
+ */
+import type { NamedParty } from "@attestry/core/client";
+import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
+import { isExaminer } from "../audience/grants.ts";
+import { hasWords, wordsOf } from "../fields/words.ts";
+import { searchByWords } from "../records/search-words.ts";
+import { openTexts } from "../records/texts.ts";
+import type { Application } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+import { signersOf } from "./approvals.ts";
+
+export interface Unidentified {
+  readonly parties: readonly NamedParty[];
+  /** There are more than these. */
+  readonly more?: true;
+  readonly incomplete?: true;
+}
+
+/** The most parties in one answer, not counting those on records with a pending application. */
+const mostParties = 1000;
+
+/** The parties without a key whose names have these words. People decide which of them are the same person. */
+export async function findUnidentified(context: ReadContext, rules: Rules, name: string): Promise<Unidentified> {
+  const { register } = rules;
+  const isComplete = await context.words.catchUp(register);
+  const parties: NamedParty[] = [];
+  for await (const found of searchByWords(context, register, name, ["names"], Number.POSITIVE_INFINITY)) {
+    if (parties.filter(({ pending }) => pending === undefined).length >= mostParties) return { parties, more: true };
+    for (const record of found.filter(({ state }) => rules.held.includes(state)))
+      parties.push(...(await findIn(context, record, wordsOf(name)).catch(skipMismatch([]))));
+  }
+  return { parties, ...(!isComplete && { incomplete: true }) };
+}
+
+async function findIn(context: ReadContext, record: RecordState, typed: readonly string[]): Promise<NamedParty[]> {
+  const { register, number, holders, entries } = record;
+  const [{ names, fields }, [waiting]] = await Promise.all([
+    openTexts(context, [record], ["all"]).then((textsOf) => textsOf(record)),
+    context.reader.listWaiting(register, [number]),
+  ]);
+  return [...partiesOf(record)].filter(isByName).flatMap((party) => {
+    const name = names.get(party) ?? "";
+    if (!hasWords(wordsOf(name), typed)) return [];
+    return {
+      record: number,
+      party,
+      name,
+      sameName: wordsOf(name).sort().join() === typed.toSorted().join(),
+      holder: holders.some((one) => one.party === party),
+      entries: entries.filter((one) => one.party === party).map(({ kind }) => kind),
+      ...(fields[0] !== undefined && { place: fields[0] }),
+      ...(waiting !== undefined && { pending: waiting.number }),
+    };
+  });
+}
+
+/**
+ * Whether both applications give one key the same person's rights on the same documents. An examiner must have signed
+ * both, or the applicant could slip somebody else's title into the set.
+ */
+export function isTogether(rules: Rules, first: Application, other: Application): boolean {
+  if (first.number === other.number) return true;
+  if (!isSameIdentification(rules, first.step, other.step)) return false;
+  const both = new Set(signersOf(first.approvals)).intersection(new Set(signersOf(other.approvals)));
+  both.delete(first.step.applicant);
+  return isExaminer(rules, { parties: [...both] }, first.step);
+}

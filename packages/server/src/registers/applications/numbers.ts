@@ -1,0 +1,14 @@
+/** Assigns the numbers of the records that an application opens. */
+import { placeholdersOf, proposeNumbers, type Rules, type Step, withNumbers } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+
+/** Passes over numbers that were imported or typed, or that a pending application asks for. */
+export async function assignNumbers({ reader }: ReadContext, rules: Rules, step: Step): Promise<Step> {
+  if (placeholdersOf(step).length === 0) return step;
+  for (let attempt = 0; ; attempt++) {
+    const numbers = proposeNumbers(rules.numbers, step, attempt);
+    const proposed = [...numbers.values()];
+    const used = [await reader.readRecords(step.register, proposed), await reader.listWaiting(step.register, proposed)];
+    if (used.flat().length === 0) return withNumbers(step, numbers);
+  }
+}

@@ -1,0 +1,224 @@
+// Casework over HTTP, as the least role and as a stranger.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
+import type { Change } from "@attestry/core/register";
+import { clientOf, type Person, person, startRegister, tokenWith } from "../../test-kit/register.ts";
+import { countyAt, opening } from "../../test-kit/registers/county.ts";
+import { strangerLimits } from "./state/allowance.ts";
+
+const title = (number: string, name: string, address: string, more: Partial<OldRecord> = {}): OldRecord => ({
+  number,
+  holders: [{ name, share: [1, 1] }],
+  parcels: [{ number: `02-022-${number.padStart(3, "0")}` }],
+  fields: { address },
+  ...more,
+});
+const found = async (client: RegisterClient, register: string, text: string): Promise<string> =>
+  (await client.search(register, text)).map(({ number }) => number).join();
+const move = (from: string, to: Person): Change[] => [
+  { verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] },
+];
+
+test("search works as people type, and finds names only for those who may see them", async (t) => {
+  const { server, registrar, anybody } = await startRegister(t);
+  const records = [title("1", "Ana Moreau", "12 Mill Lane, Kent"), title("3", "José Müller", "7 Millbrook Road")];
+  await registrar.importRecords("land", { records });
+  for (const [text, forAnybody, forRegistrar = forAnybody] of [
+    ["12 Mill Lane", "1"],
+    ["lane mill", "1"],
+    ["Mill", "1,3"],
+    ["13 Mill Lane", ""],
+    ["02022003", "3"],
+    ["Moreau", "", "1"],
+    ["A. Moreau", "", "1"],
+    ["B. Moreau", "", ""],
+    ["Moreau Kent", "", "1"],
+    ["Jose Mueller", "", "3"],
+    ["müll", "", "3"],
+    ["- -", ""],
+  ] as const)
+    assert.deepEqual(
+      [await found(anybody, "land", text), await found(registrar, "land", text)],
+      [forAnybody, forRegistrar],
+      text,
+    );
+  assert.deepEqual((await anybody.search("land", "Kent"))[0]?.about, ["12 Mill Lane, Kent"]);
+
+  const child = (number: string, name: string, mother: string, born: string): OldRecord => ({
+    number,
+    holders: [],
+    fields: { name, mother, "date-of-birth": born },
+  });
+  await registrar.importRecords("births", { records: [child("B1", "Ana Diaz", "Eva Roe", "2020-03-04")] });
+  assert.equal(await found(registrar, "births", "Ana Diaz"), "B1");
+  await registrar.importRecords("births", { records: [child("B2", "Li Wu", "Eva Wu", "2021-04-03")] });
+  const searches = {
+    Eva: "B1,B2",
+    "Li Wu": "B2",
+    "2020-03-04": "B1",
+    "4/3/2020": "B1",
+    "eva 2021": "B2",
+    "2020-04-03": "",
+  };
+  for (const [text, numbers] of Object.entries(searches)) {
+    assert.equal(await found(registrar, "births", text), numbers, text);
+    for (const stranger of [anybody, clientOf(server, person())])
+      assert.equal(await found(stranger, "births", text), "");
+  }
+  const erasure = { order: "1".repeat(64), reason: "order 7", fields: ["name"] };
+  const erased = await fetch(`${server.url}/v1/registers/births/records/B1/erasures`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${server.token}`, "content-type": "application/json" },
+    body: JSON.stringify(erasure),
+  });
+  assert.equal(erased.status, 200);
+  assert.equal(await found(registrar, "births", "Diaz"), "");
+});
+
+test("a large register is indexed in the background, and the answer says so until then", async (t) => {
+  const { registrar, anybody } = await startRegister(t);
+  const records = Array.from({ length: 2100 }, (_, at): OldRecord => ({ number: `B${at}`, holders: [] }));
+  await registrar.importRecords("births", {
+    records: [...records, { number: "Z", holders: [], fields: { name: "Ana Diaz" } }],
+  });
+  assert.deepEqual(await anybody.lookUp("births", "Diaz"), { records: [] });
+  let answer = await registrar.lookUp("births", "Diaz");
+  assert.deepEqual(answer, { records: [], incomplete: true });
+  while (answer.incomplete === true) answer = await registrar.lookUp("births", "Diaz");
+  assert.deepEqual(
+    answer.records.map(({ number }) => number),
+    ["Z"],
+  );
+});
+
+test("an applicant cannot slip another title into an identification", async (t) => {
+  const { registrar, anybody, apply, officer, senior } = await startRegister(t);
+  await registrar.importRecords("land", {
+    records: ["1", "2", "3"].map((number) => title(number, "Ana Moreau", "Kent")),
+  });
+  await assert.rejects(anybody.unidentified("land", "Ana Moreau"), { code: "POLICY_UNAUTHORISED" });
+  const ana = person();
+  const numbers: number[] = [];
+  for (const { record, party } of (await registrar.unidentified("land", "moreau, ana")).parties) {
+    const signers = record === "3" ? [] : [officer];
+    numbers.push((await apply({ record, name: "identify", change: move(party, ana) }, ana, ...signers)).application);
+  }
+  const { applications } = await anybody.applications("land", { with: numbers[0] ?? 0, party: senior.party });
+  assert.deepEqual(
+    applications.map(({ record }) => record),
+    ["2", "1"],
+  );
+});
+
+async function startSale(t: TestContext, options: Parameters<typeof startRegister>[1] = {}) {
+  const stage = await startRegister(t, options);
+  const [owner, buyer, deed] = [person(), person(), encodeUtf8("a deed")];
+  const held = { holders: [{ name: "Ana Moreau", key: owner.party, share: [1, 1] as const }] };
+  const records = [title("1", "", "Kent", { ...held, entries: [{ kind: "mortgage", name: "Old Savings Bank" }] })];
+  await stage.registrar.importRecords("land", { records });
+  const hash = encodeHex(sha256(deed));
+  const asked = { record: "1", name: "transfer", change: move(owner.party, buyer), instruments: [hash] };
+  return { ...stage, owner, buyer, deed, hash, asked, sale: await stage.apply(asked, buyer) };
+}
+
+test("a buyer is warned of the mortgage, and learns the names once the owner has signed", async (t) => {
+  const { server, anybody, approve, owner, buyer, sale } = await startSale(t);
+  const read = (who: Person) => clientOf(server, who).application("land", sale.application);
+  const names = async (who: Person) => (await read(who)).names?.map(({ name }) => name);
+  assert.deepEqual(
+    (await read(buyer)).warnings?.map(({ code }) => code),
+    ["CHARGE"],
+  );
+  assert.deepEqual([await names(buyer), await names(owner)], [undefined, ["Ana Moreau", "Old Savings Bank"]]);
+  await approve(sale, owner);
+  assert.deepEqual([await names(buyer), await names(person())], [["Ana Moreau", "Old Savings Bank"], undefined]);
+  assert.equal((await anybody.application("land", sale.application)).warnings?.[0]?.code, "CHARGE");
+});
+
+test("documents are read by their sender and the examiners alone, who can ask for more", async (t) => {
+  const { server, registrar, anybody, apply, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
+    await startSale(t);
+  const as = (who: Person): RegisterClient => clientOf(server, who);
+  const about = ["land", sale.application] as const;
+  const [survey, forbidden] = [encodeUtf8("a survey"), { code: "POLICY_FORBIDDEN" }];
+  await assert.rejects(anybody.addDocument(...about, survey, "survey.pdf"), forbidden);
+  await assert.rejects(anybody.addDocument(...about, deed, "a\u202efdp.exe"), { code: "MALFORMED_REQUEST" });
+  for (const name of ["deed.pdf", "again.pdf"]) await anybody.addDocument(...about, deed, name);
+  const auditor = createRegisterClient({ url: server.url, token: await tokenWith(server, "auditor") });
+  for (const reader of [registrar, auditor, as(officer), as(buyer)])
+    assert.deepEqual(new Uint8Array(await reader.readDocument(...about, hash)), deed);
+  await assert.rejects(as(owner).readDocument(...about, hash), forbidden);
+  assert.deepEqual(
+    (await as(owner).documents(...about)).map(({ state, name }) => [state, name]),
+    [["withheld", undefined]],
+  );
+  for (const stranger of [anybody, as(surveyor)])
+    await assert.rejects(stranger.readDocument(...about, hash), { code: "NOT_FOUND" });
+  const thief = person();
+  const copied = await apply({ ...asked, change: move(owner.party, thief) }, thief);
+  await assert.rejects(as(thief).readDocument("land", copied.application, hash), { code: "NOT_FOUND" });
+  const entries = await (await fetch(`${server.url}/v1/entries?hash=${hash}`)).json();
+  assert.deepEqual((entries as { entries: unknown[] }).entries, [], "the notary does not vouch for the file itself");
+
+  for (const other of [as(buyer), auditor]) await assert.rejects(other.ask(...about, "more"), forbidden);
+  assert.equal((await as(officer).ask(...about, "the survey")).state, "waiting");
+  assert.equal((await anybody.application(...about)).requests, undefined);
+  const answeredAt = async () =>
+    (await as(owner).application(...about)).requests?.map((one) => one.answeredAt !== undefined);
+  assert.deepEqual(await answeredAt(), [false]);
+  await as(owner).addDocument(...about, survey, "survey.pdf");
+  assert.deepEqual(await answeredAt(), [true]);
+
+  const [first] = await registrar.documents(...about);
+  const erased = await fetch(`${server.url}/v1/objects/${first?.object}/erase`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${await tokenWith(server, "custodian")}`, "content-type": "application/json" },
+    body: JSON.stringify({ order: "order 7", purpose: "sealed" }),
+  });
+  assert.equal(erased.status, 200);
+  assert.deepEqual(
+    (await registrar.documents(...about)).map(({ state }) => state),
+    ["erased", "readable"],
+  );
+  await registrar.refuse(...about, "no");
+  await assert.rejects(registrar.ask(...about, "more"), { code: "CONFLICT_EXISTS" });
+});
+
+test("strangers' documents have a daily allowance, which a holder's signature lifts", async (t) => {
+  const limits = { ...strangerLimits, documentBytes: 1024 * 1024 };
+  const { server, approve, owner, buyer, deed, sale } = await startSale(t, { strangerLimits: limits });
+  const add = (content: Uint8Array) => clientOf(server, buyer).addDocument("land", sale.application, content, "a.pdf");
+  await add(deed);
+  await assert.rejects(add(encodeUtf8("more")), { code: "POLICY_TOO_LARGE" });
+  await approve(sale, owner);
+  await add(encodeUtf8("more"));
+});
+
+test("the office numbers a birth, and its fields are checked", async (t) => {
+  const { server, registrar, administrator } = await startRegister(t);
+  const [parent, clerk, officer] = [person(), person(), person()];
+  await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });
+  const county = countyAt(server);
+  const declare = (set: Record<string, string>, change: Change[] = []) =>
+    county.apply({ about: ["births", "new", "declare"], change: [opening, ...change], set }, parent, clerk);
+  await assert.rejects(declare({ "date-of-birth": "2021-02-30" }), /"date-of-birth" is not a day/);
+  await assert.rejects(declare({ "date-of-birth": "2931-02-03" }), /is in the future/);
+  await assert.rejects(declare({ sex: "banana" }), /one of female, male/);
+  await assert.rejects(declare({}, [{ verb: "set", field: "sex", digest: "1".repeat(64) }]), /did not come with it/);
+
+  const first = await declare({ name: "Ana" });
+  const year = first.lodgedAt.slice(0, 4);
+  assert.equal(first.record, `B-${year}-1`);
+  await registrar.importRecords("births", { records: [{ number: `B-${year}-3`, holders: [] }] });
+  assert.equal((await declare({ name: "Ben" })).record, `B-${year}-3.1`);
+
+  const about = ["births", first.record, "register"] as const;
+  await assert.rejects(county.apply({ about }, clerk, officer), /without the field "date-of-birth"|no application/);
+  const late = await county.apply({ about, set: { "date-of-birth": "1999-01-01" } }, clerk);
+  assert.deepEqual(
+    (await clientOf(server, officer).application("births", late.application)).warnings?.map(({ code }) => code),
+    ["LATE"],
+  );
+});

@@ -1,0 +1,113 @@
+/** The operations of an office's casework: who is still to be identified, documents, and requests for more. */
+import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
+import type { Hash } from "@attestry/core/register";
+import {
+  addNote,
+  checkTakesNotes,
+  type DocumentVault,
+  documentsOf,
+  listDocuments,
+  readDocument,
+  storeDocument,
+} from "./applications/documents.ts";
+import { findUnidentified, type Unidentified } from "./applications/identification.ts";
+import { isBacked } from "./applications/strangers.ts";
+import { isExaminer } from "./audience/grants.ts";
+import type { Viewer } from "./audience/viewer.ts";
+import type { Application } from "./state/application.ts";
+import { noApplication, type RegisterContext } from "./state/context.ts";
+import { type Relation, relationTo } from "./view/application.ts";
+import { type Shown, viewFor } from "./view/view.ts";
+
+/** Who asks about which application. */
+export interface Case {
+  readonly register: string;
+  readonly number: number;
+  readonly viewer: Viewer;
+  /** The name of the viewer's account, and their IP address. */
+  readonly account?: string | undefined;
+  readonly address?: string | undefined;
+}
+
+export interface Casework {
+  /** The parties without a key whose names have these words. @throws POLICY_FORBIDDEN as `View.everything` */
+  unidentified(register: string, name: string, viewer: Viewer): Promise<Shown<Unidentified>>;
+  /** Empty for whoever is neither a party nor an officer. */
+  documents(about: Case): Promise<Shown<ApplicationDocument[]>>;
+  /**
+   * Whoever has a file that the step names may add it. Other files come from parties and registrars.
+   * @throws POLICY_FORBIDDEN, POLICY_TOO_LARGE, CONFLICT_EXISTS when the application is decided
+   */
+  addDocument(about: Case, content: Uint8Array, name: string): Promise<Shown<ApplicationDocument[]>>;
+  /** @throws POLICY_FORBIDDEN, POLICY_ERASED */
+  readDocument(about: Case, hash: Hash): Promise<Uint8Array>;
+  /** An examiner asks for more. The application keeps its place. @throws as `addDocument` */
+  ask(about: Case, text: string): Promise<Shown<ApplicationState>>;
+}
+
+export function createCasework(context: RegisterContext, vault: DocumentVault): Casework {
+  const rulesOf = (register: string) => context.rules.current(register).rules;
+
+  async function find({ register, number, viewer }: Case): Promise<[Application, Relation]> {
+    const application = await viewFor(context, register, viewer).readApplication(number);
+    const relation = application && (await relationTo(context, rulesOf(register), viewer, application));
+    if (application === undefined || relation === undefined) throw noApplication(register, number);
+    return [application, relation];
+  }
+
+  async function list({ register, viewer }: Case, application: Application): Promise<Shown<ApplicationDocument[]>> {
+    const listed = await viewFor(context, register, viewer).documents(application, listDocuments(vault, application));
+    if (listed === undefined) throw noApplication(register, application.number);
+    return listed;
+  }
+
+  const whoIs = ({ account, viewer }: Case): string =>
+    account ?? (viewer.parties.length === 0 ? "somebody who has the file" : `key ${viewer.parties.join(" or ")}`);
+
+  return {
+    unidentified: async (register, name, viewer) =>
+      viewFor(context, register, viewer).everything(() => findUnidentified(context, rulesOf(register), name)),
+    documents: async (about) => list(about, (await find(about))[0]),
+    async addDocument(about, content, name) {
+      const { viewer, address } = about;
+      const [application, { isParty }] = await find(about);
+      const { instruments, applicant } = application.step;
+      const hash = encodeHex(sha256(content));
+      const [isNamed, isRegistrar] = [instruments.includes(hash), viewer.roles.includes("officers")];
+      if (!isNamed && !isParty && !isRegistrar)
+        throw new AttestryError("POLICY_FORBIDDEN", "Only a party or a registrar can add a further document.");
+      if (documentsOf(application).some((note) => note.hash === hash)) return list(about, application);
+      checkTakesNotes(application, isNamed);
+      const isKnown = isRegistrar || (await isBacked(context, application));
+      if (!isKnown && !context.allowance.admitDocument(content.length, address)) {
+        const message = "The register takes no more documents today. Add it once an officer or a holder has signed.";
+        throw new AttestryError("POLICY_TOO_LARGE", message);
+      }
+      const by = isNamed ? [applicant] : viewer.parties;
+      return list(about, await storeDocument(context, vault, application, { content, name, by, who: whoIs(about) }));
+    },
+    async readDocument(about, hash) {
+      const [application] = await find(about);
+      const document = (await list(about, application)).find((one) => one.sha256 === hash);
+      if (document === undefined)
+        throw new AttestryError("NOT_FOUND", `Application ${about.number} has no such document that you may see.`);
+      if (document.state === "withheld")
+        throw new AttestryError("POLICY_FORBIDDEN", "Only its sender and those who decide can read this document.");
+      return readDocument(vault, application, document, whoIs(about));
+    },
+    async ask(about, text) {
+      const { register, number, viewer } = about;
+      const [application] = await find(about);
+      if (!viewer.roles.includes("officers") && !isExaminer(rulesOf(register), viewer, application.step))
+        throw new AttestryError(
+          "POLICY_FORBIDDEN",
+          "Only a registrar, or an official who decides it, can ask for more.",
+        );
+      const asked = await addNote(context, application, { kind: "request", text, time: context.now() });
+      const shown = await viewFor(context, register, viewer).application(asked);
+      if (shown === undefined) throw noApplication(register, number);
+      return shown;
+    },
+  };
+}

@@ -1,0 +1,41 @@
+/** The names and values by which people recognize a record, as far as they are granted. */
+import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
+import { isName, nameHashesOf, wordedFieldsOf } from "../fields/words.ts";
+import type { ReadContext } from "../state/context.ts";
+import { isFieldGranted } from "./describe.ts";
+
+export interface Texts {
+  readonly names: ReadonlyMap<Party, string>;
+  /** Its place, or a person's name, parents and birth. */
+  readonly fields: readonly string[];
+}
+
+/** Decrypts only what is granted. @throws UNAVAILABLE_MISMATCH */
+export async function openTexts(
+  context: ReadContext,
+  records: readonly RecordState[],
+  grants: Grants,
+): Promise<(record: RecordState) => Texts> {
+  const parties = (record: RecordState): Party[] => (isGranted(grants, "names") ? [...partiesOf(record)] : []);
+  const digests = (record: RecordState): string[] =>
+    wordedFieldsOf(record).flatMap(({ name, digest }) => (isFieldGranted(record, name, grants) ? digest : []));
+  const hashes = records.flatMap((one) => [
+    ...digests(one),
+    ...parties(one).flatMap((party) => nameHashesOf(one, party)),
+  ]);
+  if (hashes.length === 0) return () => ({ names: new Map(), fields: [] });
+  const opened = await (await context.secrets()).open(hashes, undefined, records);
+  // A step can put the hash of a private value anywhere, so the field that is stored with the value decides.
+  const values = (some: readonly string[], isMeant: (field: string) => boolean): string[] =>
+    some.flatMap((hash) => opened(hash) ?? []).flatMap(({ field, value }) => (isMeant(field) ? value : []));
+  return (record) => ({
+    names: new Map(
+      parties(record).flatMap((party) =>
+        values(nameHashesOf(record, party), isName)
+          .slice(0, 1)
+          .map((name) => [party, name] as const),
+      ),
+    ),
+    fields: values(digests(record), (field) => isFieldGranted(record, field, grants)),
+  });
+}

@@ -1,0 +1,168 @@
+/** Casework: who is still to be identified, an application's documents, and requests for more. */
+import { AttestryError } from "@attestry/core";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Type } from "typebox";
+import { resource } from "../../http/resource.ts";
+import { failures } from "../../http/schemas.ts";
+import type { Case, Casework } from "../casework.ts";
+import type { Registers } from "../registers.ts";
+import { accountOf, security, tags, viewerOf } from "./access.ts";
+import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
+import { incomplete } from "./schemas.ts";
+import {
+  behind,
+  hash,
+  name,
+  positive,
+  type RegisterParams,
+  registerParams,
+  strict,
+  text,
+  time,
+  uint,
+} from "./values.ts";
+
+const unidentified = resource("UnidentifiedParties", "Parties without a key who have a name", {
+  parties: Type.Array(
+    resource("NamedParty", "A party of one record who is known only by name", {
+      record: Type.String(),
+      party: hash,
+      name: Type.String(),
+      sameName: Type.Boolean({ description: "The name has exactly the words that were asked for, in any order" }),
+      holder: Type.Boolean({ description: "The party holds a share" }),
+      entries: Type.Array(Type.String(), { description: "The kinds of the party's entries" }),
+      place: Type.Optional(Type.String()),
+      pending: Type.Optional({ ...positive, description: "An application on the record that is decided first" }),
+    }),
+  ),
+  more: Type.Optional(Type.Boolean({ description: "There are more. Ask again once these have applications" })),
+  incomplete,
+  behind,
+});
+
+const documentList = Type.Object({
+  documents: Type.Array(
+    resource("ApplicationDocument", "A document of an application, in the vault", {
+      sha256: hash,
+      size: uint,
+      addedAt: time,
+      signed: Type.Boolean({ description: "The step names it, so the approvals cover it" }),
+      state: Type.Union(
+        ["readable", "withheld", "erased"].map((state) => Type.Literal(state)),
+        { description: "withheld: the caller may not read it" },
+      ),
+      name: Type.Optional(Type.String()),
+      object: Type.Optional(Type.String({ description: "The id of the vault's object" })),
+    }),
+  ),
+  behind,
+});
+
+/** Without control characters, and without those that reverse the text, which could disguise its extension. */
+const fileName = Type.String({ maxLength: 255, pattern: "^[^\\u0000-\\u001f\\u202a-\\u202e\\u2066-\\u2069]+$" });
+
+const application = "/v1/registers/:register/applications/:application";
+const optionalSecurity = [...security, {}];
+
+async function caseOf(registers: Registers, request: FastifyRequest<{ Params: ApplicationParams }>): Promise<Case> {
+  const { params, principal, ip } = request;
+  const viewer = await viewerOf(registers, request);
+  return { register: params.register, number: params.application, viewer, account: principal?.name, address: ip };
+}
+
+export async function addRegisterCasework(
+  app: FastifyInstance,
+  registers: Registers,
+  casework: Casework,
+): Promise<void> {
+  app.get<{ Params: RegisterParams; Querystring: { name: string } }>("/v1/registers/:register/parties", {
+    config: { permission: "register:read" },
+    schema: {
+      tags,
+      summary: "Find the titles and charges of somebody who has no key yet",
+      description: "About 1,000 at most. Namesakes are listed too.",
+      security,
+      params: registerParams,
+      querystring: Type.Object({ name: text }, strict),
+      response: { 200: unidentified, ...failures },
+    },
+    handler: (request) => casework.unidentified(request.params.register, request.query.name, accountOf(request)),
+  });
+
+  app.get<{ Params: ApplicationParams }>(`${application}/documents`, {
+    schema: {
+      tags,
+      summary: "An application's documents",
+      description: "Empty for whoever is neither a party nor an officer.",
+      params: applicationParams,
+      response: { 200: documentList, ...failures },
+    },
+    handler: async (request) => ({ documents: await casework.documents(await caseOf(registers, request)) }),
+  });
+
+  app.get<{ Params: ApplicationParams & { sha256: string } }>(`${application}/documents/:sha256`, {
+    schema: {
+      tags,
+      operationId: "readApplicationDocument",
+      produces: ["application/octet-stream"],
+      summary: "Read a document of an application",
+      description:
+        "For its sender, registrars, auditors, and officials who decide the step. It is added to the custody record.",
+      security: optionalSecurity,
+      params: Type.Object({ register: name, application: positive, sha256: hash }, strict),
+    },
+    async handler(request, reply) {
+      const content = await casework.readDocument(await caseOf(registers, request), request.params.sha256);
+      // A stranger's file must never run as a page of the notary's own origin.
+      reply
+        .header("content-security-policy", "default-src 'none'; sandbox")
+        .header("x-content-type-options", "nosniff");
+      return reply.type("application/octet-stream").send(content);
+    },
+  });
+
+  app.post<{ Params: ApplicationParams; Body: { text: string } }>(`${application}/requests`, {
+    schema: {
+      tags,
+      summary: "Ask for more, without refusing",
+      description:
+        "For registrars, and for officials who decide the step and show a pass. The application keeps its place.",
+      security: optionalSecurity,
+      params: applicationParams,
+      body: Type.Object({ text }, strict),
+      response: { 200: applicationSchema, ...failures },
+    },
+    handler: async (request) => casework.ask(await caseOf(registers, request), request.body.text),
+  });
+
+  await app.register(async (scope) => addStoring(scope, registers, casework));
+}
+
+/** This route has its own Fastify scope, because its body is a file. */
+function addStoring(app: FastifyInstance, registers: Registers, casework: Casework): void {
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_, body, done) => done(null, body));
+  app.post<{ Params: ApplicationParams; Querystring: { name?: string }; Body: Buffer | undefined }>(
+    `${application}/documents`,
+    {
+      schema: {
+        tags,
+        consumes: ["application/octet-stream"],
+        summary: "Add a document to an application",
+        description:
+          "Body: the file. Whoever has one that the step names may add it; parties and registrars add others.",
+        security: optionalSecurity,
+        params: applicationParams,
+        querystring: Type.Object({ name: Type.Optional(fileName) }, strict),
+        response: { 200: documentList, ...failures },
+      },
+      async handler(request) {
+        const { body, query } = request;
+        if (!body?.length) throw new AttestryError("MALFORMED_REQUEST", "The document is empty.");
+        return {
+          documents: await casework.addDocument(await caseOf(registers, request), body, query.name ?? "document"),
+        };
+      },
+    },
+  );
+}

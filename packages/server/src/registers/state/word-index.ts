@@ -1,0 +1,200 @@
+/**
+ * An index of the words in names, places and numbers, in memory only: nothing that could give a name away is stored, and
+ * an import does no work for it. The first search of a register builds it, and each later one adds the new steps. It is
+ * read from unchecked rows, so it merely leads to candidates.
+ */
+import { setImmediate } from "node:timers/promises";
+import { createLock, type Lock } from "@attestry/core/lock";
+import { isByName, type RecordState, recordsOf } from "@attestry/core/register";
+import { isPlaceField } from "../fields/places.ts";
+import { compact, wordedHashesOf, wordsOf } from "../fields/words.ts";
+import type { Openings, Secrets } from "../secrets/secrets.ts";
+import type { RegisterStore } from "../store.ts";
+import { parseHistoryStep } from "./history.ts";
+
+/** How far a search may look. Each depth includes those before it. */
+export const depths = { numbers: 0, places: 1, values: 2 } as const;
+export type Depth = (typeof depths)[keyof typeof depths];
+
+export interface Term {
+  /** A word, a `compact` number, or the key of an entry's holder. */
+  readonly text: string;
+  /** Whether it may be the beginning of a word. It then has three letters or more. */
+  readonly isBeginning?: boolean;
+}
+
+export interface WordIndex {
+  /** Adds what was registered since. False if that is much: it then goes on in the background. */
+  catchUp(register: string): Promise<boolean>;
+  /**
+   * The numbers of the records that may have all these terms. Words beyond the depth are never compared, so that the
+   * time of an answer does not depend on a name that its reader may not see.
+   */
+  find(register: string, terms: readonly Term[], depth: Depth): Generator<string>;
+  close(): Promise<void>;
+}
+
+/** Some records. One that has changed is also in a later page. */
+interface Page {
+  /** Joined by line feeds, which takes a third of the memory of single strings. */
+  readonly numbers: string;
+  readonly keys: Uint32Array;
+  /** Where each record's keys end. */
+  readonly ends: Uint32Array;
+}
+
+interface Indexed {
+  readonly pages: Page[];
+  readonly lock: Lock;
+  /** The log entry of the last step that is included. */
+  entry: number | undefined;
+  /** The last record of the first reading; undefined once that is complete. */
+  scanned: string | undefined;
+  /** The update that goes on in the background. */
+  building?: Promise<void> | undefined;
+}
+
+/** Records that are read between two turns of the event loop, and the pages that a search waits for. */
+const [pageLength, awaitedPages] = [200, 10];
+
+export function createWordIndex(store: RegisterStore, openSecrets: () => Promise<Secrets>): WordIndex {
+  const byRegister = new Map<string, Indexed>();
+  let isClosed = false;
+
+  async function add(pages: Page[], records: readonly RecordState[]): Promise<void> {
+    if (records.length === 0) return;
+    const hashes = records.flatMap((record) => orNone(() => wordedHashesOf(record).filter(isHash)));
+    const opened = await (await openSecrets()).open(hashes);
+    const keys = records.map((record) => orNone(() => keysOf(record, opened)));
+    const ends = new Uint32Array(keys.length);
+    for (const [at, { length }] of keys.entries()) ends[at] = (ends[at - 1] ?? 0) + length;
+    pages.push({ numbers: records.map(({ number }) => number).join("\n"), keys: Uint32Array.from(keys.flat()), ends });
+  }
+
+  /** Adds one page, and returns whether there may be more. */
+  async function advance(register: string, own: Indexed): Promise<boolean> {
+    own.entry ??= (await store.newestStep())?.entry ?? -1;
+    if (own.scanned !== undefined) {
+      const rows = await store.scanRecords(register, own.scanned, pageLength);
+      await add(
+        own.pages,
+        rows.flatMap(({ record, state }) => orNone(() => [{ ...JSON.parse(state), number: record }])),
+      );
+      own.scanned = rows.length < pageLength ? undefined : rows.at(-1)?.record;
+      return true;
+    }
+    const steps = await store.scanSteps(own.entry, pageLength);
+    const touched = steps.flatMap((step) =>
+      step.register === register ? orNone(() => recordsOf(parseHistoryStep(step).parsed)) : [],
+    );
+    await add(own.pages, await store.readRecords(register, [...new Set(touched)]));
+    own.entry = steps.at(-1)?.entry ?? own.entry;
+    return steps.length === pageLength;
+  }
+
+  /** Adds pages until none is left, or at most that many. Returns whether none is left. */
+  async function update(register: string, own: Indexed, most: number): Promise<boolean> {
+    for (let pages = 0; pages < most && !isClosed; pages++) {
+      if (!(await advance(register, own))) return true;
+      await setImmediate();
+    }
+    return false;
+  }
+
+  return {
+    catchUp(register) {
+      const own: Indexed = byRegister.get(register) ?? { pages: [], lock: createLock(), entry: undefined, scanned: "" };
+      byRegister.set(register, own);
+      return own.lock.run(async () => {
+        if (own.building !== undefined) return false;
+        if (await update(register, own, awaitedPages)) return true;
+        const done = (): void => {
+          own.building = undefined; // after an error the next search goes on, and reports it
+        };
+        own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done);
+        return false;
+      });
+    },
+    *find(register, terms, depth) {
+      const patterns = terms.map(patternOf);
+      for (const page of byRegister.get(register)?.pages ?? []) {
+        const found = findIn(page, patterns, depth);
+        const listed = found.length === 0 ? [] : page.numbers.split("\n");
+        for (const at of found) yield listed[at] ?? "";
+      }
+    },
+    async close() {
+      isClosed = true;
+      for (const own of byRegister.values()) await own.lock.run(async () => own.building);
+    },
+  };
+}
+
+const isHash = (text: string): boolean => /^[0-9a-f]{64}$/.test(text);
+
+/** A damaged row has no words. The checked reader reports it when somebody asks for the record. */
+function orNone<T>(read: () => T[]): T[] {
+  try {
+    return read();
+  } catch {
+    return [];
+  }
+}
+
+function keysOf(record: RecordState, opened: Openings): number[] {
+  const numbers = [record, ...record.parcels].map(({ number }) => keyOf(compact(number), depths.numbers));
+  const holders = record.entries.flatMap(({ party }) => (party && !isByName(party) ? keyOf(party, depths.values) : []));
+  const words = wordedHashesOf(record).flatMap((hash) => {
+    const { field = "", value = "" } = orNone(() => [opened(hash)])[0] ?? {};
+    const depth = isPlaceField(field) && record.parcels.length > 0 ? depths.places : depths.values;
+    return wordsOf(value).map((word) => keyOf(word, depth));
+  });
+  return [...new Set([...numbers, ...holders, ...words])];
+}
+
+/** The bits of a key that come from a word's first three letters, and all bits except the two of its depth. */
+const [beginningBits, wordBits] = [0xffff0000, 0xfffffffc];
+
+function keyOf(text: string, depth: Depth): number {
+  const whole = hashOf(text);
+  const beginning = /^\p{L}+$/u.test(text) ? hashOf(text.slice(0, 3)) : whole;
+  return ((beginning & beginningBits) | (whole & wordBits & ~beginningBits) | depth) >>> 0;
+}
+
+/** FNV-1a, with the last round of MurmurHash3. */
+function hashOf(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return hash ^ (hash >>> 13);
+}
+
+type Pattern = readonly [mask: number, bits: number];
+
+function patternOf({ text, isBeginning = false }: Term): Pattern {
+  const mask = isBeginning ? beginningBits : wordBits;
+  return [mask | 0, keyOf(text, depths.numbers) & mask];
+}
+
+/** The positions of the page's records that have a key for each pattern. */
+function findIn({ keys, ends }: Page, patterns: readonly Pattern[], depth: Depth): number[] {
+  const found: number[] = [];
+  const [first, ...others] = patterns;
+  if (first === undefined) return found;
+  let record = 0;
+  for (let at = seek(keys, 0, keys.length, first, depth); at >= 0; ) {
+    while ((ends[record] as number) <= at) record++;
+    const [start, end] = [ends[record - 1] ?? 0, ends[record] as number];
+    if (others.every((pattern) => seek(keys, start, end, pattern, depth) >= 0)) found.push(record);
+    at = seek(keys, end, keys.length, first, depth);
+  }
+  return found;
+}
+
+function seek(keys: Uint32Array, start: number, end: number, [mask, bits]: Pattern, depth: Depth): number {
+  for (let at = start; at < end; at++) {
+    const key = keys[at] as number;
+    if ((key & mask) === bits && (key & 3) <= depth) return at;
+  }
+  return -1;
+}

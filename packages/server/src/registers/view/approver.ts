@@ -1,0 +1,73 @@
+/** What those who approve an application see beside it: names, the warnings that concern them, and its documents. */
+import type { ApplicationState } from "@attestry/core/client";
+import { coversDecisions, type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import { signersOf } from "../applications/approvals.ts";
+import type { DocumentAccess } from "../applications/documents.ts";
+import type { WarningCode } from "../applications/warnings.ts";
+import { readRights } from "../audience/damage.ts";
+import { holdsAll, isBackedBy, isExaminer, ownGrants } from "../audience/grants.ts";
+import { openTexts } from "../records/texts.ts";
+import { type Application, isDecided } from "../state/application.ts";
+import type { ReadContext } from "../state/context.ts";
+import type { DocumentNote } from "../store.ts";
+import type { Relation } from "./application.ts";
+
+export function warningsFor(rules: Rules, { step }: Application, relation: Relation): WarningCode[] {
+  const { viewer, grants, isParty, isWithheld } = relation;
+  const isStaff = viewer.roles.length > 0 && isGranted(ownGrants(rules, viewer), "application");
+  const examines = isStaff || isExaminer(rules, viewer, step);
+  const concerns: Readonly<Record<WarningCode, boolean>> = {
+    // These name other records and applications, or tell something about a value.
+    DUPLICATE: examines && isGranted(grants, "application"),
+    REPEATED: examines && isGranted(grants, "application"),
+    LATE: examines && isGranted(grants, "application"),
+    IDENTITY: examines,
+    REPRESENTED: examines || isParty,
+    // A buyer may open the application by its link alone, and must still be told.
+    CHARGE: isStaff || (coversDecisions(grants) && isWithheld !== true),
+    RUNS_OUT: examines || isParty,
+  };
+  return (Object.keys(concerns) as WarningCode[]).filter((code) => concerns[code]);
+}
+
+/**
+ * The names in the records of a pending application, for its parties. Anybody can name themselves in an application, so
+ * a stranger gets them only once an official or a holder has signed it.
+ */
+export async function showNames(
+  context: ReadContext,
+  rules: Rules,
+  application: Application,
+  { viewer, grants, isParty }: Relation,
+): Promise<NonNullable<ApplicationState["names"]>> {
+  const { step, approvals } = application;
+  const mayKnow = isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
+  if (!mayKnow || isDecided(application) || rules.held.length === 0) return [];
+  const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
+  const records = (await readRights(context, rules, step)).filter(({ number }) =>
+    [step.record, ...closed].includes(number),
+  );
+  if (!isBackedBy(rules, signersOf(approvals), step, records) && !holdsAll(viewer, step, records)) return [];
+  const textsOf = await openTexts(context, records, ["names"]);
+  return records.flatMap((record) => [...textsOf(record).names].map(([party, name]) => ({ party, name })));
+}
+
+/** A record's names and place, for a list of search results. */
+export async function showTexts(context: ReadContext, record: RecordState, grants: Grants): Promise<string[]> {
+  const { names, fields } = (await openTexts(context, [record], grants))(record);
+  return [...new Set([...fields, ...names.values()])].slice(0, 8);
+}
+
+/** A document may be a passport or a loan's terms, so the other parties learn only that it is there. */
+export function accessTo(
+  rules: Rules,
+  { step }: Application,
+  relation: Relation,
+  { by }: DocumentNote,
+): DocumentAccess {
+  const { viewer, isParty } = relation;
+  const staff = viewer.roles.flatMap((role) => rules.visibility[role]);
+  const isStaff = isGranted(staff, "field") && isGranted(staff, "names");
+  if (isStaff || isExaminer(rules, viewer, step) || by.some((party) => viewer.parties.includes(party))) return "read";
+  return isParty ? "list" : "none";
+}
