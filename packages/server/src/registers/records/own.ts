@@ -1,6 +1,7 @@
 /** The records in which somebody has a right. */
 import type { Party, RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
+import { findRecordsOf } from "./search-words.ts";
 
 /** The most records of one person in one register. */
 const mostOwn = 1000;
@@ -12,15 +13,7 @@ export async function findOwnRecords(
   parties: readonly Party[],
 ): Promise<RecordState[]> {
   if (parties.length === 0) return [];
-  const { reader } = context;
   const { held } = context.rules.current(register).rules;
-  const records = await reader.readRecords(
-    register,
-    await reader.findRecords(
-      register,
-      parties.map((party) => `party:${party}`),
-      mostOwn,
-    ),
-  );
+  const { records } = await findRecordsOf(context, register, parties, mostOwn);
   return records.filter(({ state }) => held.length === 0 || held.includes(state));
 }

@@ -37,7 +37,9 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   return {
     async ownRecords(register, viewer) {
       const view = viewFor(context, register, viewer);
-      const found = await Promise.all((await findOwnRecords(context, register, viewer.parties)).map((one) => view.found(one)));
+      const found = await Promise.all(
+        (await findOwnRecords(context, register, viewer.parties)).map((one) => view.found(one)),
+      );
       return found.filter((one) => one !== undefined);
     },
 
