@@ -1,5 +1,5 @@
 /** `attestry register identify`, `approve --all`: a person or bank gets one key for all their titles and charges. */
-import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
+import { AttestryError, type Signer } from "@attestry/core";
 import {
   type ApplicationPage,
   type ApplicationQuery,
@@ -7,6 +7,7 @@ import {
   type NamedParty,
   type RegisterClient,
   recordStateOf,
+  withinRate,
 } from "@attestry/core/client";
 import {
   draftIdentification,
@@ -17,7 +18,6 @@ import {
   type Rules,
   type Step,
 } from "@attestry/core/register";
-import { retry } from "@attestry/core/retry";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
@@ -159,14 +159,14 @@ export async function approveAll(
   const numbers: number[] = [];
   for (let before: number | undefined = Number.MAX_SAFE_INTEGER; before !== undefined; ) {
     const query: ApplicationQuery = { with: number, before };
-    const page: ApplicationPage = await patiently(() => client.applications(register, query));
+    const page: ApplicationPage = await withinRate(() => client.applications(register, query));
     numbers.push(...page.applications.map(({ application }) => application));
     before = page.next;
   }
   if (numbers.length === 0) throw new AttestryError("NOT_FOUND", `Nothing is pending with application ${number}.`);
   const applications: ApplicationState[] = [];
   for (const one of numbers.reverse())
-    applications.push(await patiently(() => approveOne(client, rules, [first, one], signer, output)));
+    applications.push(await withinRate(() => approveOne(client, rules, [first, one], signer, output)));
   output.value({ applications });
   return printStates(applications, output);
 }
@@ -186,14 +186,6 @@ async function approveOne(
     );
   printApproval(described, output);
   return sign(client, rules.register, described.application, signer);
-}
-
-/** A bank's thousand approvals exceed the notary's rate limit, which says how long to wait. */
-function patiently<T>(request: () => Promise<T>): Promise<T> {
-  return retry(request, (error, failures) => {
-    const seconds = isAttestryError(error) && failures <= 10 ? error.data["retryAfter"] : undefined;
-    return typeof seconds === "number" ? Math.max(seconds, 1) * 1000 : undefined;
-  });
 }
 
 function printStates(applications: readonly ApplicationState[], output: Output): ExitCode {

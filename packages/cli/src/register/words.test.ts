@@ -17,7 +17,7 @@ test("people are called by their names, and a name that does not match its hash 
   const lines = (value: string): readonly string[] =>
     wordsFor(change, [{ salt: encodeBase64Url(salt), field, value }], record).changes;
   assert.equal(lines("B. Diaz")[0], "moves 1/2 from A. Moreau (aaaaaaaaaaaaaaaa…) to B. Diaz (bbbbbbbbbbbbbbbb…)");
-  assert.deepEqual(lines("C. Other"), [`moves 1/2 from A. Moreau (aaaaaaaaaaaaaaaa…) to ${buyer}`, `sets ${field}`]);
+  assert.deepEqual(lines("C. Other"), [`moves 1/2 from A. Moreau (aaaaaaaaaaaaaaaa…) to ${buyer}`, "sets the name"]);
   assert.equal(
     wordsFor(change, [], record).missing({ as: "losers", party: owner }).split("…), ")[1],
     "who loses by it",

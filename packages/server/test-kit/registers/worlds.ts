@@ -129,7 +129,7 @@ export async function diverge(
   const refused = expect("waiting", await apply({ about: ["births", born, "register"] }, clerk));
   await admin.refuse("births", refused.application, reason);
   expect("registered", await apply({ about: ["births", born, "register"] }, clerk, officer));
-  const [step, set] = isAdopted ? ["correct-identity", { sex: "F" }] : ["correct", { note: name }];
+  const [step, set] = isAdopted ? ["correct-identity", { sex: "female" }] : ["correct", { note: name }];
   expect("waiting", await apply({ about: ["births", born, step], set }, clerk));
 
   // All orders are about the same land, so that a leak would show the confidential orders on a public order's map.

@@ -141,6 +141,10 @@ test("the manual's table has exactly the limits of the code", () => {
         "strangers' listed applications in a register",
         `${size(listedBytes)} a day, ${size(strangerLimits.listedBytesOfNetwork)} of it for one network; each signer counts ${size(changeBytes)} and its own size`,
       ],
+      [
+        "strangers' documents",
+        `${size(strangerLimits.documentBytes)} a day, ${size(strangerLimits.documentBytesOfNetwork)} of it for one network; each counts 1 MiB at least`,
+      ],
       ["those waiting on one public record", count(waitingOnRecord)],
       [
         "strangers' objections to one application",

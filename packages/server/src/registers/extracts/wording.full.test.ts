@@ -23,7 +23,7 @@ test("a declared birth is not in force, and only a public register's extract nam
   const data = createRegisterDataClient({ url: server.url, token: server.token });
   await assert.rejects(data.credential("births", "B7"), { code: "POLICY_FORBIDDEN" });
 
-  await county.apply({ about: ["births", "B1", "correct-identity"], set: { sex: "F" } }, people.clerk);
+  await county.apply({ about: ["births", "B1", "correct-identity"], set: { sex: "female" } }, people.clerk);
   assert.match(await textOf("births", "B1"), /^(?!.*(Pending|correct-identity)).*In force/);
   const loan = { verb: "add", kind: "mortgage", party: people.buyer.party } as const;
   const { application } = await county.apply({ about: ["land", "1", "charge"], change: [loan] }, people.owner);
