@@ -38,6 +38,8 @@ export interface Cutter {
   /** Milliseconds: where the next segment begins. */
   readonly from: number;
   add(piece: Piece, at: number): void;
+  /** Adds a whole file as one segment. It was hashed elsewhere, so `running` does not cover it. */
+  addHashed(file: Pick<SegmentMark, "duration" | "length" | "fingerprint" | "digest">): void;
   /** Ends the segment if its duration has elapsed. */
   tick(at: number): void;
   /** Ends the segment unless it is empty. */
@@ -137,6 +139,11 @@ export function createCutter(
       else if (next !== undefined && !isPartial) end(at);
       else if (count >= pieces) end(at);
       else if (start === undefined) tick(at);
+    },
+    addHashed(file) {
+      const segment: SegmentMark = { kind: "segment", from, offset, ...file };
+      [offset, from] = [offset + file.length, from + file.duration];
+      onSegment(segment);
     },
     tick,
     end,

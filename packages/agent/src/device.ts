@@ -24,6 +24,7 @@ import { resume } from "./resume.ts";
 import { type Head, type Identity, quotedNote, recordingProof } from "./signing.ts";
 import { openSpool, type Spooled, type Upload } from "./spool.ts";
 import { createTally, type DeviceStatus } from "./status.ts";
+import type { VideoFile } from "./video/file.ts";
 
 export interface DeviceOptions {
   /** Prefix of its recordings' names; letters, digits, dots and dashes. */
@@ -56,8 +57,12 @@ export interface Recorded {
 
 /** What to record. */
 export interface Source {
-  readonly pieces: AsyncIterable<Piece>;
+  readonly pieces: AsyncIterable<Piece> | readonly Piece[];
+  /** A finished video that was read already; it has no pieces then. */
+  readonly video?: VideoFile | undefined;
   readonly segment: SegmentSize;
+  /** Whether the frames are signed too, if the pieces are a video. Default: if segments are measured in seconds. */
+  readonly signsFrames?: boolean | undefined;
   /** Milliseconds until the next recording starts. Default: as long as one proof can hold. */
   readonly longest?: number | undefined;
   /** Path of existing content. Without it, the content is written into the folder. */
@@ -107,7 +112,13 @@ export function openDevice(options: DeviceOptions): Device {
     const proofPath = proofPathOf(folder, file, version);
     const marks = spool.marks(head.id);
     if (marks.length === 0) return; // the file was recorded again meanwhile
-    const whole = recordingProof(head.statement, marks, proof, notes.get(head.id), evidence.find(marks[0]));
+    const whole = recordingProof(
+      head.statement,
+      { marks, frames: spool.frames(head.id) },
+      proof,
+      notes.get(head.id),
+      evidence.find(marks[0]),
+    );
     try {
       options.writeProof(proofPath, whole);
     } catch (error) {
@@ -166,6 +177,7 @@ export function openDevice(options: DeviceOptions): Device {
     const settings: RecorderOptions = {
       ...{ spool, recording, segment, identity, after, clock, makeRoom, onHead, onMark },
       writesContent: ownPath !== undefined,
+      signsFrames: source.signsFrames ?? segment.unit === "seconds",
     };
     const { unit } = segment;
     return openRecorder(settings, {
@@ -206,6 +218,7 @@ export function openDevice(options: DeviceOptions): Device {
       let header: Piece | undefined;
       const timer = setInterval(() => recorder.tick(), tickEvery);
       const end = (reason: EndReason): Promise<void> => recorder.end(reason);
+      if (source.video !== undefined) recorder.writeVideo(source.video);
       try {
         for await (const piece of source.pieces) {
           if (piece.isHeader) header = piece;

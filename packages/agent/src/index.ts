@@ -27,3 +27,4 @@ export type { Upload } from "./spool.ts";
 export type { DeviceStatus } from "./status.ts";
 export { withinBandwidth } from "./upload/bandwidth.ts";
 export { openUploads, type Uploads, type UploadTarget } from "./upload/queue.ts";
+export { readVideoFile, type VideoFile } from "./video/file.ts";

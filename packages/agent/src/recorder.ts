@@ -14,12 +14,16 @@ import {
   leafHash,
   type Mark,
   maxMarks,
+  maxProofFileLength,
   type QuotedCheckpoint,
   type StartMark,
 } from "@attestry/core";
+import { frameTreeOf, type IndexedVideo } from "@attestry/core/frames";
 import { createCutter, type Piece, type SegmentSize } from "./cutter.ts";
 import { type Head, type Identity, signHead } from "./signing.ts";
 import type { Spool, Spooled } from "./spool.ts";
+import type { VideoFile } from "./video/file.ts";
+import { tapFrames } from "./video/tap.ts";
 
 /** A device's clocks. Tests supply wrong ones. */
 export interface Clock {
@@ -37,6 +41,8 @@ export interface RecorderOptions {
   /** Whether the content is written to the recording's path; otherwise the file exists already. */
   readonly writesContent: boolean;
   readonly segment: SegmentSize;
+  /** Whether the frames are signed too, if the content that is written is a video. */
+  readonly signsFrames: boolean;
   identity(): Identity;
   /** The checkpoint that the start quotes. */
   readonly after: QuotedCheckpoint | undefined;
@@ -53,11 +59,13 @@ export interface Recorder {
   readonly isFull: boolean;
   /** @throws the error that stops the recording */
   write(piece: Piece): Promise<void>;
+  /** Takes a finished video in place of all pieces. */
+  writeVideo(file: VideoFile): void;
   /** Call periodically: ends a segment that is due although no input arrives. */
   tick(): void;
   gap(reason: GapReason, at: number): void;
-  /** Resolves when all is signed and on the disk. */
-  end(reason: EndReason): Promise<void>;
+  /** Resolves when all is signed and on the disk. @param video the whole content, for a recording that was resumed */
+  end(reason: EndReason, video?: IndexedVideo): Promise<void>;
 }
 
 /** Where a recorder begins: at the start, or after the marks that are in the spool. */
@@ -71,6 +79,8 @@ export interface ResumeState {
 const silence = 3000;
 /** A recording is full when fewer marks than this are left: enough for one more piece, gaps, and the end mark. */
 const fullAt = 32;
+/** Bytes of a proof file that are kept for all but the marks, and the most for each of a recording's marks. */
+const [evidenceRoom, markRoom] = [768 * 1024, 64];
 /** The longest pause between two signatures, in milliseconds. */
 const longestRest = 100;
 /** Milliseconds until a write to a full disk is retried. */
@@ -93,6 +103,9 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
   let since = 0;
   let prefix = running.copy();
   let hasEnded = false;
+  const tap = options.signsFrames ? tapFrames() : undefined;
+  let whole: VideoFile | undefined;
+  let frames: readonly Uint8Array[] = [];
   const add = (mark: Mark): void => {
     const bytes = encodeMark(mark);
     frontier.append(leafHash(bytes));
@@ -144,17 +157,19 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
 
   async function signOnce(marks: readonly Uint8Array[], since: number): Promise<void> {
     const head = { size: frontier.size, rootHash: frontier.root() };
-    const [digest, isLast] = [new Uint8Array(prefix.copy().digest()), hasEnded];
+    const [digest, isLast] = [whole?.segment.digest ?? new Uint8Array(prefix.copy().digest()), hasEnded];
+    const signedFrames = isLast ? frames : [];
     await content?.datasync();
     const claims = {
       ...recording,
       issuedAt: Math.floor(clock.now() / 1000),
       digest,
       recording: head,
+      ...(signedFrames.length > 0 && { frames: frameTreeOf(signedFrames).head }),
       after: options.after,
     };
     const statement = await signHead(claims, identity());
-    spool.commit(recording.id, head.size - marks.length, marks, statement, isLast);
+    spool.commit(recording.id, head.size - marks.length, marks, statement, isLast, signedFrames);
     options.onHead({ ...recording, statement, hasEnded: isLast, size: head.size, since });
   }
 
@@ -208,13 +223,20 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
       cutter.add(piece, at);
       if (piece.notBefore !== undefined && at > lastCame) playing = at - lastCame;
       [lastCame, lastArrival] = [at, now];
+      await tap?.add(piece.bytes);
       if (pending.length > 1000) await signing;
+    },
+    writeVideo(file) {
+      whole = file;
+      cutter.addHashed(file.segment);
     },
     tick: () => (isSelfTimed ? undefined : cutter.tick(elapsed())),
     gap,
-    async end(reason) {
+    async end(reason, given) {
       if (fullSince !== undefined) gap("disk-full", elapsed());
       cutter.end(lastCame);
+      const video = (await tap?.end()) ?? whole?.video ?? given;
+      frames = video?.marks(maxProofFileLength - evidenceRoom - markRoom * frontier.size) ?? [];
       await signing;
       hasEnded = true;
       add({ kind: "end", from: cutter.from, offset: cutter.offset, reason });

@@ -9,6 +9,7 @@ import { equalBytes, parseMark, parseStatement, type StartMark } from "@attestry
 import { endOf, openRecorder, type RecorderOptions, type ResumeState } from "./recorder.ts";
 import type { Head } from "./signing.ts";
 import type { Spooled } from "./spool.ts";
+import { readVideoFile } from "./video/file.ts";
 
 interface Options extends Pick<RecorderOptions, "spool" | "identity" | "clock" | "onHead"> {
   /** Folder of the recordings. */
@@ -40,12 +41,15 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   const recording = { id, path, subject, contentType };
   const makeRoom = async (): Promise<boolean> => false;
   const parts = { spool, recording, segment, identity, after, clock };
-  const settings = { ...parts, makeRoom, onHead, onMark: () => {}, writesContent: false };
+  const settings = { ...parts, makeRoom, onHead, onMark: () => {}, writesContent: false, signsFrames: false };
   const recorder = await openRecorder(settings, resumeFrom);
   recorder.gap("interrupted", Math.max(from, clock.now() - start.time));
   for await (const bytes of createReadStream(path, { start: offset, highWaterMark: 1024 * 1024 }))
     await recorder.write({ bytes: bytes as Uint8Array });
-  await recorder.end("interrupted");
+  // The frames are signed only if they were read from the same bytes as the segments.
+  const file = start.unit === "seconds" ? await readVideoFile(path).catch(() => undefined) : undefined;
+  const isSame = file && "running" in resumeFrom && equalBytes(file.segment.digest, resumeFrom.running.copy().digest());
+  await recorder.end("interrupted", isSame ? file.video : undefined);
 }
 
 /** A start mark for content with nothing signed yet; undefined if it is empty. An empty file of our own is removed. */

@@ -11,6 +11,7 @@ import {
   signStatement,
   withTreeEvidence,
 } from "@attestry/core";
+import { frameTreeOf } from "@attestry/core/frames";
 import type { Spooled } from "./spool.ts";
 
 export interface Identity {
@@ -36,10 +37,11 @@ export type HeadClaims = Omit<StatementClaims, "issuer" | Optional> & {
 };
 
 export function signHead(claims: HeadClaims, { signer, issuer, chain }: Identity): Promise<Uint8Array> {
-  const { subject, issuedAt, digest, recording, contentType, after } = claims;
+  const { subject, issuedAt, digest, recording, frames, contentType, after } = claims;
   const signed = {
     ...{ issuer, subject, issuedAt, digest },
     ...(recording && { recording }),
+    ...(frames && { frames }),
     ...(contentType && { contentType }),
     ...(after && { after }),
   };
@@ -48,8 +50,11 @@ export function signHead(claims: HeadClaims, { signer, issuer, chain }: Identity
 
 /** Signs the same statement with another time, in whole seconds since 1970. */
 export function signAgain(statement: Uint8Array, identity: Identity, issuedAt: number): Promise<Uint8Array> {
-  const { subject, digest, recording, contentType, after } = parseStatement(statement);
-  return signHead({ subject, digest, issuedAt, contentType, after, ...(recording && { recording }) }, identity);
+  const { subject, digest, recording, frames, contentType, after } = parseStatement(statement);
+  return signHead(
+    { subject, digest, issuedAt, contentType, after, ...(recording && { recording }), ...(frames && { frames }) },
+    identity,
+  );
 }
 
 /** The signed note of the checkpoint that a proof's statement quotes; undefined if the proof lacks it. */
@@ -65,7 +70,7 @@ export function quotedNote(proof: Uint8Array): Uint8Array | undefined {
  */
 export function recordingProof(
   statement: Uint8Array,
-  marks: readonly Uint8Array[],
+  { marks, frames: frameMarks }: { readonly marks: readonly Uint8Array[]; readonly frames: readonly Uint8Array[] },
   proof: Uint8Array | undefined,
   note: Uint8Array | undefined,
   beside: Pick<Evidence, "hardware" | "collateral">,
@@ -75,6 +80,7 @@ export function recordingProof(
     marks: marks.map((mark, index) => ({ index, mark: parseMark(mark) })),
     others: [],
   };
+  const frames = frameMarks.length === 0 ? undefined : frameTreeOf(frameMarks).tree;
   if (proof === undefined) {
     const open = parseStatement(statement);
     return encodeProofFile({
@@ -82,10 +88,11 @@ export function recordingProof(
       evidence: { ...parseEvidence(open.unprotected), ...beside },
       receipts: [],
       recording,
+      frames,
     });
   }
   const registered = parseProofFile(proof);
   const evidence: Evidence = { ...(note && { checkpointAfter: note }), ...registered.evidence, ...beside };
   const receipts = registered.receipts.map((receipt) => withTreeEvidence(receipt, {}));
-  return encodeProofFile({ statement: registered.statement, evidence, receipts, recording });
+  return encodeProofFile({ statement: registered.statement, evidence, receipts, recording, frames });
 }

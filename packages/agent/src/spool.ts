@@ -35,9 +35,21 @@ export interface Spool {
   /** Releases the reserved space, for writes on a full disk. */
   freeRoom(): void;
   begin(recording: Pick<Spooled, "path" | "subject" | "contentType">): number;
-  /** Adds marks and the statement that signs all of them. Durable when it returns. @throws UNAVAILABLE_STORAGE */
-  commit(id: number, first: number, marks: readonly Uint8Array[], statement: Uint8Array, hasEnded: boolean): void;
+  /**
+   * Adds marks and the statement that signs all of them. Durable when it returns.
+   * @param frames the marks of a video's frames, which come with its last statement
+   * @throws UNAVAILABLE_STORAGE
+   */
+  commit(
+    id: number,
+    first: number,
+    marks: readonly Uint8Array[],
+    statement: Uint8Array,
+    hasEnded: boolean,
+    frames: readonly Uint8Array[],
+  ): void;
   marks(id: number): Uint8Array[];
+  frames(id: number): Uint8Array[];
   /** The oldest first. */
   list(): readonly Spooled[];
   /** Removes a proven recording, except for the root hash that the next recording names and its pending upload. */
@@ -63,6 +75,9 @@ const migrations = [[firstTables]];
 /** The table of pending uploads. It was added after the first schema, and earlier versions of the agent ignore it. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
+/** Likewise. An earlier agent that finishes such a recording writes a valid proof without its frames. */
+const frames =
+  "CREATE TABLE IF NOT EXISTS frame (recording INTEGER, number INTEGER, mark BLOB NOT NULL, PRIMARY KEY (recording, number)) STRICT, WITHOUT ROWID";
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */
 const reserved = 1024 * 1024;
 const zeros = new Uint8Array(64 * 1024);
@@ -100,6 +115,11 @@ export function openSpool(path: string): Spool {
     });
   };
   const add = database.prepare("INSERT INTO mark (recording, number, mark) VALUES (?, ?, ?)");
+  const addFrames = database.prepare("INSERT INTO frame (recording, number, mark) VALUES (?, ?, ?)");
+  const marksIn = (table: "mark" | "frame", id: number): Uint8Array[] => {
+    const rows = database.prepare(`SELECT mark FROM ${table} WHERE recording = ? ORDER BY number`).all(id);
+    return rows.map(({ mark }) => mark as Uint8Array);
+  };
   const sign = database.prepare("UPDATE recording SET statement = ?, has_ended = ? WHERE id = ?");
   return {
     hasRoom() {
@@ -115,16 +135,15 @@ export function openSpool(path: string): Spool {
       });
       return id;
     },
-    commit(id, first, marks, statement, hasEnded) {
+    commit(id, first, marks, statement, hasEnded, frameMarks) {
       write(() => {
         for (const [at, mark] of marks.entries()) add.run(id, first + at, mark);
+        for (const [at, mark] of frameMarks.entries()) addFrames.run(id, at, mark);
         sign.run(statement, hasEnded ? 1 : 0, id);
       });
     },
-    marks(id) {
-      const rows = database.prepare("SELECT mark FROM mark WHERE recording = ? ORDER BY number").all(id);
-      return rows.map(({ mark }) => mark as Uint8Array);
-    },
+    marks: (id) => marksIn("mark", id),
+    frames: (id) => marksIn("frame", id),
     list() {
       return database.prepare("SELECT * FROM recording ORDER BY id").all().map(toSpooled);
     },
@@ -133,6 +152,7 @@ export function openSpool(path: string): Spool {
         if (upload !== undefined)
           database.prepare("INSERT OR REPLACE INTO upload (path, proof) VALUES (?, ?)").run(upload.path, upload.proof);
         database.prepare("DELETE FROM mark WHERE recording = ?").run(id);
+        database.prepare("DELETE FROM frame WHERE recording = ?").run(id);
         database.prepare("DELETE FROM recording WHERE id = ?").run(id);
       });
     },
@@ -179,7 +199,7 @@ function open(path: string): DatabaseSync {
     );
     if (migrateSqlite(database, migrations) > migrations.length)
       throw new AttestryError("FATAL_VERSION", `${path} was written by a newer Attestry. Use that version.`);
-    database.exec(uploads);
+    database.exec(`${uploads}; ${frames}`);
     return database;
   } catch (error) {
     database.close();

@@ -108,6 +108,7 @@ export {
   parseEvidenceBundle,
 } from "./evidence/bundle.ts";
 export type { TrustedCode } from "./evidence/trusted-code.ts";
+export { compareContent } from "./frames/compare-content.ts";
 export { whyLitter } from "./litter.ts";
 export * from "./log-keys/index.ts";
 export { emptyRoot, hashLength, leafHash, nodeHash } from "./merkle/hash.ts";
@@ -240,6 +241,7 @@ export {
   type TrustedLog,
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
+export { hasNoOriginalPicture } from "./verify/content.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,

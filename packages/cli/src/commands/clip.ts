@@ -1,45 +1,28 @@
-/**
- * `attestry clip`: cuts a part out of a recording, with a proof of its own; can replace channels with redacted
- * versions.
- */
-import { existsSync, rmSync } from "node:fs";
-import { resolve } from "node:path";
-import {
-  AttestryError,
-  encodeProofFile,
-  type ProofFile,
-  parseProofFile,
-  type Recording,
-  type SegmentMark,
-  segmentsOf,
-  startOf,
-  withTreeEvidence,
-} from "@attestry/core";
-import { checkClock } from "@attestry/core/client";
+/** `attestry clip`: cuts a part out of a recording, with a proof of its own; can blur and mute seconds of it. */
+import { existsSync } from "node:fs";
+import { extname, resolve } from "node:path";
+import { AttestryError, hasNoOriginalPicture, type Span } from "@attestry/core";
+import { type Clip, type ClipChoice, clipRecording } from "@attestry/core/frames";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
-import { hashFile } from "../files/hash-file.ts";
-import { mediaType } from "../files/media-type.ts";
 import { parseProofAt, readProofBytes } from "../files/proof.ts";
-import { checkWritable } from "../files/writable.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import { registerOne } from "../notarize/registration.ts";
-import { signDigest } from "../notarize/thumbprint.ts";
-import { type Choice, chooseSegments, copySegments, findHeader, isChosen } from "../recording/clip.ts";
-import { composeRedacted, countTracks, findChanged } from "../recording/redact.ts";
+import { clipError, writeNewFile } from "../recording/clip.ts";
+import { type Release, writeRelease } from "../recording/redact/release.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
-import { contactNotary } from "../settings/contact.ts";
-import { addIdentityOptions, type IdentityOptions, openIdentity } from "../settings/identity.ts";
-import { dataFolder, serverUrl } from "../settings/settings.ts";
-import { plain } from "../terminal/output.ts";
-import { describeRedacted, findSegments, spanText } from "../verify/segments.ts";
+import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { describeRedacted, spanText, withContent } from "../verify/segments.ts";
 
 interface Options extends IdentityOptions {
   readonly from?: string;
   readonly to?: string;
   readonly without?: readonly string[];
   readonly channels?: string;
+  readonly blur?: readonly string[];
+  readonly mute?: readonly string[];
+  readonly reason?: string;
   readonly redacted?: string;
   readonly changed?: string;
   readonly out: string;
@@ -49,31 +32,28 @@ interface Options extends IdentityOptions {
 }
 
 export function configure(command: Command): void {
+  const repeated = (text: string, before: readonly string[] = []): string[] => [...before, text];
   command
     .description(
-      "Writes a part of a recording, and PART.proof: it shows that each segment in the part is as it was signed, and from where in " +
-        "which recording, without the rest. The part begins and ends with whole segments, so it may be a little longer than asked for. " +
+      "Writes a part of a recording, and PART.proof: it shows that all of the part is as it was signed, and from where in which " +
+        "recording, without the rest. A video begins at a key frame, so the part may be longer than asked for, and so may a cut. " +
         "No key and no notary are needed.\n\n" +
-        "With --redacted, channels that you blurred or changed replace the recorded ones, and you sign for the whole file. Its " +
-        "proof shows what is original and what you changed.",
+        "With --blur, --mute or --redacted, changed seconds replace the recorded ones, and you sign for the whole file. Its " +
+        "proof shows what is original, and what you changed and why. That needs ffmpeg.",
     )
     .argument("<recording>", "the recording, with its proof beside it")
     .option("--from <position>", "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)")
     .option("--to <position>", "where it ends (default: the end)")
-    .option(
-      "--without <range>",
-      "cut this out: 10s-20s; may be repeated",
-      (text: string, before: readonly string[] = []) => [...before, text],
-    )
-    .option("--channels <numbers>", "keep only these tracks of a video that was recorded with --channels: 1,3")
-    .option(
-      "--redacted <video>",
-      "the recording as your editor wrote it, with channels blurred or changed (needs ffmpeg)",
-    )
-    .option("--changed <numbers>", "which channels to take from it: 2 (default: those that differ)")
+    .option("--without <range>", "cut this out: 10s-20s; may be repeated", repeated)
+    .option("--channels <numbers>", "keep only these tracks of a video: 1,3")
+    .option("--blur <range>", "blur the whole picture, or take it from --redacted: 10s-13s; may be repeated", repeated)
+    .option("--mute <range>", "silence the sound: 20s-25s; may be repeated", repeated)
+    .option("--reason <text>", "why it is redacted; public in the log, so no personal data")
+    .option("--redacted <video>", "the recording as your editor wrote it; name the changed seconds with --blur")
+    .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
     .requiredOption("--out <file>", "file for the part; its proof goes beside it")
     .option("--proof <file>", "the recording's proof (default: RECORDING.proof)")
-    .option("--server <url>", "with --redacted: the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
+    .option("--server <url>", "for a redaction: the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
   addIdentityOptions(command).addHelpText(
@@ -85,144 +65,109 @@ export function configure(command: Command): void {
         "leaves ten seconds and a camera out",
       ],
       [
-        "attestry clip bus-9.mp4 --redacted blurred.mp4 --out release.mp4",
-        "hands out a blurred channel among the original ones",
+        'attestry clip cam-7.mp4 --redacted edited.mp4 --blur 10s-13s --mute 20s-25s --reason "a minor" --out release.mp4',
+        "takes three seconds from your edit, and silences five",
       ],
     ),
   );
   action<Options>(command, (context, options, path) => clip(context, options, path as string));
 }
 
-async function clip(context: Context, options: Options, path: string): Promise<ExitCode> {
-  const { output } = context;
-  const [from, to] = [positionOf("--from", options.from), positionOf("--to", options.to)];
-  const without = (options.without ?? []).map(rangeOf);
-  const channels = channelsOf("--channels", options.channels);
-  if (options.changed !== undefined && options.redacted === undefined)
-    throw new AttestryError("USAGE", "--changed requires --redacted: the video with the changed channels.");
+async function clip({ output }: Context, options: Options, path: string): Promise<ExitCode> {
   const { out, proof: proofPath = `${path}.proof` } = options;
+  const choice = choiceOf(options);
+  const redaction = redactionOf(options, choice);
   if (resolve(out) === resolve(path))
     throw new AttestryError("USAGE", "--out names the recording itself. Name another file.");
   for (const one of [out, `${out}.proof`])
     if (existsSync(one))
       throw new AttestryError("CONFLICT_EXISTS", `${one} is there already. Name another file, or remove it.`);
   const proof = parseProofAt(proofPath, readProofBytes(proofPath));
+  const { recording } = proof;
   if (proof.source !== undefined)
     throw new AttestryError(
       "USAGE",
       `${path} is redacted already. Name the recording itself, and what is to be left out.`,
     );
-  if (proof.recording === undefined)
+  if (recording === undefined)
     throw new AttestryError(
       "USAGE",
       `${proofPath} is not the proof of a recording, so no part of it can be shown to be original.`,
     );
-  const header = await findHeader(path, proof.recording);
-  const choice = { from, to, without, channels, header };
-  if (options.redacted !== undefined)
-    return clipRedacted(context, { ...options, redacted: options.redacted }, path, {
-      proof,
-      recording: proof.recording,
-      choice,
-    });
-  const { recording, span, unit } = chooseSegments(proof.recording, choice);
-  await copySegments(path, proof.recording, recording, out);
-  writeFileWhole(`${out}.proof`, proofOfPart(proof, recording));
-  output.line(`${output.style("green", "✓")} ${plain(path)}, ${spanText(span, unit)} → ${plain(out)}`);
-  output.value({ recording: path, part: out, proof: `${out}.proof`, unit, ...span });
+  const [done, files] = [output.style("green", "✓"), { recording: path, part: out, proof: `${out}.proof` }];
+  await withContent(path, async (content) => {
+    if (redaction === undefined) {
+      const part = await clipRecording(proof, content, choice);
+      await writeNewFile(out, part.bytes());
+      writeFileWhole(files.proof, part.proof);
+      const { parts, unit, isWidened } = part;
+      output.line(`${done} ${plain(path)}, ${partsText(part)} → ${plain(out)}`);
+      tellDifferences(part, out, output);
+      const [from, to] = [Math.min(...parts.map((one) => one.from)), Math.max(...parts.map((one) => one.to))];
+      output.value({ ...files, unit, from, to, parts, widened: isWidened });
+      return;
+    }
+    const release = { ...redaction, path, content, proof: { ...proof, recording }, choice, out };
+    const { segments, issuer, clip: part } = await writeRelease(release, options, output);
+    output.line(
+      `${done} ${[path, ...(redaction.edited ? [redaction.edited] : [])].map(plain).join(", ")} → ${plain(out)}`,
+    );
+    output.line(plain(describeRedacted(segments, proof.statement.subject, issuer, redaction.reason)));
+    if (part !== undefined) tellDifferences(part, out, output);
+    if (hasNoOriginalPicture(segments))
+      output.note(
+        "No picture in it is original, so it will not be verified. Name only the changed seconds: --blur 10s-13s",
+      );
+    output.value({ ...files, unit: "seconds", original: segments.parts, changed: segments.altered });
+  }).catch((error: unknown) => {
+    throw clipError(error, path);
+  });
   return 0;
 }
 
-interface Redaction {
-  readonly proof: ProofFile;
-  readonly recording: Recording;
-  readonly choice: Choice;
+function partsText(part: Clip): string {
+  return part.parts.map((span) => spanText(span, part)).join(", ");
 }
 
-/** The person who redacted signs for the whole file; the recording's own proof is embedded in their proof. */
-async function clipRedacted(
-  { output }: Context,
-  options: Options & { readonly redacted: string },
-  path: string,
-  { proof, recording: all, choice }: Redaction,
-): Promise<ExitCode> {
-  const { out, redacted } = options;
-  const header = apartOf(all, choice, path, redacted);
-  const count = await countTracks(path, header);
-  const changed = await findChanged(path, redacted, count, channelsOf("--changed", options.changed));
-  const { channels = segmentsOf(all).flatMap(({ channel }) => channel ?? []) } = choice;
-  const left = [...changed.keys()].find((channel) => choice.channels?.includes(channel) === false);
-  if (left !== undefined)
-    throw new AttestryError(
-      "USAGE",
-      `Channel ${left} was changed in ${redacted}, and --channels leaves it out. Name it there too.`,
-    );
-  const kept = [...new Set(channels)].filter((channel) => !changed.has(channel));
-  if (kept.length === 0)
-    throw new AttestryError(
-      "USAGE",
-      `No channel would be original. Notarize the redacted file by itself: attestry notarize ${redacted}`,
-    );
-  const { recording: chosen } = chooseSegments(all, { ...choice, channels: kept });
-  const server = serverUrl(options.server);
-  const data = dataFolder(options.data);
-  const { notary } = await contactNotary(server, data);
-  checkWritable(`${out}.proof`);
-  await checkClock({ url: server });
-  const identity = await openIdentity(options, { data, server, notary }, output);
-  const after = await notary.newestCheckpoint();
-
-  await composeRedacted({ path, all, header, chosen, redacted, changed, isWanted: isChosen(choice) }, out);
-  try {
-    const { digest } = await hashFile(out);
-    const contentType = mediaType(out) ?? "video/mp4";
-    const statement = await signDigest(digest, { identity, ...(after && { after }) }, { contentType });
-    const source = { bytes: proofOfPart(proof, chosen) };
-    const own = parseProofFile(statement);
-    const segments = await findSegments(encodeProofFile({ ...own, receipts: [], source }), out, digest);
-    const original = new Set(segments?.parts?.map(({ channel }) => channel));
-    const isAllThere = segmentsOf(chosen).every(({ channel }) => channel === undefined || original.has(channel));
-    if (segments === undefined || !isAllThere)
-      throw new AttestryError(
-        "USAGE_FILE",
-        `The channels of ${path} cannot be combined with others: its fragments depend on their offsets.`,
-      );
-    const registered = parseProofFile((await registerOne(identity, notary, statement)).proof);
-    const receipts = registered.receipts.map((receipt) => withTreeEvidence(receipt, {}));
-    writeFileWhole(`${out}.proof`, encodeProofFile({ ...registered, receipts, source }));
-    output.line(`${output.style("green", "✓")} ${plain(path)}, ${plain(redacted)} → ${plain(out)}`);
-    output.line(plain(describeRedacted(segments, proof.statement.subject, identity.issuer)));
-    const { parts, altered } = segments;
-    output.value({
-      recording: path,
-      part: out,
-      proof: `${out}.proof`,
-      unit: "seconds",
-      original: parts,
-      changed: altered,
-    });
-    return 0;
-  } catch (error) {
-    rmSync(out, { force: true }); // without its proof the file proves nothing
-    throw error;
-  }
+/** Says how the clip differs from what was asked for. */
+function tellDifferences(part: Clip, out: string, output: Output): void {
+  const { isWidened, unit, extension } = part;
+  const why =
+    unit === "bytes" || extension === undefined ? "whole segments" : "whole groups of frames, from a key frame on";
+  if (isWidened) output.note(`The clip or a cut in it was widened to ${why}: it is ${partsText(part)}.`);
+  const isNamedAsStream = /^\.(m2?ts|ts)$/i.test(extname(out));
+  if (extension !== undefined && isNamedAsStream !== (extension === ".ts"))
+    output.note(`${plain(out)} has the recording's container. Some players need its name to end with ${extension}.`);
 }
 
-/** @throws USAGE when the recording's tracks were not signed separately */
-function apartOf(
-  recording: Recording,
-  { header, from, to, without }: Choice,
-  path: string,
-  redacted: string,
-): SegmentMark {
-  const isApart = segmentsOf(recording).some(({ channel }) => channel !== undefined);
-  if (header === undefined || !isApart || startOf(recording).unit === "bytes") {
-    const why = `The tracks of ${path} were not signed apart (attestry record --channels), so none is original beside a changed one.`;
-    throw new AttestryError("USAGE", `${why} Notarize the redacted file by itself: attestry notarize ${redacted}`);
+/** @throws USAGE */
+function choiceOf(options: Options): ClipChoice {
+  const [from, to] = [positionOf("--from", options.from), positionOf("--to", options.to)];
+  const without = (options.without ?? []).map((text) => rangeOf("--without", text));
+  const [unit, other] = new Set([from, to, ...without].flatMap((position) => position?.unit ?? []));
+  if (other !== undefined) throw new AttestryError("USAGE", "Give all positions as times, or all as bytes.");
+  return { unit, from: from?.value, to: to?.value, without, channels: channelsOf("--channels", options.channels) };
+}
+
+/** Undefined if nothing is to be changed. @throws USAGE */
+function redactionOf(
+  options: Options,
+  { unit }: ClipChoice,
+): Pick<Release, "edited" | "changed" | "blur" | "mute" | "reason"> | undefined {
+  const { redacted: edited, reason } = options;
+  const blur = (options.blur ?? []).map((text) => rangeOf("--blur", text));
+  const mute = (options.mute ?? []).map((text) => rangeOf("--mute", text));
+  if (edited === undefined && blur.length + mute.length === 0) {
+    if ((options.changed ?? reason) === undefined) return undefined;
+    const given = reason === undefined ? "--changed" : "--reason";
+    throw new AttestryError("USAGE", `${given} requires --redacted, --blur or --mute: what is changed.`);
   }
-  if ([from, to, ...without.flat()].some((position) => position?.unit === "bytes"))
-    throw new AttestryError("USAGE", "With --redacted, positions are times like 10s or 1:30.");
-  return header;
+  if ([{ unit }, ...blur, ...mute].some((one) => one.unit === "bytes"))
+    throw new AttestryError("USAGE", "In a redaction, positions are times like 10s or 1:30.");
+  if (blur.length + mute.length > 0 && !reason?.trim())
+    throw new AttestryError("USAGE", 'A redaction says why. Add a reason without personal data: --reason "a minor"');
+  const spans = (ranges: readonly Span[]): Span[] => ranges.map(({ from, to }) => ({ from, to }));
+  return { edited, changed: channelsOf("--changed", options.changed), blur: spans(blur), mute: spans(mute), reason };
 }
 
 /** @throws USAGE */
@@ -234,10 +179,12 @@ function positionOf(option: string, text: string | undefined): Position | undefi
 }
 
 /** @throws USAGE */
-function rangeOf(text: string): readonly [Position, Position] {
+function rangeOf(option: string, text: string): Span & Pick<Position, "unit"> {
   const [first, last, ...more] = text.split("-").map(parsePosition);
-  if (first !== undefined && last !== undefined && more.length === 0 && first.value < last.value) return [first, last];
-  throw new AttestryError("USAGE", `--without takes two positions like 10s-20s or 1:10-1:20, not "${text}".`);
+  if (first === undefined || last === undefined || more.length > 0 || first.value >= last.value)
+    throw new AttestryError("USAGE", `${option} takes two positions like 10s-20s or 1:10-1:20, not "${text}".`);
+  if (first.unit !== last.unit) throw new AttestryError("USAGE", "Give all positions as times, or all as bytes.");
+  return { from: first.value, to: last.value, unit: first.unit };
 }
 
 /** @throws USAGE */
@@ -245,9 +192,4 @@ function channelsOf(option: string, text: string | undefined): readonly number[]
   if (text === undefined) return undefined;
   if (/^\d{1,3}(,\d{1,3})*$/.test(text)) return text.split(",").map(Number);
   throw new AttestryError("USAGE", `${option} takes numbers like 1,3, not "${text}".`);
-}
-
-function proofOfPart({ statement, evidence, receipts, later }: ProofFile, recording: Recording): Uint8Array {
-  const given = receipts.map((receipt) => withTreeEvidence(receipt, {}));
-  return encodeProofFile({ statement, evidence, receipts: given, later, recording });
 }

@@ -31,6 +31,7 @@ export function mergeProofs(old: ProofFile, fresh: ProofFile): Uint8Array {
     receipts: [...fresh.receipts, ...kept].slice(0, room).map((receipt) => withTreeEvidence(receipt, {})),
     later: [...fresh.later, ...later].slice(0, room),
     recording: old.recording, // the notary has only the statement
+    frames: old.frames,
     source: old.source,
   });
 }

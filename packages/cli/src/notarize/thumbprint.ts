@@ -63,7 +63,7 @@ export async function stateFile(
 export function signDigest(
   digest: Uint8Array,
   { identity: { signer, issuer, chain }, after }: StatementContext,
-  options: Pick<StatementOptions, "subject" | "contentType" | "relation">,
+  options: Pick<StatementOptions, "subject" | "contentType" | "relation"> & Pick<StatementClaims, "redaction">,
 ): Promise<Uint8Array> {
   const claims: StatementClaims = {
     issuer,
@@ -72,6 +72,7 @@ export function signDigest(
     digest,
     ...(options.contentType === undefined ? {} : { contentType: options.contentType }),
     ...(options.relation === undefined ? {} : { relation: options.relation }),
+    ...(options.redaction === undefined ? {} : { redaction: options.redaction }),
     ...(after === undefined ? {} : { after }),
   };
   return signStatement(claims, signer, chain === undefined ? {} : { chain });

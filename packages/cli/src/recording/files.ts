@@ -1,4 +1,4 @@
-/** Signs a file in place. Positions are in seconds only if the content has its own timestamps. */
+/** Signs a file in place: a video by its frames, other content by its bytes. Positions are in seconds only if the content has its own timestamps. */
 
 import { createReadStream } from "node:fs";
 import { basename, extname } from "node:path";
@@ -8,9 +8,11 @@ import {
   type Piece,
   packetFormatOf,
   readGrowing,
+  readVideoFile,
   type SegmentSize,
   splitPackets,
 } from "@attestry/agent";
+import { containerOf } from "@attestry/core/frames";
 import { fileError } from "../errors.ts";
 import { mediaType } from "../files/media-type.ts";
 import { plain } from "../terminal/output.ts";
@@ -41,16 +43,36 @@ export async function signFile(
 ): Promise<void> {
   const { device, segment, stop, note } = recording;
   const head = await readHead(path);
+  const contentType = (extname(path) && mediaType(path)) || kindOf(head).contentType;
+  const file = { path, name, version, contentType };
+  const container = segment.unit === "seconds" ? containerOf(head) : undefined;
+  const isFragmented = (headerLength(head) ?? 0) > 0;
+  const isVideo = (container === "mp4" && !isFragmented && !isPicture(head)) || container === "transport";
+  if (isVideo && isFinished === undefined) {
+    const video = await readVideoFile(path, stop).catch((error: unknown) => {
+      if (!stop.aborted) throw fileError(error, path, "read");
+    });
+    if (stop.aborted) return note(`${plain(name)} is not signed: the recorder was stopped while it read the file.`);
+    if (video?.video.isDamaged === false) return device.record({ ...file, pieces: [], video, segment }, stop);
+    note(
+      `${plain(name)} is damaged, cut short, or has tracks that cannot be read. It is signed as bytes, not by frames.`,
+    );
+  }
   const pieces = named(path, isFinished === undefined ? readWhole(path) : readGrowing(path, isFinished, stop));
   const format = packetFormatOf(head, path);
-  const isTimed = segment.unit === "seconds" && (format !== undefined || (headerLength(head) ?? 0) > 0);
-  if (segment.unit === "seconds" && !isTimed)
+  const isTimed = segment.unit === "seconds" && (format !== undefined || isFragmented);
+  if (segment.unit === "seconds" && !isTimed && !isVideo)
     note(`${plain(name)} is not in a format whose times are read, so positions are given in bytes.`);
   const timed =
     isTimed && format !== undefined ? splitPackets(pieces, format) : fragmentsOf(pieces, isTimed, recording);
-  const contentType = (extname(path) && mediaType(path)) || kindOf(head).contentType;
   const size = segment.unit === "bytes" || isTimed ? segment : bytesInstead;
-  await device.record({ pieces: timed, segment: size, path, name, version, contentType }, stop);
+  const signsFrames = container !== undefined && (isFragmented || isFinished !== undefined);
+  await device.record({ ...file, pieces: timed, segment: size, signsFrames }, stop);
+}
+
+/** HEIF and AVIF are photographs in the boxes of MP4 (ISO 23008-12 §10.2). */
+function isPicture(head: Uint8Array): boolean {
+  return /^(hei[cx]|mif1|avif)$/.test(String.fromCharCode(...head.subarray(8, 12)));
 }
 
 /** Reads enough of the file's first bytes to detect its format. @throws USAGE_FILE */

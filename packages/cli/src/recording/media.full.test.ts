@@ -87,8 +87,8 @@ describe("video", { skip }, () => {
       { from: 0, to: 4, channel: 3 },
       { from: 6, to: 8, channel: 3 },
     ]);
-    assert.match(values[0].summary, /It is channel 1 0:00 to 0:04, /);
-    ffmpeg("-xerror", "-i", "release.mp4", "-map", "0:2", "-f", "framemd5", "third.txt");
+    assert.match(values[0].summary, /It is picture of channel 1 0:00 to 0:04, /);
+    ffmpeg("-xerror", "-i", "release.mp4", "-map", "0:1", "-f", "framemd5", "third.txt");
     const frames = readFileSync(join(home, "third.txt"), "utf8").match(/[0-9a-f]{32}/g) ?? [];
     assert.equal(frames.length, 60);
   });
@@ -132,7 +132,10 @@ describe("video", { skip }, () => {
     assert.deepEqual([channels(segments.parts), channels(segments.altered), segments.added], [[1, 3], [2], []]);
     assert.deepEqual([segments.parts[0].from, segments.parts[0].to], [0, 6]);
     assert.equal(source.statement.subject, "tram/tram.mp4");
-    assert.match(summary, /Original, from tram.*: channel 1 0:00 to 0:06, channel 3 .*Changed by .*: channel 2 /);
+    assert.match(
+      summary,
+      /Original, from tram.*: picture of channel 1 0:00 to 0:06, picture of channel 3 .*Changed by .*: picture of channel 2 /,
+    );
     ffmpeg("-xerror", "-i", "handed-out.mp4", "-map", "0", "-f", "null", "-");
     ffmpeg("-i", "tram.mp4", "-map", "0:1", "-c:v", "libx264", "-g", "10", "-filter:v", "boxblur=8", "second.mp4");
     const alone = ["clip", "tram.mp4", "--redacted", "second.mp4", "--out", "cut.mp4", "--from", "2s", "--to", "4s"];

@@ -37,7 +37,8 @@ function gradeText({ signer, time }: VouchedBy): string {
 
 export const notChecked = "REVOCATION NOT CHECKED";
 
-function wordsFor({ verdict, ownEntry, ownProof, unanswered }: FileReport): string {
+function wordsFor({ verdict, ownEntry, ownProof, unanswered, segments }: FileReport): string {
+  if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
   if (verdict === "verified" && unanswered) return `${words.verified}, ${notChecked}`;
   return ownEntry === undefined && ownProof === undefined ? words[verdict] : "HAS ANOTHER PROOF";
 }
@@ -158,13 +159,14 @@ function sourceJson({ verdict, vouchedBy, statement, entry, notAfter, notBefore,
 }
 
 function statementJson(statement: NonNullable<Report["statement"]>): object {
-  const { digest, keyThumbprint, relation, after, issuedAt, ...rest } = statement;
+  const { digest, keyThumbprint, relation, after, redaction, issuedAt, ...rest } = statement;
   return {
     ...rest,
     ...(issuedAt !== undefined && { issuedAt: iso(issuedAt) }),
     hash: encodeHex(digest),
     key: thumbprintUri(keyThumbprint),
     ...(relation && { relation: { ...relation, target: encodeHex(relation.target) } }),
+    ...(redaction && { redaction: { ...redaction, source: encodeHex(redaction.source) } }),
     ...(after && { after: { ...after, rootHash: encodeHex(after.rootHash) } }),
   };
 }

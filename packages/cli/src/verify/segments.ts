@@ -2,11 +2,8 @@
 import { type FileHandle, open } from "node:fs/promises";
 import {
   type Content,
-  compareRecording,
-  compareRedacted,
-  equalBytes,
+  compareContent,
   isAttestryError,
-  isWhole,
   type ProofFile,
   parseProofFile,
   type SegmentsReport,
@@ -25,15 +22,11 @@ export async function findSegments(
   digest: Uint8Array,
 ): Promise<SegmentsReport | undefined> {
   const parsed = tryParse(proof);
-  if (parsed?.source !== undefined) {
-    const { source, statement } = parsed;
-    if (path === undefined || !equalBytes(digest, statement.digest)) return undefined;
-    return withContent(path, (content) => compareRedacted(source.proof.recording, content));
-  }
-  if (parsed?.recording === undefined) return undefined;
-  const { recording, statement } = parsed;
-  if (isWhole(recording) && equalBytes(digest, statement.digest)) return compareRecording(recording, undefined);
-  return path === undefined ? undefined : withContent(path, (content) => compareRecording(recording, content));
+  if (parsed === undefined || (parsed.recording ?? parsed.source) === undefined) return undefined;
+  const known = await compareContent(parsed, digest, undefined);
+  return (
+    known ?? (path === undefined ? undefined : withContent(path, (content) => compareContent(parsed, digest, content)))
+  );
 }
 
 function tryParse(proof: Uint8Array): ProofFile | undefined {
@@ -51,7 +44,7 @@ export async function withContent<T>(path: string, use: (content: Content) => Pr
   try {
     file = await open(path, "r");
     const { size } = await file.stat();
-    return await use({ size, read: reader(file) });
+    return await use(contentOf(file, size));
   } catch (error) {
     throw fileError(error, path, "read");
   } finally {
@@ -59,8 +52,8 @@ export async function withContent<T>(path: string, use: (content: Content) => Pr
   }
 }
 
-function reader(file: FileHandle): Content["read"] {
-  return async (from, to) => {
+export function contentOf(file: FileHandle, size: number): Content {
+  const read: Content["read"] = async (from, to) => {
     const bytes = new Uint8Array(to - from);
     for (let at = 0; at < bytes.length; ) {
       const { bytesRead } = await file.read(bytes, at, bytes.length - at, from + at);
@@ -69,14 +62,17 @@ function reader(file: FileHandle): Content["read"] {
     }
     return bytes;
   };
+  return { size, read };
 }
+
+const remuxed = "It has the same pictures and sound, frame for frame, in another container or with other metadata.";
 
 /** What is wrong with the content, and where; undefined when nothing is. */
 export function describeSegments(report: SegmentsReport): string | undefined {
-  const { unit, missing, altered, moved, repeated, added } = report;
+  const { missing, altered, moved, repeated, added } = report;
   const list = (spans: readonly Span[]): string => {
     const [first = [], rest] = [spans.slice(0, 5), spans.length - 5];
-    const named = first.map((span) => spanText(span, unit));
+    const named = first.map((span) => spanText(span, report));
     return [...named, ...(rest > 0 ? [`${rest} more`] : [])].join(", ");
   };
   const parts = [
@@ -87,6 +83,7 @@ export function describeSegments(report: SegmentsReport): string | undefined {
     [added, "Data was inserted at"],
   ] as const;
   const said = parts.flatMap(([spans, what]) => (spans.length === 0 ? [] : [`${what}: ${list(spans)}.`]));
+  if (report.isRemux) return [remuxed, ...(said.length === 0 ? [] : ["Only its data tracks differ."])].join(" ");
   return said.length === 0 ? undefined : said.join(" ");
 }
 
@@ -97,13 +94,14 @@ const gapReasons: Readonly<Record<string, string>> = {
 };
 
 /** Describes what a passing verdict covers: the span, the recording, and the gaps that the device signed. */
-export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsReport, name: string): string {
+export function describeExtent(report: SegmentsReport, name: string): string {
+  const { isIntact, parts = [], gaps } = report;
   if (isIntact && parts.length === 0 && gaps.length === 0) return "All that was recorded is here.";
-  const spans = parts.map((part) => spanText(part, unit)).join(", ");
+  const spans = parts.map((part) => spanText(part, report)).join(", ");
   const from = spans === "" ? [] : [`It is ${spans} of ${name}.`];
   const [named, more] = [gaps.slice(0, 3), gaps.length - 3];
   const silent = named.map(({ at, lasted, reason }) => {
-    const where = spanText({ from: at, to: at }, unit);
+    const where = spanText({ from: at, to: at }, report);
     // "Up to": content that was recorded but not yet signed at the interruption is placed after the gap, so the real
     // gap may be shorter.
     const time = reason === "interrupted" ? `up to ${lasted}` : lasted;
@@ -114,24 +112,30 @@ export function describeExtent({ unit, isIntact, parts = [], gaps }: SegmentsRep
 }
 
 /** Which channels and seconds of a redacted file are the recording's, and which its signer changed. */
-export function describeRedacted(
-  { parts = [], altered, added, unit }: SegmentsReport,
-  name: string,
-  signer: string,
-): string {
-  const list = (spans: readonly Span[]): string => spans.map((span) => spanText(span, unit)).join(", ");
+export function describeRedacted(report: SegmentsReport, name: string, signer: string, reason?: string): string {
+  const { parts = [], altered, added } = report;
+  const list = (spans: readonly Span[]): string => spans.map((span) => spanText(span, report)).join(", ");
   return [
-    `Original, from ${name}: ${list(parts)}.`,
+    `Original, from ${name}: ${list(parts) || "nothing"}.`,
     ...(altered.length === 0 ? [] : [`Changed by ${signer}: ${list(altered)}.`]),
     ...(added.length === 0 ? [] : [`Added by ${signer}: ${list(added)}.`]),
+    ...(reason === undefined ? [] : [`Reason: ${reason}${/[.!?]$/.test(reason) ? "" : "."}`]),
   ].join(" ");
 }
 
-/** Formats a span as times ("0:10 to 0:12.5") or as byte offsets, depending on the unit. */
-export function spanText({ from, to, channel }: Span, unit: SegmentsReport["unit"]): string {
+/** Formats a span as times ("sound 0:10 to 0:12.5") or as byte offsets, depending on the unit. */
+export function spanText(
+  { from, to, channel }: Span,
+  { unit, channels }: Pick<SegmentsReport, "unit" | "channels">,
+): string {
   const text = (value: number): string => (unit === "bytes" ? `byte ${value}` : timeText(value));
   const where = from === to ? text(from) : `${text(from)} to ${text(to)}`;
-  return channel === undefined ? where : `channel ${channel} ${where}`;
+  if (channel === undefined) return where;
+  const kind = channels?.[channel - 1];
+  if (kind === undefined) return `channel ${channel} ${where}`;
+  return channels?.indexOf(kind) === channels?.lastIndexOf(kind)
+    ? `${kind} ${where}`
+    : `${kind} of channel ${channel} ${where}`;
 }
 
 /** Formats seconds as a time such as "1:02:03.5". */

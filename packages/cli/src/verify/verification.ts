@@ -152,11 +152,13 @@ function withSegments(
   if (segments === undefined) return summary;
   if (source !== undefined) {
     const [name, signer] = [source.statement?.subject ?? "it", statement?.issuer ?? "its signer"];
-    return verdict === "verified" ? `${summary} ${describeRedacted(segments, name, signer)}` : summary;
+    const isTold = verdict === "verified" || (verdict === "incomplete" && segments.channels !== undefined);
+    return isTold ? `${summary} ${describeRedacted(segments, name, signer, statement?.redaction?.reason)}` : summary;
   }
   if (verdict === "verified") return `${summary} ${describeExtent(segments, statement?.subject ?? "it")}`.trimEnd();
   const differences = verdict === "altered" ? describeSegments(segments) : undefined;
-  return differences === undefined ? summary : `This is not the recording as it was signed. ${differences}`;
+  if (differences === undefined) return summary;
+  return `This is not ${segments.isRemux ? "the file that was" : "the recording as it was"} signed. ${differences}`;
 }
 
 function summaryOf({ ended, ownEntry, outcome, revisionLength }: PdfAnswer, { summary }: Report, who: string): string {

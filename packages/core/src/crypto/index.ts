@@ -4,12 +4,12 @@ import { encodeBase64, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import {
   type Algorithm,
-  type Hasher,
   isRsa,
   isRsaModulus,
   type PublicKey,
   publicKeyLength,
   rsaExponent,
+  type Sha256,
 } from "./port.ts";
 
 export type { Algorithm, Hasher, PublicKey, Signer } from "./port.ts";
@@ -19,7 +19,7 @@ export function sha256(data: Uint8Array): Uint8Array {
 }
 
 /** For content that does not fit in memory: call `update` as it arrives, then `digest` once. */
-export function createSha256(): Hasher {
+export function createSha256(): Sha256 {
   return provider.createSha256();
 }
 

@@ -4,13 +4,17 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
-import type { CryptoProvider, Hasher, PublicKey } from "./port.ts";
+import type { CryptoProvider, PublicKey, Sha256 } from "./port.ts";
 
 export const hashing: Pick<CryptoProvider, "sha256" | "createSha256"> = {
   sha256: (data: Uint8Array): Uint8Array => sha256(data),
-  createSha256: (): Hasher => {
+  createSha256: (): Sha256 => {
     const state = sha256.create();
-    return { update: (data: Uint8Array) => void state.update(data), digest: () => state.digest() };
+    return {
+      update: (data: Uint8Array) => void state.update(data),
+      digest: () => state.digest(),
+      soFar: () => state.clone().digest(),
+    };
   },
 };
 

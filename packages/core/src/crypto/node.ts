@@ -3,7 +3,7 @@
  * would add up to a third. Callers with thousands of checks run their own threads.
  */
 import { constants, createHash, createPublicKey, getFips, hash, type KeyObject, verify } from "node:crypto";
-import { type CryptoProvider, type Hasher, isRsa, type PublicKey } from "./port.ts";
+import { type CryptoProvider, isRsa, type PublicKey, type Sha256 } from "./port.ts";
 import { strictProvider } from "./strict.ts";
 
 // SubjectPublicKeyInfo up to the key itself (RFC 5480 §2, RFC 8410 §4, RFC 9881 §4).
@@ -70,11 +70,12 @@ export const provider: CryptoProvider = strictProvider({
     return bytes;
   },
 
-  createSha256(): Hasher {
+  createSha256(): Sha256 {
     const state = createHash("sha256");
     return {
       update: (data: Uint8Array) => void state.update(data),
       digest: () => plain(state.digest()),
+      soFar: () => plain(state.copy().digest()),
     };
   },
 

@@ -46,9 +46,14 @@ export interface Hasher {
   digest(): Uint8Array;
 }
 
+export interface Sha256 extends Hasher {
+  /** The hash of the content so far; more can be added. */
+  soFar(): Uint8Array;
+}
+
 export interface CryptoProvider {
   sha256(data: Uint8Array): Uint8Array;
-  createSha256(): Hasher;
+  createSha256(): Sha256;
   /**
    * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. Garbage in key or
    * signature is false; it rejects only when a browser cannot download the code.

@@ -28,6 +28,10 @@ export interface SegmentsReport {
   readonly gaps: readonly { readonly at: number; readonly lasted: number; readonly reason: string }[];
   /** For an excerpt: its ranges in the recording, without the initialization segment. */
   readonly parts?: readonly Span[] | undefined;
+  /** For a video that was compared by its frames: what each channel holds, starting with channel 1. */
+  readonly channels?: readonly ("picture" | "sound" | "data")[] | undefined;
+  /** Whether the file is not the signed one, and has exactly its pictures and sound, as after a lossless remux. */
+  readonly isRemux?: boolean | undefined;
 }
 
 /** A piece of the content: a segment by its number, or something else. */

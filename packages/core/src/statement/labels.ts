@@ -56,6 +56,12 @@ export const label = {
    */
   recordingMarks: -65_601,
   recordingPart: "attestry/recording-part",
+  /** The tree of a video's frames: [size, root hash]. Beside the statement: its marks, labelled as a recording's are. */
+  frames: "attestry/frames",
+  frameMarks: -65_604,
+  framesPart: "attestry/frames-part",
+  /** For a redacted file: [leaf hash of the recording's statement, its subject, reason or null]. */
+  redaction: "attestry/redaction",
   /** Beside the statement of a recording: the hardware evidence that its start names. An integer for the same reason. */
   hardware: -65_602,
   /** Beside it: collateral for that evidence, obtained when the recording was registered. */

@@ -16,7 +16,9 @@ import {
 import { coseSign1Tag, type Sign1 } from "../cose/sign1.ts";
 import { AttestryError } from "../errors.ts";
 import { nameEvidence } from "../evidence/bundle.ts";
+import { leafHash } from "../merkle/hash.ts";
 import { type QuotedCheckpoint, quotedToCbor } from "../note/quoted.ts";
+import { type FrameTree, framesFromCbor, framesToCbor } from "../recording/frame-tree.ts";
 import { isWhole, type Recording, recordingFromCbor, recordingToCbor, startOf } from "../recording/recording.ts";
 import { type Evidence, encodeEvidence, parseEvidence } from "./evidence.ts";
 import { findStrangeLabel, label } from "./labels.ts";
@@ -44,6 +46,8 @@ export interface ProofFile {
   readonly later: readonly Uint8Array[];
   /** The segments that the content is made of, where it is a recording or a part of one. */
   readonly recording?: Recording | undefined;
+  /** For a recording that is a video, or a clip of one: the marks of its frames. */
+  readonly frames?: FrameTree | undefined;
   /** For a redacted file: the proof of the recording that parts of it are from. */
   readonly source?: SourceProof | undefined;
 }
@@ -62,6 +66,7 @@ export interface ProofFileParts {
   readonly receipts: readonly Uint8Array[];
   readonly later?: readonly Uint8Array[];
   readonly recording?: Recording | undefined;
+  readonly frames?: FrameTree | undefined;
   readonly source?: Pick<SourceProof, "bytes"> | undefined;
 }
 
@@ -71,9 +76,10 @@ export function encodeProofFile(parts: ProofFileParts): Uint8Array {
   // RFC 9942 §2: the label is left out when there is no receipt.
   if (parts.receipts.length > 0) unprotected.set(label.receipts, [...parts.receipts]);
   if (parts.later !== undefined && parts.later.length > 0) unprotected.set(label.later, [...parts.later]);
-  const { recording } = parts;
+  const { recording, frames } = parts;
   if (recording !== undefined)
     unprotected.set(isWhole(recording) ? label.recordingMarks : label.recordingPart, recordingToCbor(recording));
+  if (frames !== undefined) unprotected.set(frames.layout ? label.framesPart : label.frameMarks, framesToCbor(frames));
   if (parts.source !== undefined) unprotected.set(label.source, parts.source.bytes);
   return withUnprotected(parts.statement, unprotected);
 }
@@ -113,11 +119,15 @@ export function parseProofFile(bytes: Uint8Array): ProofFile {
   return source === undefined ? proof : { ...proof, source: parseSource(source, proof) };
 }
 
-function parseSource(bytes: Uint8Array, { recording: own }: ProofFile): SourceProof {
+function parseSource(bytes: Uint8Array, { recording: own, statement: { redaction } }: ProofFile): SourceProof {
   const { proof, source } = parseAlone(bytes);
   const { recording } = proof;
   if (own !== undefined || recording === undefined || source !== undefined)
     throw new AttestryError(code, "A redacted file is made from one recording, and is none itself.");
+  const { entry, subject } = proof.statement;
+  const isNamed = redaction && equalBytes(redaction.source, leafHash(entry)) && redaction.subject === subject;
+  if (!(isNamed ?? proof.frames === undefined))
+    throw new AttestryError(code, "The recording beside it is not the one that the redacted file names.");
   return { bytes, proof: { ...proof, recording } };
 }
 
@@ -139,12 +149,14 @@ function parseAlone(bytes: Uint8Array): { readonly proof: ProofFile; readonly so
   if (evidence.checkpointAfter !== undefined && statement.after === undefined)
     throw new AttestryError(code, "It has the note of a quoted checkpoint, and the statement quotes none.");
   const source = sign1.unprotected.get(label.source);
+  const recording = checkHardware(readRecording(sign1, statement), evidence);
   const proof = {
     statement,
     evidence,
     receipts: items(label.receipts, "The receipts", maxReceipts).map(parseReceipt),
     later: items(label.later, "The later statements", maxLater),
-    recording: checkHardware(readRecording(sign1, statement), evidence),
+    recording,
+    frames: readFrames(sign1, statement, recording),
   };
   return { proof, source: source === undefined ? undefined : asBytes(source, "The source's proof", code) };
 }
@@ -168,6 +180,20 @@ function readRecording({ unprotected }: Sign1, { recording: head, after }: State
   if (!equalBytes(encodeCbor(quotedOf(startOf(recording).after)), encodeCbor(quotedOf(after))))
     throw new AttestryError(code, "The recording's start quotes another checkpoint than the statement.");
   return recording;
+}
+
+/** A clip by frames has only the start of its recording, so that it is never taken for the whole. */
+function readFrames(
+  { unprotected }: Sign1,
+  { frames: head }: Statement,
+  recording: Recording | undefined,
+): FrameTree | undefined {
+  const isPart = unprotected.has(label.framesPart);
+  if (!isPart && !unprotected.has(label.frameMarks)) return undefined;
+  const fits = recording && (isPart ? recording.marks.length === 1 && recording.size > 1 : isWhole(recording));
+  if (head === undefined || !fits || (isPart && unprotected.has(label.frameMarks)))
+    throw new AttestryError(code, "It has the marks of frames that do not belong to its recording.");
+  return framesFromCbor(unprotected.get(isPart ? label.framesPart : label.frameMarks), head, isPart);
 }
 
 function quotedOf(after: QuotedCheckpoint | undefined): CborValue {

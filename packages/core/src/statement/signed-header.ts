@@ -19,6 +19,8 @@ const understood: ReadonlySet<unknown> = new Set([
   label.after,
   label.extract,
   label.recording,
+  label.frames,
+  label.redaction,
 ]);
 
 /** As `parseSign1`, for a statement or a proof file: `crit` may list the headers that a verifier reads. */

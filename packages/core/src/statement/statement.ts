@@ -11,6 +11,7 @@ import { type Algorithm, type Signer, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { type QuotedCheckpoint, quotedFromCbor, quotedToCbor } from "../note/quoted.ts";
 import { checkRecordingHead, type RecordingHead, recordingHeadFromCbor } from "../recording/recording.ts";
+import { type Redaction, redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
 import { isAllSeen } from "../unseen.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";
 import { encodeFacts, parseFacts, parseFurtherSubjects, type StatedFact } from "./facts.ts";
@@ -47,6 +48,10 @@ export interface StatementClaims {
   readonly extract?: ExtractedRecord;
   /** For a recording: the tree of its segments (`recording/`). */
   readonly recording?: RecordingHead;
+  /** For a recording that is a video: the tree of its frames (`frames/`). */
+  readonly frames?: RecordingHead;
+  /** For a redacted file: the recording that it was made from, and why. */
+  readonly redaction?: Redaction;
   /** For an event: what it adds to the map of current state (`map/`). */
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */
@@ -143,6 +148,8 @@ export async function signStatement(
   }
   if (claims.after !== undefined) header.set(label.after, quotedToCbor(claims.after));
   if (claims.recording !== undefined) header.set(label.recording, [claims.recording.size, claims.recording.rootHash]);
+  if (claims.frames !== undefined) header.set(label.frames, [claims.frames.size, claims.frames.rootHash]);
+  if (claims.redaction !== undefined) header.set(label.redaction, redactionToCbor(claims.redaction));
   if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(label.also, [...claims.also]);
   if (claims.mapRoot !== undefined) header.set(label.mapRoot, encodeMapRootClaim(claims.mapRoot));
@@ -189,6 +196,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const after = header.get(label.after);
   const extract = header.get(label.extract);
   const recording = header.get(label.recording);
+  const [frames, redaction] = [header.get(label.frames), header.get(label.redaction)];
   const facts = parseFacts(header.get(label.facts));
   const also = parseFurtherSubjects(header.get(label.also));
   const mapRoot = parseMapRootClaim(header.get(label.mapRoot));
@@ -205,6 +213,8 @@ export function statementFromSign1(sign1: Sign1): Statement {
     ...(extract === undefined ? {} : { extract: parseExtract(extract) }),
     ...(after === undefined ? {} : { after: quotedFromCbor(after, code) }),
     ...(recording === undefined ? {} : { recording: recordingHeadFromCbor(recording, code) }),
+    ...(frames === undefined ? {} : { frames: recordingHeadFromCbor(frames, code) }),
+    ...(redaction === undefined ? {} : { redaction: redactionFromCbor(redaction) }),
     ...(facts === undefined ? {} : { facts }),
     ...(also === undefined ? {} : { also }),
     ...(mapRoot === undefined ? {} : { mapRoot }),
@@ -267,6 +277,9 @@ export function checkClaims(claims: ParsedClaims): void {
     throw new AttestryError("MALFORMED_STATEMENT", "The relation's target must be a leaf hash of 32 bytes.");
   }
   if (claims.recording !== undefined) checkRecordingHead(claims.recording);
+  if (claims.frames !== undefined) checkRecordingHead(claims.frames);
+  if (claims.redaction !== undefined) checkText("subject", claims.redaction.subject, variants);
+  if (claims.redaction?.reason !== undefined) checkText("reason", claims.redaction.reason, variants);
   if (claims.after === undefined) return;
   if (!Number.isSafeInteger(claims.after.size) || claims.after.size < 1)
     throw new AttestryError("MALFORMED_STATEMENT", "A quoted checkpoint is of a tree of at least one entry.");

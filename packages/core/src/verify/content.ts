@@ -1,7 +1,7 @@
 /** Checks that a file is the signed content, or consists of signed segments of a recording. */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
-import type { SegmentsReport } from "../recording/differences.ts";
+import type { SegmentsReport, Span } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { type Finding, mathematics } from "./step.ts";
@@ -13,7 +13,8 @@ export function checkContent(
   { digest, segments }: { readonly digest?: Uint8Array | undefined; readonly segments?: SegmentsReport | undefined },
 ): Finding {
   if (digest === undefined) return missing("There is no file to compare with.");
-  if (proof.recording !== undefined && !isWhole(proof.recording)) return checkPart(segments);
+  if (proof.recording !== undefined && !isWhole(proof.recording))
+    return checkPart(segments, proof.frames ? "frames" : "segments");
   if (!equalBytes(digest, proof.statement.digest)) {
     const data = { expected: encodeHex(proof.statement.digest), found: encodeHex(digest) };
     throw new AttestryError("VERIFY_DIGEST", undefined, { data });
@@ -21,14 +22,14 @@ export function checkContent(
   return { detail: "The file's SHA-256 hash is the one that was signed.", trust: mathematics };
 }
 
-function checkPart(segments: SegmentsReport | undefined): Finding {
+function checkPart(segments: SegmentsReport | undefined, pieces: string): Finding {
   if (segments === undefined)
     return missing(
       "The proof is of a part of a recording, whose segments have to be compared one by one: that takes the file itself, not a stream.",
     );
   if (!segments.isIntact) throw new AttestryError("VERIFY_DIGEST");
   return {
-    detail: "The file is made of segments whose SHA-256 hashes were signed, and of nothing else.",
+    detail: `The file is made of ${pieces} whose SHA-256 hashes were signed, and of nothing else.`,
     trust: mathematics,
   };
 }
@@ -41,5 +42,13 @@ export function checkOriginalSegments(segments: SegmentsReport | undefined): Fin
   if (segments === undefined)
     return missing("What is original in the file was not looked for: that takes the file itself, not a stream.");
   if (!segments.parts?.length) return missing("Nothing in the file can be shown to be as it was recorded.");
+  if (hasNoOriginalPicture(segments))
+    return missing("None of its pictures can be shown to be from the recording: they may show anything.");
   return { detail: "Segments whose SHA-256 hashes were signed are in the file.", trust: mathematics };
+}
+
+/** Whether a redacted file has pictures, and all of them are its signer's: then it might be any video. */
+export function hasNoOriginalPicture({ parts, altered, added, channels }: SegmentsReport): boolean {
+  const isPicture = ({ channel = 0 }: Span): boolean => channels?.[channel - 1] === "picture";
+  return [...altered, ...added].some(isPicture) && parts?.some(isPicture) === false;
 }

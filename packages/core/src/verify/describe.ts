@@ -30,6 +30,7 @@ export function describe(
       ...(contentType === undefined ? {} : { contentType }),
       ...(relation === undefined ? {} : { relation }),
       ...(after === undefined ? {} : { after }),
+      ...(proof.statement.redaction && { redaction: proof.statement.redaction }),
     },
     ...(tree && {
       entry: { origin: tree.origin, index: tree.receipt.index, treeSize: tree.receipt.size, leafHash: leafHash(entry) },

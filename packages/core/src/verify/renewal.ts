@@ -124,6 +124,7 @@ async function coveredState(proof: ProofFile, met: readonly Dated[], context: Re
       ...covered,
       evidence,
       recording: proof.recording,
+      frames: proof.frames,
       later: proof.later.length > 0 ? proof.later : covered.later,
     },
     trust: { ...trust, logs },
@@ -187,7 +188,9 @@ function withoutWeakRoots<T extends Pick<Trust, "timeStampRoots">>(named: T, rul
 /** A part of a recording is proven by the segments in its proof, so those must be the covered ones. */
 function isSamePart(proof: ProofFile, covered: ProofFile, digest: Uint8Array | undefined): boolean {
   const isWhole = digest !== undefined && equalBytes(digest, proof.statement.digest);
-  return isWhole || hasSame(proof, covered, [label.recordingMarks, label.recordingPart]);
+  return (
+    isWhole || hasSame(proof, covered, [label.recordingMarks, label.recordingPart, label.frameMarks, label.framesPart])
+  );
 }
 
 function hasSame(a: ProofFile, b: ProofFile, labels: readonly (number | string)[]): boolean {

@@ -1,4 +1,5 @@
 /** The report of a verification: the verdict, and every check with what it relies on. */
+import type { Redaction } from "../recording/redaction.ts";
 import type { QuotedCheckpoint, Relation } from "../statement/statement.ts";
 
 /**
@@ -113,6 +114,7 @@ export interface Report {
     readonly algorithm: string;
     readonly relation?: Relation;
     readonly after?: QuotedCheckpoint;
+    readonly redaction?: Redaction;
   };
   readonly entry?: {
     readonly origin: string;

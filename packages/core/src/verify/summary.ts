@@ -20,7 +20,7 @@ export function summarise(
   { checks, later, proof, source }: Facts,
 ): string {
   const {
-    statement: { issuer, relation, extract },
+    statement: { issuer, relation, extract, redaction },
     recording,
   } = proof;
   const last = later.find(({ kind }) => verdict !== "revoked" || kind === "revokes");
@@ -32,6 +32,8 @@ export function summarise(
       if (recording !== undefined && !isWhole(recording))
         return `This is a part of a recording that was signed and registered, and nothing in it was changed.${inside}`;
       if (source !== undefined) return `This is a redacted recording, as ${issuer} signed and registered it.`;
+      if (redaction !== undefined)
+        return `This is a file that ${issuer} signed and registered as a redaction of ${redaction.subject}. Only the proof that came with it shows what is original.`;
       return `This is the content that was signed and registered.${inside}`;
     }
     case "altered":

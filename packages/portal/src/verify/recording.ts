@@ -2,12 +2,9 @@
 import {
   AttestryError,
   type Content,
-  compareRecording,
-  compareRedacted,
+  compareContent,
   decodeHex,
-  equalBytes,
   isAttestryError,
-  isWhole,
   type ProofFile,
   parseProofFile,
   type Recording,
@@ -40,7 +37,9 @@ export interface RecordingFound extends SegmentsReport {
    * For a redacted file: its signer, and the signer of the recording that its `parts` are from. `altered` and `added`
    * parts are attributed to the file's signer.
    */
-  readonly redacted?: { readonly by: string; readonly recordedBy: string } | undefined;
+  readonly redacted?:
+    | { readonly by: string; readonly recordedBy: string; readonly reason?: string | undefined }
+    | undefined;
 }
 
 /**
@@ -59,49 +58,26 @@ export async function findRecording(
   const parsed = tryParse(proof);
   const recording = parsed?.recording ?? parsed?.source?.proof.recording;
   if (parsed === undefined || recording === undefined) return undefined;
-  const isSame = equalBytes(decodeHex(hash), parsed.statement.digest);
-  const isRedacted = parsed.source !== undefined;
-  if (isSame && !isRedacted && isWhole(recording)) return describeRecording(parsed, recording, undefined);
-  if (file === undefined || (isRedacted && !isSame)) return undefined;
-  const { size, read } = file instanceof Blob ? contentOf(file) : remoteContent(file);
-  const followed: Content["read"] = (from, to) => {
-    onRead(to);
-    return read(from, to);
-  };
-  const content = { size, read: followed };
-  return isRedacted ? describeRedacted(parsed, recording, content) : describeRecording(parsed, recording, content);
-}
-
-async function describeRedacted(
-  { statement, source }: ProofFile,
-  recording: Recording,
-  content: Content,
-): Promise<RecordingFound> {
-  const report = await compareRedacted(recording, content);
-  const original = source?.proof.statement ?? statement;
+  const given = file && (file instanceof Blob ? contentOf(file) : remoteContent(file));
+  const followed = ({ size, read }: Content): Content => ({
+    size,
+    read(from, to) {
+      onRead(to);
+      return read(from, to);
+    },
+  });
+  const report = await compareContent(parsed, decodeHex(hash), given && followed(given));
+  if (report === undefined) return undefined;
+  const { statement, source } = parsed;
+  const { subject: name, issuer: recordedBy } = source?.proof.statement ?? statement;
+  const found = { ...report, name, began: startOf(recording).time };
+  if (source === undefined)
+    return { ...found, extent: extentOf(recording, report), pieces: piecesOf(recording, report) };
   return {
-    ...report,
-    name: original.subject,
-    began: startOf(recording).time,
+    ...found,
     extent: extentOf(recording, { ...report, parts: [...(report.parts ?? []), ...report.altered, ...report.added] }),
     pieces: [],
-    redacted: { by: statement.issuer, recordedBy: original.issuer },
-  };
-}
-
-/** @param content the file; undefined when its hash has already shown that it is the whole signed recording */
-async function describeRecording(
-  { statement }: ProofFile,
-  recording: Recording,
-  content: Content | undefined,
-): Promise<RecordingFound> {
-  const report = await compareRecording(recording, content);
-  return {
-    ...report,
-    name: statement.subject,
-    began: startOf(recording).time,
-    extent: extentOf(recording, report),
-    pieces: piecesOf(recording, report),
+    redacted: { by: statement.issuer, recordedBy, ...(statement.redaction && { reason: statement.redaction.reason }) },
   };
 }
 

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
 import { proofPathOf } from "@attestry/agent";
-import { compareRecording, equalBytes, isAttestryError, type ProofFile, type Recording } from "@attestry/core";
+import { compareContent, equalBytes, isAttestryError, type ProofFile } from "@attestry/core";
 import { hashFile } from "../../files/hash-file.ts";
 import { readProof } from "../../files/proof.ts";
 import { describeSegments, withContent } from "../../verify/segments.ts";
@@ -29,11 +29,12 @@ export async function compareWithSigned({ path, name }: DockedFile, folder: stri
   const { digest } = await hashFile(path);
   const proofs = paths.flatMap((one) => tryProof(one) ?? []).reverse();
   if (proofs.some(({ statement }) => equalBytes(statement.digest, digest))) return { kind: "signed" };
-  for (const { recording, statement } of proofs) {
+  for (const proof of proofs) {
+    const { recording, statement } = proof;
     const end = recording?.marks.at(-1)?.mark;
     if (recording === undefined || end?.kind !== "end" || end.offset === 0) continue;
     if (equalBytes(await hashBeginning(path, end.offset), statement.digest)) return { kind: "grown", version };
-    const changes = await findEdits(path, recording, end);
+    const changes = await findEdits(path, digest, proof, end);
     if (changes !== undefined) return { kind: "edited", version, changes };
   }
   return { kind: "new", version };
@@ -61,11 +62,17 @@ async function hashBeginning(path: string, length: number): Promise<Uint8Array> 
  */
 async function findEdits(
   path: string,
-  recording: Recording,
+  digest: Uint8Array,
+  proof: ProofFile,
   end: { readonly from: number; readonly offset: number },
 ): Promise<string | undefined> {
-  const report = await withContent(path, (content) => compareRecording(recording, content));
-  const lost = [...report.missing, ...report.altered].reduce((sum, { from, to }) => sum + to - from, 0);
+  const report = await withContent(path, (content) => compareContent(proof, digest, content));
+  if (report === undefined) return undefined;
+  // The tracks of a video are lost side by side, and silence may be the same in any two. So its picture decides.
+  const picture = (report.channels?.indexOf("picture") ?? -1) + 1;
+  const lost = [...report.missing, ...report.altered]
+    .filter(({ channel = picture }) => picture === 0 || channel === picture)
+    .reduce((sum, { from, to }) => sum + to - from, 0);
   const length = report.unit === "bytes" ? end.offset : end.from / 1000;
   return lost < length / 2 ? describeSegments(report) : undefined;
 }

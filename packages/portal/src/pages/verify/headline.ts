@@ -1,5 +1,5 @@
 /** The verdict's title and sentence, for cases in which the usual ones would overstate or understate the result. */
-import type { Span } from "@attestry/core";
+import { hasNoOriginalPicture, type Span } from "@attestry/core";
 import type { Language } from "../../language.ts";
 import { differences, isStrange, timeText } from "../../parts/recording/positions.ts";
 import { formatBytes } from "../../parts/size.ts";
@@ -22,6 +22,8 @@ export function headlineOf(words: VerifyWords, answer: Answer, language: Languag
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
   if (answer.revisionLength !== undefined) return words.added;
   if (recording === undefined) return usual;
+  if (outcome === "altered" && recording.isRemux) return words.remuxed;
+  if (outcome === "incomplete" && hasNoOriginalPicture(recording)) return { ...usual, sentence: words.noPicture };
   if (outcome === "altered" && !recording.isIntact && !isStrange(recording)) return changed(words, recording, language);
   if (outcome !== "verified") return usual;
   if (recording.redacted !== undefined) return { ...usual, sentence: words.recordingVerified.redacted };

@@ -32,10 +32,9 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
   const write = positionFormat(recording, words, language);
   const { isIntact, parts, name, extent, gaps, unit, redacted } = recording;
   if (redacted !== undefined) return <Redacted words={words} recording={recording} signers={redacted} write={write} />;
+  const otherwise = recording.isRemux ? words.remuxed : isStrange(recording) ? words.nothing : words.changed;
   const summary = !isIntact
-    ? isStrange(recording)
-      ? words.nothing
-      : words.changed
+    ? otherwise
     : parts === undefined
       ? words.whole(capital(write.span(extent)))
       : words.part(parts.map(write.span).join(", "), name);
@@ -101,6 +100,11 @@ function Redacted({ words, recording, signers, write }: RedactedProps): VNode {
               </ul>
             </div>
           ),
+      )}
+      {signers.reason !== undefined && (
+        <p>
+          {words.redacted.reason(signers.by)} <q>{signers.reason}</q>
+        </p>
       )}
       <p class="recording__began">
         {words.began} <Time at={began / 1000} />, {words.ownClock}.

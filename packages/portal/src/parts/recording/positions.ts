@@ -15,14 +15,22 @@ export interface PositionFormat {
   span(span: Span): string;
 }
 
-export function positionFormat({ unit }: RecordingFound, words: RecordingWords, language: Language): PositionFormat {
+export function positionFormat(
+  { unit, channels }: RecordingFound,
+  words: RecordingWords,
+  language: Language,
+): PositionFormat {
   const position = (value: number): string =>
     unit === "bytes" ? words.byte(value.toLocaleString(language)) : timeText(value, language);
   return {
     position,
     span({ from, to, channel }) {
       const text = from === to ? position(from) : words.range(position(from), position(to));
-      return channel === undefined ? text : words.channel(String(channel), text);
+      if (channel === undefined) return text;
+      const kind = channels?.[channel - 1];
+      if (kind === undefined) return words.channel(String(channel), text);
+      const isOnly = channels?.indexOf(kind) === channels?.lastIndexOf(kind);
+      return `${words.tracks[kind]} ${isOnly ? text : words.channel(String(channel), text)}`;
     },
   };
 }
@@ -54,8 +62,14 @@ export function gapSpans({ gaps, unit }: RecordingFound): Span[] {
 
 /** Whether no segment matches what was signed. */
 export function isStrange(recording: RecordingFound): boolean {
-  const { missing, altered, extent, total } = recording;
+  const { missing, altered, extent, total, channels } = recording;
   const length = (spans: readonly Span[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0);
-  const gone = length(missing) + length(altered) + length(gapSpans(recording));
+  const lost = [...missing, ...altered];
+  // The tracks of a video are lost side by side, and each may end a little before the recording does.
+  const isLost = (kind: string, at: number): boolean =>
+    kind === "data" ||
+    length(lost.filter(({ channel = at + 1 }) => channel === at + 1)) >= 0.98 * (extent.to - extent.from);
+  if (channels !== undefined) return !recording.isIntact && channels.every(isLost);
+  const gone = length(lost) + length(gapSpans(recording));
   return total > 0 && !recording.isIntact && gone >= extent.to - extent.from - 0.001;
 }

@@ -8,6 +8,12 @@ export const words = {
     part: "This is a part of a recording that was signed and registered. Nothing in the part has changed.",
     redacted: "This is a redacted recording, exactly as it was signed and registered.",
   },
+  remuxed: {
+    title: "The same pictures and sound, in another file",
+    sentence:
+      "This is not the file that was signed. Each frame is as it was signed; the container or its metadata differ.",
+  },
+  noPicture: "This is a redacted recording, and none of its pictures can be shown to be from the recording.",
   recordingAltered: {
     missing: (seconds: string): string =>
       seconds === "1" ? "Altered: 1 second is missing" : `Altered: ${seconds} seconds are missing`,

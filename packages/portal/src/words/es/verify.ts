@@ -8,6 +8,12 @@ export const words: typeof en = {
     part: "Esta es una parte de una grabación que se firmó y se registró. Nada en la parte ha cambiado.",
     redacted: "Esta es una grabación censurada, exactamente como se firmó y se registró.",
   },
+  remuxed: {
+    title: "Las mismas imágenes y el mismo sonido, en otro archivo",
+    sentence:
+      "Este no es el archivo que se firmó. Cada fotograma está como se firmó; cambian el contenedor o sus metadatos.",
+  },
+  noPicture: "Esta es una grabación censurada, y no se puede mostrar que ninguna de sus imágenes sea de la grabación.",
   recordingAltered: {
     missing: (seconds) => (seconds === "1" ? "Alterado: falta 1 segundo" : `Alterado: faltan ${seconds} segundos`),
     missingBytes: (size) => `Alterado: faltan ${size}`,

@@ -1,23 +1,24 @@
 /** Reads an edited video's tracks through ffmpeg: their hashes, and each as MP4 fragments. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
 import { AttestryError } from "@attestry/core";
 import { type Fragment, type Movie, parseFragment, parseMovie, readHeader } from "@attestry/core/camera";
-import { plain } from "../terminal/output.ts";
+import { outputOf, probeTracks, startFfmpeg } from "./ffmpeg.ts";
 
 /**
  * The hash of each track's encoded content, in order. An unchanged copy has the same hash.
+ * @param kind only pictures, or only sound
  * @throws USAGE, USAGE_FILE
  */
-export async function hashTracks(path: string): Promise<readonly string[]> {
-  const { output, ended } = startFfmpeg(path, ["-map", "0", "-c", "copy", "-f", "streamhash", "-hash", "sha256"]);
-  const lines = await text(output);
-  await ended;
-  return lines
+export async function hashTracks(path: string, kind?: "v" | "a"): Promise<readonly string[]> {
+  const tracks = kind === undefined ? ["-map", "0"] : ["-map", "0:v?", "-map", "0:a?"];
+  const output = await outputOf(
+    startFfmpeg(path, [...tracks, "-c", "copy", "-f", "streamhash", "-hash", "sha256", "pipe:1"]),
+  );
+  const hashes = output
+    .toString()
     .trim()
     .split("\n")
     .map((line) => line.replace(/^\d+,/, ""));
+  return hashes.filter((hash) => kind === undefined || hash.startsWith(kind));
 }
 
 export interface WantedTrack {
@@ -49,7 +50,22 @@ export async function readTracks(path: string, tracks: readonly WantedTrack[], t
   const numbers = tracks.flatMap(({ id }, at) => ["-streamid", `${at}:${id}`]);
   const flags = "+frag_keyframe+empty_moov+delay_moov+default_base_moof+separate_moof";
   const form = ["-use_stream_ids_as_track_ids", "1", "-movie_timescale", `${timescale}`, "-movflags", flags];
-  const { output, ended } = startFfmpeg(path, [...chosen, "-c", "copy", ...numbers, ...form, "-f", "mp4"]);
+  // Fragments end at the picture's key frames. Sound alone has none, so it would be one fragment that cannot be cut.
+  const probed = await probeTracks(path);
+  const short = tracks.some(({ position }) => probed[position]?.codec_type === "video")
+    ? []
+    : ["-frag_duration", "1000000"];
+  const { output, ended } = startFfmpeg(path, [
+    ...chosen,
+    "-c",
+    "copy",
+    ...numbers,
+    ...form,
+    ...short,
+    "-f",
+    "mp4",
+    "pipe:1",
+  ]);
   const boxes = readBoxes(output);
   for (;;) {
     const { value, done } = await boxes.next();
@@ -103,33 +119,4 @@ async function* readBoxes(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Who
       wanted = 8;
     }
   }
-}
-
-interface Running {
-  readonly output: AsyncIterable<Uint8Array> & NodeJS.ReadableStream;
-  /** Rejects when the file could not be read to its end. */
-  readonly ended: Promise<void>;
-}
-
-function startFfmpeg(path: string, options: readonly string[]): Running {
-  // The input is opened as a file, and may not refer to any URL.
-  const input = ["-protocol_whitelist", "file,pipe", "-i", `file:${path}`];
-  const child = spawn("ffmpeg", ["-nostdin", "-loglevel", "error", ...input, ...options, "pipe:1"], {
-    stdio: ["ignore", "pipe", "pipe"],
-  });
-  const said = text(child.stderr);
-  const ended = once(child, "close").then(
-    async ([code]) => {
-      if (code === 0) return;
-      const why = (await said).trim().split("\n").at(-1) ?? "";
-      throw new AttestryError("USAGE_FILE", `${path} cannot be read as a video: ${plain(why)}`, { data: { path } });
-    },
-    (cause) => {
-      const message =
-        "Redacted videos are read through ffmpeg, and it is not installed here. Install it: apt-get install ffmpeg";
-      throw new AttestryError("USAGE", message, { cause });
-    },
-  );
-  ended.catch(() => {}); // awaited where the output ends
-  return { output: child.stdout, ended };
 }

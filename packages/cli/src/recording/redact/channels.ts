@@ -1,11 +1,8 @@
 /** Composes a redacted file: a recording's original channels byte for byte, with the changed channels replaced. */
-import { rmSync } from "node:fs";
-import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, type Content, type Recording, type SegmentMark, type Span, segmentsOf } from "@attestry/core";
 import { boxAt, boxesIn, type Movie, parseFragment, parseMovie } from "@attestry/core/camera";
-import { fileError } from "../errors.ts";
-import { withContent } from "../verify/segments.ts";
-import { copySegment } from "./clip.ts";
+import { type ClipChoice, readSegments } from "@attestry/core/frames";
+import { withContent } from "../../verify/segments.ts";
 import { hashTracks, readTracks, type Tracks, type WantedTrack } from "./tracks.ts";
 
 /** For each changed channel, the position of its track in the redacted file, from 0. */
@@ -48,7 +45,8 @@ export async function findChanged(
   if (changed.length === 0) throw usage(`${redacted} has the same tracks as the recording: nothing was changed in it.`);
   if (changed.length === count) {
     const why = "Every track differs from the recording, since your editor re-encoded all of them.";
-    throw usage(`${why} Name those that you changed, and the others are taken from the recording: --changed 2`);
+    const cure = "Name what you changed, and the rest is taken from the recording: --blur 10s-13s, or --changed 2";
+    throw usage(`${why} ${cure}`);
   }
   return new Map(changed);
 }
@@ -56,72 +54,54 @@ export async function findChanged(
 export interface Composition {
   /** The recording's file, which may hold only some of its segments. */
   readonly path: string;
+  readonly content: Content;
   readonly all: Recording;
   readonly header: SegmentMark;
   /** The segments to keep. */
   readonly chosen: Recording;
   readonly redacted: string;
   readonly changed: Changed;
-  /** Whether a span of a changed channel, in seconds, is wanted. */
-  isWanted(span: Span): boolean;
+  readonly choice: ClipChoice;
 }
+
+/** Whether a span of a changed channel, in seconds, is wanted. */
+type IsWanted = (span: Span) => boolean;
 
 /**
- * @throws VERIFY_DIGEST when the recording was changed in a part that the copy presents as original, USAGE_FILE; no
- * output is left behind
+ * The file's content, with all parts in time order, so that a player finds simultaneous tracks together.
+ * @throws VERIFY_DIGEST when the recording was changed in a part that the copy presents as original, USAGE_FILE
  */
-export async function composeRedacted(composition: Composition, out: string): Promise<void> {
-  const { path, all, header, chosen, redacted, changed, isWanted } = composition;
-  await withContent(path, async (content) => {
-    const original = await content.read(0, header.length);
-    const movie = parseMovie(boxAt(original, "moov"));
-    if (movie === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
-    const ids = [...movie.tracks.keys()];
-    const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
-    const tracks = await readTracks(redacted, wanted, timescaleOf(original));
-    const began = await beginning(content, all, movie);
-    let file: FileHandle | undefined;
-    try {
-      file = await open(out, "wx");
-      await file.writeFile(headerOf(original, tracks));
-      await writeInOrder(file, { content, path, all, header, chosen }, changedParts(tracks, began, isWanted));
-      await file.close();
-    } catch (error) {
-      await file?.close();
-      if (file !== undefined) rmSync(out, { force: true });
-      throw fileError(error, out, "written");
-    }
-  });
+export async function* composeRedacted(composition: Composition): AsyncGenerator<Uint8Array> {
+  const { path, content, all, header, chosen, redacted, changed, choice } = composition;
+  const original = await content.read(0, header.length);
+  const movie = parseMovie(boxAt(original, "moov"));
+  if (movie === undefined) throw new AttestryError("USAGE_FILE", `${path} is not a video with separable tracks.`);
+  const ids = [...movie.tracks.keys()];
+  const wanted = [...changed].map(([channel, position]): WantedTrack => ({ position, id: ids[channel - 1] ?? 0 }));
+  const tracks = await readTracks(redacted, wanted, timescaleOf(original));
+  const parts = changedParts(tracks, await beginning(content, all, movie), isChosen(choice));
+  yield headerOf(original, tracks);
+  let part = await parts.next();
+  async function* until(time: number): AsyncGenerator<Uint8Array> {
+    for (; !part.done && part.value.from <= time; part = await parts.next()) yield part.value.bytes;
+  }
+  for await (const { segment, bytes } of readSegments(content, all, chosen)) {
+    if (segment.offset === header.offset) continue;
+    yield* until(segment.from);
+    yield bytes;
+  }
+  yield* until(Number.POSITIVE_INFINITY);
 }
 
-type Originals = Pick<Composition, "path" | "all" | "header" | "chosen"> & { readonly content: Content };
+function isChosen({ from = 0, to = Number.POSITIVE_INFINITY, without = [] }: ClipChoice): IsWanted {
+  const overlap = (a: Span, b: Span): boolean => a.from < b.to && a.to > b.from;
+  return (span) => overlap(span, { from, to }) && !without.some((cut) => overlap(span, cut));
+}
 
 interface ChangedPart {
   /** Milliseconds. */
   readonly from: number;
   readonly bytes: Uint8Array;
-}
-
-/** Writes all parts in time order, so that a player finds simultaneous tracks together. */
-async function writeInOrder(
-  file: FileHandle,
-  { content, path, all, header, chosen }: Originals,
-  parts: AsyncGenerator<ChangedPart>,
-): Promise<void> {
-  const wanted = new Set(segmentsOf(chosen).map(({ offset }) => offset));
-  let part = await parts.next();
-  const writeUntil = async (time: number): Promise<void> => {
-    for (; !part.done && part.value.from <= time; part = await parts.next()) await file.writeFile(part.value.bytes);
-  };
-  let at = 0;
-  for (const segment of segmentsOf(all)) {
-    if (segment.offset !== header.offset && wanted.has(segment.offset)) {
-      await writeUntil(segment.from);
-      await copySegment(content, at, segment, file, path);
-    }
-    at += segment.length;
-  }
-  await writeUntil(Number.POSITIVE_INFINITY);
 }
 
 /**
@@ -131,7 +111,7 @@ async function writeInOrder(
 async function* changedParts(
   { fragments, movie }: Tracks,
   began: number,
-  isWanted: Composition["isWanted"],
+  isWanted: IsWanted,
 ): AsyncGenerator<ChangedPart> {
   for await (const { track, from, duration, bytes } of fragments) {
     const timescale = movie.tracks.get(track)?.timescale || 1;
@@ -149,7 +129,7 @@ async function* changedParts(
 const cutTolerance = 2.5;
 
 /** A video can be cut only before key frames. @throws USAGE when the key frame is too far from the cut */
-function checkCut({ from, to }: Span, isWanted: Composition["isWanted"]): void {
+function checkCut({ from, to }: Span, isWanted: IsWanted): void {
   if (to - from <= cutTolerance) return;
   const seconds = Array.from({ length: Math.ceil(to - from) }, (_, at) => from + at);
   const wanted = seconds.filter((at) => isWanted({ from: at, to: Math.min(at + 1, to) }));

@@ -1,0 +1,72 @@
+/** Reads the frames of a stream while it is recorded, so that they are signed with its end. */
+import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
+
+export interface FrameTap {
+  /** Resolves when the reader needs more bytes. */
+  add(bytes: Uint8Array): Promise<void>;
+  /** Undefined if the content is no video that can be read from its beginning to its end. */
+  end(): Promise<IndexedVideo | undefined>;
+}
+
+/** Bytes that may wait for the reader. A video that needs more has its index at the end. */
+const mostHeld = 64 * 1024 * 1024;
+
+export function tapFrames(): FrameTap {
+  let held: Uint8Array[] = [];
+  let [start, end] = [0, 0];
+  let state: "open" | "ended" | "done" = "open";
+  let waiting: { readonly to: number; resume(): void } | undefined;
+  let onWaiting = (): void => {};
+  const untilWaiting = (): Promise<void> =>
+    new Promise((resolve) => {
+      onWaiting = resolve;
+    });
+
+  const read: Read = async (from, to, isBrief) => {
+    if (from < start || to - start > mostHeld) throw new RangeError("The video cannot be read in order.");
+    if (to > end && state === "open") {
+      await new Promise<void>((resume) => {
+        waiting = { to, resume };
+        onWaiting();
+      });
+    }
+    const bytes = new Uint8Array(Math.max(0, Math.min(to, end) - from));
+    let [at, passed] = [start, 0];
+    for (const part of held) {
+      if (at >= to) break;
+      if (at + part.length > from) bytes.set(part.subarray(Math.max(0, from - at), to - at), Math.max(0, at - from));
+      at += part.length;
+      if (isBrief && at <= from) [start, passed] = [at, passed + 1];
+    }
+    held = held.slice(passed);
+    return bytes;
+  };
+
+  // Nothing in a stream may stop its recording: without frames, it is still signed by its segments.
+  const indexed = indexVideo(read)
+    .catch(() => undefined)
+    .finally(() => {
+      [state, held] = ["done", []];
+      onWaiting();
+    });
+  const resume = (): void => {
+    waiting?.resume();
+    waiting = undefined;
+  };
+  return {
+    async add(bytes) {
+      if (state === "done") return;
+      held.push(bytes);
+      end += bytes.length;
+      if (waiting !== undefined && waiting.to > end) return;
+      const next = untilWaiting();
+      resume();
+      await next;
+    },
+    end() {
+      if (state === "open") state = "ended";
+      resume();
+      return indexed;
+    },
+  };
+}

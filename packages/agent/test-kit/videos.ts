@@ -1,0 +1,128 @@
+/** Tiny videos from a real ffmpeg, and proofs of them that no notary has seen. */
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { compareContent, type ProofFile, parseProofFile, type SegmentsReport, sha256 } from "@attestry/core";
+import { type Clip, type ClipChoice, clipRecording } from "@attestry/core/frames";
+import { hashFrames } from "../../core/src/frames/hashes.ts";
+import { openVideo, readerOf } from "../../core/src/media/open.ts";
+import { contentOf } from "../../core/test-kit/recording.ts";
+import { signVideo } from "../../core/test-kit/video.ts";
+
+/** The `skip` option of a test that needs ffmpeg. */
+export const withoutFfmpeg: string | false =
+  spawnSync("ffmpeg", ["-version"]).status !== 0 && "ffmpeg is not installed";
+
+export interface Camera {
+  readonly container: "mp4" | "mov" | "ts";
+  readonly codec: "h264" | "h265";
+  /** Seconds between key frames; roughly, at a variable rate. */
+  readonly keys: number;
+  readonly hasBFrames: boolean;
+  readonly isVariable: boolean;
+  /** `other`: MP3 in MP4, uncompressed sound in QuickTime, MP2 in a transport stream. */
+  readonly sound: "none" | "aac" | "other";
+}
+
+/** Runs ffmpeg, and returns its output. Any error in decoding fails. */
+export function ffmpeg(...args: readonly string[]): string {
+  return execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", "-xerror", "-y", ...args], { encoding: "utf8" });
+}
+
+/** Ten pictures a second, each different; a variable rate leaves out some of them. */
+export function film(path: string, camera: Camera, seconds: number, seed = 1): void {
+  const { container, codec, keys, hasBFrames, isVariable, sound } = camera;
+  const dropped = isVariable ? `,select='not(mod(n,5))+gt(mod(n*n*${seed}+n,7),1)'` : "";
+  const picture = [
+    "-f",
+    "lavfi",
+    "-i",
+    `testsrc2=s=64x64:r=10:d=${seconds},noise=alls=9:allf=t:all_seed=${seed}${dropped}`,
+  ];
+  const noise = ["-f", "lavfi", "-i", `anoisesrc=d=${seconds}:r=32000:a=0.3:seed=${seed}`];
+  const reordered = hasBFrames ? 3 : 0;
+  const distance = Math.round(keys * (isVariable ? 6 : 10));
+  const encoder =
+    codec === "h264"
+      ? [
+          "libx264",
+          "-x264-params",
+          `bframes=${reordered}:b-adapt=0:scenecut=0:keyint=${distance}:min-keyint=${distance}`,
+        ]
+      : [
+          "libx265",
+          "-x265-params",
+          `log-level=none:pools=none:frame-threads=1:bframes=${reordered}:b-adapt=0:scenecut=0:keyint=${distance}:min-keyint=${distance}`,
+        ];
+  const soundCodec =
+    sound === "aac" ? ["aac", "-aac_coder", "fast"] : [{ mp4: "libmp3lame", mov: "pcm_s16le", ts: "mp2" }[container]];
+  ffmpeg(
+    ...[...picture, ...(sound === "none" ? [] : [...noise, "-c:a", ...soundCodec])],
+    ...["-threads", "1", "-preset", "superfast", "-c:v", ...encoder, "-pix_fmt", "yuv420p", "-vsync", "vfr"],
+    path,
+  );
+}
+
+export interface Decoded {
+  /** Seconds since the first picture. */
+  readonly time: number;
+  readonly hash: string;
+}
+
+/** The pictures that ffmpeg shows. The sound is decoded too, and must have no error. */
+export function decode(path: string): Decoded[] {
+  const options = ["-vsync", "passthrough", "-enc_time_base:v", "1:1000", "-f", "framemd5", "-"];
+  const lines = ffmpeg("-copyts", "-threads", "1", "-i", path, "-map", "0:v:0", "-map", "0:a?", ...options).split("\n");
+  const pictures = lines.filter((line) => line.startsWith("0,")).map((line) => line.split(/, */));
+  return pictures.map((fields) => ({
+    time: (Number(fields[2]) - Number(pictures[0]?.[2])) / 1000,
+    hash: fields[5] ?? "",
+  }));
+}
+
+/** The seconds of the key frames, since the first. */
+export function keyFrames(path: string): number[] {
+  const options = [
+    "-v",
+    "error",
+    "-select_streams",
+    "v",
+    "-show_entries",
+    "packet=pts_time,flags",
+    "-of",
+    "csv=p=0",
+    path,
+  ];
+  const lines = execFileSync("ffprobe", options, { encoding: "utf8" }).split("\n");
+  const times = lines.filter((line) => line.includes(",K")).map((line) => Number.parseFloat(line));
+  return times.map((time) => Math.round(1000 * (time - (times[0] ?? 0))) / 1000);
+}
+
+/** The file with one bit changed, near the end of the picture at that second. */
+export async function withChangedFrame(path: string, time: number): Promise<Uint8Array> {
+  const content = contentOf(readFileSync(path));
+  const [{ times, ends } = assert.fail()] = await hashFrames((await openVideo(readerOf(content))) ?? assert.fail());
+  const at =
+    (ends[times.findIndex((one) => Math.abs(one - Math.min(...times) - 1000 * time) < 5)] ?? assert.fail()) - 3;
+  return content.bytes.with(at, (content.bytes[at] as number) ^ 16);
+}
+
+export function signFile(path: string): Promise<ProofFile> {
+  return signVideo(readFileSync(path));
+}
+
+export function compareFile(proof: ProofFile, path: string): Promise<SegmentsReport | undefined> {
+  const bytes = readFileSync(path);
+  return compareContent(proof, sha256(bytes), contentOf(bytes));
+}
+
+export async function clipFile(
+  proof: ProofFile,
+  path: string,
+  choice: ClipChoice,
+  out: string,
+): Promise<Clip & { readonly parsed: ProofFile }> {
+  const clip = await clipRecording(proof, contentOf(readFileSync(path)), choice);
+  writeFileSync(out, Buffer.concat(await Array.fromAsync(clip.bytes())));
+  return { ...clip, parsed: parseProofFile(clip.proof) };
+}

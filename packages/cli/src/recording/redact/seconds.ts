@@ -1,0 +1,154 @@
+/**
+ * Redacts some seconds of a video whose frames were signed. Only those seconds are encoded again, by ffmpeg; all other
+ * frames are copied from the recording.
+ */
+import { mkdtemp, open, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { AttestryError, type Content, type Span } from "@attestry/core";
+import { type Change, containerOf, type Redacting, type SignedTrack } from "@attestry/core/frames";
+import { fileError } from "../../errors.ts";
+import { contentOf } from "../../verify/segments.ts";
+import { outputOf, type Probed, probeTracks, startFfmpeg } from "./ffmpeg.ts";
+import { checkEdit } from "./likeness.ts";
+import { hashTracks } from "./tracks.ts";
+
+export interface SecondsToRedact {
+  /** The recording, or a clip of it. */
+  readonly path: string;
+  readonly tracks: readonly SignedTrack[];
+  /** The editor's video; without it, the whole picture is blurred and the sound is silenced. */
+  readonly edited: string | undefined;
+  readonly blur: readonly Span[];
+  readonly mute: readonly Span[];
+  /** The channels to change; default: all pictures for `blur`, all sound for `mute`. */
+  readonly changed: readonly number[] | undefined;
+  /** The encoded seconds are kept beside this file until the result is disposed of. */
+  readonly out: string;
+  note(text: string): void;
+}
+
+const letters = { picture: "v", sound: "a", data: "d" } as const;
+const streamTypes = { picture: "video", sound: "audio", data: "data" } as const;
+
+/** @throws USAGE, USAGE_FILE */
+export async function redactSeconds(given: SecondsToRedact, content: Content): Promise<Redacting & AsyncDisposable> {
+  const { path, tracks, edited, blur, mute, out } = given;
+  const spans = await spansOf(given);
+  const probed = await probeTracks(path);
+  const sources = edited === undefined ? probed : await probeTracks(edited);
+  const format = containerOf(await content.read(0, Math.min(1024, content.size))) === "transport" ? "mpegts" : "mov";
+  const checkedOnce = new Set<number>();
+  const stack = new AsyncDisposableStack();
+  const folder = await mkdtemp(join(dirname(out), ".redacting-")).catch((error: unknown) => {
+    throw fileError(error, out, "written");
+  });
+  stack.defer(() => rm(folder, { recursive: true, force: true }));
+
+  async function replacement(change: Change): Promise<Content> {
+    const { channel, from, to, at } = change;
+    const { kind } = tracks.find((one) => one.channel === channel) as SignedTrack;
+    const ofKind = (streams: readonly Probed[]) => streams.filter(({ codec_type }) => codec_type === streamTypes[kind]);
+    const peers = tracks.filter((one) => one.kind === kind).map((one) => one.channel);
+    const own = peers.indexOf(channel);
+    // An editor may have saved only the tracks that were changed.
+    const changed = peers.filter((one) => spans.some((span) => span.channel === one));
+    const taken = ofKind(sources).length === changed.length && edited !== undefined ? changed.indexOf(channel) : own;
+    const original = ofKind(probed)[own];
+    if (original === undefined)
+      throw new AttestryError("USAGE_FILE", `ffmpeg cannot read channel ${channel} of ${path}.`);
+    const isEdited = edited !== undefined && (kind === "picture" || mute.length === 0 || ofKind(sources).length > 0);
+    if (isEdited && taken >= ofKind(sources).length)
+      throw new AttestryError(
+        "USAGE_FILE",
+        `${edited} has no track for channel ${channel}. Leave it out with --channels.`,
+      );
+    if (isEdited && kind === "picture" && blur.length > 0 && !checkedOnce.has(channel)) {
+      checkedOnce.add(channel);
+      await checkEdit({ path, track: own }, { path: edited, track: taken }, { blur, shift: from - at }, given.note);
+    }
+    const during = (list: readonly Span[]): string =>
+      list.map((span) => `between(t,${span.from - from - 0.002},${Math.min(span.to, to) - from - 0.002})`).join("+");
+    const filters =
+      kind === "picture"
+        ? pictureFilters(original, isEdited ? undefined : during(blur))
+        : soundFilters(original, mute.length === 0 ? undefined : during(mute));
+    const file = join(folder, `${channel}-${from}`);
+    // A transport stream has no index, so ffmpeg may find the key frame before the position only from further back.
+    const seek = Math.max(0, at - 30);
+    const trim = kind === "picture" ? "trim" : "atrim";
+    const begins = Math.max(0, at - seek - (kind === "picture" ? 0.002 : 0));
+    const cut = `${trim}=start=${begins}:duration=${to - from + 1},${kind === "picture" ? "" : "a"}setpts=PTS-STARTPTS`;
+    const options = [
+      ...["-map", `0:${letters[kind]}:${isEdited ? taken : own}`, "-filter", [cut, ...filters].join(",")],
+      ...(kind === "picture"
+        ? pictureEncoder(original)
+        : ["-c:a", original.codec_name ?? "aac", "-t", `${to - from + 1}`]),
+      ...["-map_metadata", "-1", "-map_chapters", "-1", "-f", format, `file:${file}`],
+    ];
+    await outputOf(startFfmpeg(isEdited ? edited : path, options, seek > 0 ? ["-ss", `${seek}`] : []));
+    const handle = stack.use(await open(file, "r"));
+    return contentOf(handle, (await handle.stat()).size);
+  }
+  return { spans, replacement, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+}
+
+/** Without named seconds, the tracks that the editor changed are replaced as a whole. */
+async function spansOf({ path, tracks, edited, blur, mute, changed }: SecondsToRedact): Promise<Span[]> {
+  const usage = (message: string): AttestryError => new AttestryError("USAGE", message);
+  const strange = changed?.find((channel) => !tracks.some((one) => one.channel === channel && one.kind !== "data"));
+  if (strange !== undefined) throw usage(`The recording has no channel ${strange} with picture or sound.`);
+  const named = (kind: SignedTrack["kind"], spans: readonly Span[]): Span[] => {
+    const own = tracks.filter((one) => one.kind === kind && (changed?.includes(one.channel) ?? true));
+    if (own.length === 0 && spans.length > 0)
+      throw usage(`There is no ${kind} to change in these channels of the recording.`);
+    return own.flatMap(({ channel }) => spans.map((span) => ({ ...span, channel })));
+  };
+  if (blur.length + mute.length > 0 || edited === undefined)
+    return [...named("picture", blur), ...named("sound", mute)];
+  const whole = (channel: number): Span => ({ from: 0, to: Number.POSITIVE_INFINITY, channel });
+  if (changed !== undefined) return changed.map(whole);
+  const differing: number[] = [];
+  for (const kind of ["picture", "sound"] as const) {
+    const own = tracks.filter((one) => one.kind === kind);
+    if (own.length === 0) continue;
+    const [before, after] = [await hashTracks(path, letters[kind]), await hashTracks(edited, letters[kind])];
+    differing.push(...own.flatMap(({ channel }, at) => (before[at] === after[at] ? [] : [channel])));
+  }
+  if (differing.length === 0) throw usage(`${edited} has the same tracks as the recording: nothing was changed in it.`);
+  return differing.map(whole);
+}
+
+/** ffmpeg turns a picture as its container says; the recording's container will say so again. */
+const turnsBack: Readonly<Record<number, string>> = {
+  270: "transpose=cclock",
+  90: "transpose=clock",
+  180: "hflip,vflip",
+};
+
+function pictureFilters(
+  { width = 2, height = 2, side_data_list: sides }: Probed,
+  blurred: string | undefined,
+): string[] {
+  const rotation = sides?.find((side) => side.rotation !== undefined)?.rotation ?? 0;
+  const turn = turnsBack[(Math.round(rotation) + 360) % 360];
+  const radius = "'min(w,h)/8':luma_power=3:chroma_radius='min(cw,ch)/8'";
+  return [
+    ...(turn === undefined ? [] : [turn]),
+    `scale=${width}:${height}`,
+    ...(blurred === undefined ? [] : [`boxblur=luma_radius=${radius}:enable='${blurred}'`]),
+  ];
+}
+
+function pictureEncoder({ codec_name: codec = "h264", pix_fmt: format = "yuv420p" }: Probed): string[] {
+  const quality = codec === "h264" || codec === "hevc" ? ["-crf", "18", "-preset", "veryfast"] : ["-q:v", "2"];
+  const own = codec === "hevc" ? ["-x265-params", "log-level=error:bframes=0:open-gop=0"] : [];
+  const timing = ["-vsync", "passthrough", "-enc_time_base", "1:60000"];
+  return ["-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...own, ...timing];
+}
+
+/** The named seconds are silenced also in an editor's video, unless it is taken as a whole. */
+function soundFilters({ sample_rate: rate = "48000", channels = 1 }: Probed, muted: string | undefined): string[] {
+  const format = `aformat=sample_rates=${rate}:channel_layouts=${channels}c`;
+  // The filter acts on whole frames, so they are made shorter than the margin of the times.
+  return [format, "apad", ...(muted === undefined ? [] : ["asetnsamples=8", `volume=0:enable='${muted}'`])];
+}

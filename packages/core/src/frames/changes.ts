@@ -1,0 +1,146 @@
+/** Compares a video with the signed frames wherever they are in it, and names what differs in true seconds. */
+import { equalBytes } from "../bytes.ts";
+import { createSha256 } from "../crypto/index.ts";
+import type { Content } from "../recording/content.ts";
+import {
+  type Differences,
+  type Found,
+  nameDifferences,
+  type SegmentsReport,
+  type Span,
+} from "../recording/differences.ts";
+import type { HashedTrack } from "./hashes.ts";
+import { endOf, type SignedFrames, type SignedRun } from "./marks.ts";
+import { type Examined, reportOf, toSpans } from "./part.ts";
+import { hasRun, hidesFrames, lastAtMost } from "./place.ts";
+
+interface Match extends Found {
+  /** For a run: what is added to the file's times to get the recording's. */
+  readonly shift?: number;
+}
+
+const kinds = ["missing", "altered", "moved", "repeated", "added"] as const;
+/** Milliseconds by which a remuxer may move a track against the others: without an edit list, by a few frames. */
+const drift = 300;
+
+/** Containers round times, and may compute those of sound from its length. */
+const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : 50);
+
+export function findChanges(signed: SignedFrames, { tracks }: Examined): SegmentsReport {
+  const unused = new Set(tracks.filter(({ times }) => times.length > 0));
+  const pairs = signed.runs.flatMap((runs, at) => {
+    const kind = signed.tracks[at]?.kind;
+    return runs.length === 0 ? [] : [{ channel: at + 1, kind, runs, track: undefined as HashedTrack | undefined }];
+  });
+  // Tracks are paired by their content first, since a remux may reorder them or leave some out.
+  for (const least of [1, 0]) {
+    for (const pair of pairs.filter(({ track }) => track === undefined)) {
+      const known = new Set(pair.runs.map(({ fingerprint }) => fingerprint));
+      const scored = [...unused]
+        .filter(({ track }) => track.kind === pair.kind)
+        .map((track) => ({ track, score: track.times.filter((_, at) => known.has(track.fingerprintAt(at))).length }));
+      pair.track = scored.filter(({ score }) => score >= least).sort((a, b) => b.score - a.score)[0]?.track;
+      if (pair.track !== undefined) unused.delete(pair.track);
+    }
+  }
+  const matched = pairs.map((pair) => ({ ...pair, found: pair.track ? match(pair.track, pair.runs, signed) : [] }));
+  const isAlone = signed.tracks.length === 1 && unused.size === 0;
+  const named = matched.map(({ channel, kind, runs, track, found }) => {
+    const spanOf = (first: number, last: number): Span => {
+      const interval = { from: (runs[first] as SignedRun).from, to: endOf(runs[last] as SignedRun) };
+      return toSpans([interval], isAlone ? undefined : channel)[0] as Span;
+    };
+    const differences = nameDifferences(
+      found,
+      runs.map(({ times }) => times.length),
+      spanOf,
+    );
+    const moved = [...differences.moved, ...(track ? retimed(track, runs, found) : []).map((at) => spanOf(at, at))];
+    const shift = found.findLast((one) => one.shift !== undefined)?.shift ?? 0;
+    const added = differences.added.map((span) => (isAlone ? span : { ...span, channel }));
+    return { kind, differences: { ...differences, moved, added }, shift, whole: spanOf(0, runs.length - 1) };
+  });
+  const shown = named.filter(({ kind }) => kind !== "data");
+  const isUnchanged = shown.every(({ differences }) => kinds.every((kind) => differences[kind].length === 0));
+  const outOfStep = isUnchanged ? shown.filter(({ shift }) => Math.abs(shift - (shown[0]?.shift ?? 0)) > drift) : [];
+  const strange = [...unused].map(({ track }) => track.kind);
+  const all = (kind: keyof Differences): Span[] => named.flatMap(({ differences }) => differences[kind]);
+  return {
+    ...reportOf(signed),
+    ...{ missing: all("missing"), altered: all("altered"), repeated: all("repeated") },
+    moved: [...all("moved"), ...outOfStep.map(({ whole }) => whole)],
+    added: [...all("added"), ...strange.map((_, at) => ({ from: 0, to: 0, channel: signed.tracks.length + 1 + at }))],
+    channels: [...signed.tracks.map(({ kind }) => kind), ...strange],
+    isRemux: shown.length > 0 && isUnchanged && outOfStep.length === 0 && strange.every((kind) => kind === "data"),
+  };
+}
+
+/** Splits the track's frames into the signed runs, and others. */
+function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: SignedFrames): Match[] {
+  const known = Map.groupBy(runs.keys(), (at) => runs[at]?.fingerprint);
+  const found: Match[] = [];
+  // Failed comparisons are bounded, so that a crafted proof cannot take forever.
+  let effort = 64 * track.times.length + 100_000;
+  let [next, shift, strange] = [0, undefined as number | undefined, 0];
+  const shiftFor = (position: number, { times }: SignedRun): number =>
+    (times.at(-1) as number) - (track.times[position + times.length - 1] ?? 0);
+  const isAt = (position: number, at: number | undefined): boolean => {
+    const run = runs[at ?? -1];
+    if (run?.fingerprint !== track.fingerprintAt(position) || effort <= 0) return false;
+    effort -= run.times.length;
+    // A remuxer may lengthen the first frame of sound, to begin all tracks together.
+    const isFirst = position === 0 && track.track.kind !== "picture";
+    if (!hasRun(track, position, run, shiftFor(position, run), isFirst ? drift : toleranceOf(track))) return false;
+    return !hidesFrames(track, { run, position }, duration) || (isFirst && run.number === 0);
+  };
+  for (let position = 0; position < track.times.length; ) {
+    const same = known.get(track.fingerprintAt(position)) ?? [];
+    // Silence and still pictures repeat. Among equal runs, only the one that is due is taken, or the next after a cut.
+    const time = (track.times[position] as number) + (shift ?? 0);
+    const due = lastAtMost(runs, ({ from }) => from, time + toleranceOf(track));
+    const isDue = Math.abs((runs[due]?.times[0] ?? Number.NaN) - time) <= toleranceOf(track);
+    const candidates = [...(strange === 0 ? [next] : []), ...(isDue ? [due] : []), ...(same.length <= 8 ? same : [])];
+    const segment = same.length === 0 ? undefined : candidates.find((at) => isAt(position, at));
+    const run = runs[segment ?? -1];
+    position += run?.times.length ?? 1;
+    if (segment === undefined || run === undefined) {
+      strange += 1;
+      continue;
+    }
+    if (strange > 0) found.push({ segment: undefined, length: strange });
+    [next, shift, strange] = [segment + 1, shiftFor(position - run.times.length, run), 0];
+    found.push({ segment, length: run.times.length, shift });
+  }
+  return strange > 0 ? [...found, { segment: undefined, length: strange }] : found;
+}
+
+/** The runs that follow their predecessor, but earlier or later than in the recording. */
+function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly Match[]): number[] {
+  let usual = 0;
+  return found.flatMap(({ segment, shift = 0 }, at) => {
+    const [run, before] = [runs[segment ?? -1], runs[found[at - 1]?.segment ?? -1]];
+    const follows = run !== undefined && before?.number === run.number - 1;
+    if (follows && Math.abs(shift - usual) <= 2 * toleranceOf(track)) return [];
+    usual = shift;
+    return follows && segment !== undefined ? [segment] : [];
+  });
+}
+
+/**
+ * For a file whose frames cannot be found: up to which second it is the signed file.
+ * @param length of the signed file
+ */
+export async function findBreak(signed: SignedFrames, content: Content, length: number): Promise<SegmentsReport> {
+  let from = 0;
+  const hashed = createSha256();
+  let offset = 0;
+  for (const { length: end, time, digest } of signed.milestones) {
+    if (end > content.size) break;
+    for (; offset < end; offset = Math.min(end, offset + 2 ** 20))
+      hashed.update(await content.read(offset, Math.min(end, offset + 2 ** 20)));
+    if (!equalBytes(hashed.soFar().subarray(0, 16), digest)) break;
+    from = time;
+  }
+  const rest = toSpans([{ from, to: signed.duration }]);
+  return { ...reportOf(signed), ...(content.size < length && from > 0 ? { missing: rest } : { altered: rest }) };
+}

@@ -1,0 +1,61 @@
+/** What is asked of a clip, and what comes of it. */
+import { AttestryError } from "../errors.ts";
+import type { SegmentsReport, Span } from "../recording/differences.ts";
+
+export interface ClipChoice {
+  /** What the positions count. Default: the recording's own unit, which for a video is seconds. */
+  readonly unit?: SegmentsReport["unit"] | undefined;
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  /** Spans that are cut out. More may be cut, never less. */
+  readonly without?: readonly Span[] | undefined;
+  /** The tracks to keep, starting with 1. Default: all. */
+  readonly channels?: readonly number[] | undefined;
+}
+
+export interface Clip {
+  /** The clip's proof file. */
+  readonly proof: Uint8Array;
+  /** What it holds of the recording. */
+  readonly parts: readonly Span[];
+  readonly unit: SegmentsReport["unit"];
+  /** Whether it begins earlier or ends later than was asked for, or more was cut out. */
+  readonly isWidened: boolean;
+  /** Of the clip's container, which is the recording's; undefined where that is not known. */
+  readonly extension: ".mp4" | ".mov" | ".ts" | undefined;
+  /** The clip's content. It reads the recording again. @throws VERIFY_DIGEST */
+  bytes(): AsyncIterable<Uint8Array>;
+}
+
+/** Whether the parts differ from the choice by more than `tolerance`, within the `whole` recording. */
+export function isWidened(
+  { from, to, without = [] }: ClipChoice,
+  parts: readonly Span[],
+  whole: Span,
+  tolerance: number,
+): boolean {
+  const edges = [from, to, ...without.flatMap((cut) => [cut.from, cut.to])].filter((edge) => edge !== undefined);
+  const [first, last] = [Math.max(whole.from, from ?? 0), Math.min(whole.to, to ?? whole.to)];
+  return edges.some(
+    (edge) =>
+      edge >= first &&
+      edge <= last &&
+      edge > whole.from &&
+      edge < whole.to &&
+      !without.some((cut) => cut.from < edge && edge < cut.to) &&
+      !parts.some((part) => Math.abs(part.from - edge) <= tolerance || Math.abs(part.to - edge) <= tolerance),
+  );
+}
+
+/** `data` has the span of the whole recording, and its unit. */
+export function nothingThere(whole: Span, unit: SegmentsReport["unit"]): AttestryError {
+  const message = `There is nothing between these positions that can be played: the recording is from ${whole.from} to ${whole.to} ${unit}.`;
+  return new AttestryError("USAGE", message, { data: { from: whole.from, to: whole.to, unit } });
+}
+
+export function changedThere(): AttestryError {
+  return new AttestryError(
+    "VERIFY_DIGEST",
+    "The recording was changed in this part, so it cannot be shown to be original.",
+  );
+}

@@ -1,0 +1,232 @@
+/** Makes a clip of a video from its signed frames, without decoding them; and a redacted file, with some replaced. */
+import { concatBytes, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import type { Frame, Interval, Track } from "../media/media.ts";
+import type { Mp4 } from "../media/mp4.ts";
+import { afterCut } from "../media/nal.ts";
+import { openVideo, readerOf } from "../media/open.ts";
+import type { Transport } from "../media/transport.ts";
+import { createMp4Writer } from "../media/write-mp4.ts";
+import { createTransportWriter } from "../media/write-transport.ts";
+import type { Content } from "../recording/content.ts";
+import type { FrameTree, Layout } from "../recording/frame-tree.ts";
+import { selectLeaves } from "../recording/tree.ts";
+import { type Clip, type ClipChoice, changedThere, isWidened, nothingThere } from "./choice.ts";
+import { chooseRuns, intervalOf, layOut } from "./choose.ts";
+import { hashFrames } from "./hashes.ts";
+import { endOf, parseFrames, type SignedFrames, type SignedRun } from "./marks.ts";
+import { joined, partsOf, toSpans } from "./part.ts";
+import { lastAtMost, type PlacedRun, placeRuns } from "./place.ts";
+import { chooseReplaced, extentOf, type Redacting, replacementFrames } from "./replace.ts";
+
+type Source = Mp4 | Transport;
+
+/** The clip, with the marks that its proof needs. @throws USAGE, VERIFY_DIGEST, MALFORMED_PROOF_FILE */
+export async function clipFrames(
+  tree: FrameTree,
+  content: Content,
+  choice: ClipChoice,
+  redacting: Redacting | undefined,
+): Promise<Omit<Clip, "proof"> & { readonly frames: FrameTree }> {
+  const signed = parseFrames(tree);
+  const unknown = choice.channels?.find((channel) => !signed.layout.channels.includes(channel));
+  if (unknown !== undefined)
+    throw new AttestryError(
+      "USAGE",
+      `The recording has no channel ${unknown}. It has ${signed.layout.channels.join(", ")}.`,
+    );
+  const chosen = chooseRuns(signed, choice);
+  const [whole = { from: 0, to: 0 }] = toSpans([extentOfAll(signed.runs.flat(), signed)]);
+  const isKept = (runs: readonly SignedRun[], at: number): boolean =>
+    runs.length > 0 && signed.tracks[at]?.kind === "picture";
+  const wantsPicture = signed.runs.some((runs, at) => isKept(runs, at) && choice.channels?.includes(at + 1) !== false);
+  if (chosen.every(({ length }) => length === 0) || (wantsPicture && !chosen.some(isKept)))
+    throw nothingThere(whole, "seconds");
+  const video = await openVideo(readerOf(content));
+  if (video === undefined || video.container === "matroska") throw changedThere();
+  const { within, placed } = await locate(video, signed, chosen);
+
+  const pcm = video.container === "mp4" ? video.tracks.findIndex((track, at) => track.pcm && placed[at]?.length) : -1;
+  const layout = layOut(chosen, signed, signed.layout.channels[pcm]);
+  const groups = chooseReplaced(chosen, redacting?.spans ?? [], signed);
+  const replacements = new Map<SignedRun, Replacement>();
+  for (const group of groups) {
+    const [{ channel }, { from, to }] = [group[0] as SignedRun, extentOf(group)];
+    const at = from - shiftOf(signed.layout, from) - (signed.layout.pieces[0]?.file ?? 0);
+    const given = await (redacting as Redacting).replacement({
+      channel,
+      from: from / 1000,
+      to: to / 1000,
+      at: at / 1000,
+    });
+    const shown = { from: from - shiftOf(layout, from), to: to - shiftOf(layout, from) };
+    const replacement = { content: given, shown };
+    for (const run of group) replacements.set(run, replacement);
+  }
+
+  const frames = (): AsyncGenerator<Frame> => clippedFrames(video, { within, placed, layout, signed, replacements });
+  const createWriter = async () => {
+    const writer = video.container === "mp4" ? createMp4Writer(video, groups.length > 0) : createTransportWriter(video);
+    for await (const frame of frames()) writer.plan(frame);
+    return writer;
+  };
+  let planned: Awaited<ReturnType<typeof createWriter>> | undefined = await createWriter();
+  const { start } = planned;
+  const kept = chosen.flat().flatMap((run) => (replacements.has(run) ? [] : [run.index]));
+  const pieces = layout.pieces.map(({ file, source }) => ({ file: start + file, source }));
+  const parts = partsOf(
+    signed,
+    chosen.map((runs, at) => ({ channel: at + 1, original: shownOf(runs) })),
+  );
+  return {
+    frames: { ...selectLeaves(tree, new Set([0, ...kept])), layout: { ...layout, pieces } },
+    ...{ parts, unit: "seconds", isWidened: isWidened(choice, parts, whole, 0.05), extension: extensionOf(video) },
+    async *bytes() {
+      const writer = planned ?? (await createWriter());
+      planned = undefined;
+      let [held, length] = [[concatBytes(...writer.begin())], 0];
+      for await (const frame of frames()) {
+        const bytes = concatBytes(...writer.write(frame));
+        held.push(bytes);
+        length += bytes.length;
+        if (length < 2 ** 20 && held.length < 4096) continue;
+        yield concatBytes(...held);
+        [held, length] = [[], 0];
+      }
+      yield concatBytes(...held);
+    },
+  };
+}
+
+function extensionOf(video: Source): Clip["extension"] {
+  if (video.container === "transport") return ".ts";
+  return video.brands === undefined || String.fromCharCode(...video.brands.subarray(0, 2)) === "qt" ? ".mov" : ".mp4";
+}
+
+/** What is shown of a channel's runs. After a cut, that begins with the key frame. */
+function shownOf(runs: readonly SignedRun[]): Interval[] {
+  const isCut = (run: SignedRun, at: number): boolean =>
+    run.entry === "open" && runs[at - 1]?.number !== run.number - 1;
+  return joined(
+    runs.map((run, at) => ({ from: isCut(run, at) ? (run.times[0] as number) : run.from, to: endOf(run) })),
+  );
+}
+
+function extentOfAll(runs: readonly SignedRun[], { duration }: SignedFrames): Interval {
+  const to = runs.reduce((most, run) => Math.max(most, intervalOf(run).to), 0);
+  return { from: runs.reduce((least, { from }) => Math.min(least, from), to), to: Math.min(to, duration) };
+}
+
+/** What is subtracted from a time of the recording to get the file's. */
+function shiftOf({ pieces }: Layout, time: number): number {
+  const { file, source } = pieces[
+    Math.max(
+      0,
+      lastAtMost(pieces, (piece) => piece.source, time),
+    )
+  ] as Layout["pieces"][0];
+  return source - file;
+}
+
+interface Located {
+  readonly within: Interval | undefined;
+  /** For each of the file's tracks. */
+  readonly placed: readonly (readonly PlacedRun[])[];
+}
+
+/** Finds the chosen runs in the file, and checks their hashes. @throws VERIFY_DIGEST */
+async function locate(
+  video: Source,
+  signed: SignedFrames,
+  chosen: readonly (readonly SignedRun[])[],
+): Promise<Located> {
+  const { layout } = signed;
+  const { from, to } = extentOfAll(chosen.flat(), { ...signed, duration: Number.POSITIVE_INFINITY });
+  // Frames may need settings that only earlier frames carry, so the whole file is read if the part is not enough.
+  for (const within of [{ from: from - shiftOf(layout, from) - 50, to: to - shiftOf(layout, to) + 50 }, undefined]) {
+    const placed = (await hashFrames(video, within)).map((track, at) => {
+      const channel = (layout.channels[at] ?? 0) - 1;
+      const view = signed.tracks[channel]?.view;
+      return view && equalBytes(view, sha256(track.track.view)) ? placeRuns(track, chosen[channel] ?? [], layout) : [];
+    });
+    if (placed.flat().length === chosen.flat().length) return { within, placed };
+  }
+  throw changedThere();
+}
+
+interface Replacement {
+  readonly content: Content;
+  /** In the clip's milliseconds. */
+  readonly shown: Interval;
+}
+
+interface Plan extends Located {
+  readonly signed: SignedFrames;
+  readonly layout: Layout;
+  readonly replacements: ReadonlyMap<SignedRun, Replacement>;
+}
+
+/** The clip's frames at their new times, in the order of the source. Each is valid until the next is asked for. */
+async function* clippedFrames(
+  video: Source,
+  { within, placed, signed, layout, replacements }: Plan,
+): AsyncGenerator<Frame> {
+  const states = placed.map(() => ({ position: 0, next: 0, pending: undefined as Pending | undefined }));
+  const { to: end } = extentOfAll(
+    placed.flat().map(({ run }) => run),
+    signed,
+  );
+  for await (const batch of video.frames(within)) {
+    for (const frame of batch) {
+      const [state, runs, track] = [states[frame.track], placed[frame.track] ?? [], video.tracks[frame.track] as Track];
+      if (state === undefined) continue;
+      const { run, position = Number.POSITIVE_INFINITY } = runs[state.next] ?? {};
+      const [at, before] = [state.position++ - position, runs[state.next - 1]?.run];
+      if (run === undefined || at < 0) continue;
+      if (at === run.times.length - 1) state.next += 1;
+      const ticks = track.timescale / 1000;
+      const time = frame.time + (shiftOf(signed.layout, run.from) - shiftOf(layout, run.from)) * ticks;
+      const replacement = replacements.get(run);
+      if (state.pending?.of !== replacement) {
+        if (state.pending !== undefined) yield* state.pending.until(Number.POSITIVE_INFINITY);
+        state.pending = replacement && pendingOf(replacement, frame, track);
+      }
+      if (state.pending !== undefined) {
+        yield* state.pending.until(time);
+        continue;
+      }
+      const isCut =
+        at === 0 && frame.entry === "open" && before && (before.number !== run.number - 1 || replacements.has(before));
+      // A time code lasts as long as the whole recording.
+      const duration =
+        track.kind === "data" ? Math.min(frame.duration, (end - (run.times[at] as number)) * ticks) : frame.duration;
+      yield { ...frame, time, duration, ...(isCut && { units: afterCut(frame.units), entry: "clean" }) };
+    }
+  }
+  for (const { pending } of states) if (pending !== undefined) yield* pending.until(Number.POSITIVE_INFINITY);
+}
+
+interface Pending {
+  readonly of: Replacement;
+  /** Its next frames up to that time, in ticks. */
+  until(time: number): AsyncGenerator<Frame>;
+}
+
+function pendingOf(of: Replacement, replaced: Frame, track: Track): Pending {
+  const frames = replacementFrames(
+    of.content,
+    { position: replaced.track, track, settings: replaced.settings },
+    of.shown,
+  );
+  let next = frames.next();
+  return {
+    of,
+    async *until(time) {
+      for (let { value } = await next; value !== undefined && value.time <= time; { value } = await next) {
+        yield value;
+        next = frames.next();
+      }
+    },
+  };
+}

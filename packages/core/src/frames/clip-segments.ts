@@ -1,0 +1,126 @@
+/** Makes a clip of whole segments, for a recording whose frames were not signed. */
+import { equalBytes } from "../bytes.ts";
+import { createSha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { openVideo, readerOf } from "../media/open.ts";
+import { boxesIn } from "../recording/boxes.ts";
+import type { Content } from "../recording/content.ts";
+import type { Span } from "../recording/differences.ts";
+import type { SegmentMark } from "../recording/mark.ts";
+import { type Recording, segmentsOf, selectMarks, startOf } from "../recording/recording.ts";
+import { type Clip, type ClipChoice, changedThere, isWidened, nothingThere } from "./choice.ts";
+import { lastAtMost } from "./place.ts";
+
+const block = 1024 * 1024;
+
+export interface ChosenSegments extends Pick<Clip, "parts" | "unit" | "isWidened"> {
+  /** The marks of the chosen segments. */
+  readonly recording: Recording;
+  /** The header of a fragmented MP4, which a player needs first. It is among the chosen. */
+  readonly header: SegmentMark | undefined;
+}
+
+/** @param content the file with the segments of `recording` @throws USAGE */
+export async function chooseSegments(
+  recording: Recording,
+  content: Content,
+  choice: ClipChoice,
+): Promise<ChosenSegments> {
+  const { unit = startOf(recording).unit, channels, without = [] } = choice;
+  const segments = segmentsOf(recording);
+  const unknown = channels?.find((channel) => !segments.some((one) => one.channel === channel));
+  if (unknown !== undefined)
+    throw new AttestryError("USAGE", `The recording has no channel ${unknown} that was signed separately.`);
+  if (segments.length === 0) throw new AttestryError("USAGE", "The recording is empty.");
+  const spanOf = ({ offset, length, from, duration }: SegmentMark): Span =>
+    unit === "bytes" ? { from: offset, to: offset + length } : { from: from / 1000, to: (from + duration) / 1000 };
+  const overlaps = (segment: SegmentMark, { from, to }: Span): boolean =>
+    from < to && spanOf(segment).from < to && spanOf(segment).to > from;
+  const asked = { from: choice.from ?? 0, to: choice.to ?? Number.POSITIVE_INFINITY };
+  const isAllowed = (segment: SegmentMark): boolean => !without.some((cut) => overlaps(segment, cut));
+  const header = await findHeader(segments[0] as SegmentMark, content);
+  const needy = unit === "seconds" ? await findNeedy(segments, content) : new Set<SegmentMark>();
+  const lanes = Map.groupBy(
+    segments.filter((one) => one !== header && (channels?.includes(one.channel ?? 0) ?? true)),
+    ({ channel }) => channel,
+  );
+  const kept = new Set<SegmentMark>();
+  for (const lane of lanes.values()) {
+    let start = lane.findIndex((one) => overlaps(one, asked) && isAllowed(one));
+    if (start < 0) continue;
+    while (start > 0 && needy.has(lane[start] as SegmentMark) && isAllowed(lane[start - 1] as SegmentMark)) start -= 1;
+    for (const [at, one] of lane.entries()) {
+      const isWanted = at >= start && spanOf(one).from < asked.to && isAllowed(one);
+      if (isWanted && (at === 0 || !needy.has(one) || kept.has(lane[at - 1] as SegmentMark))) kept.add(one);
+    }
+  }
+  const whole = { from: spanOf(segments[0] as SegmentMark).from, to: spanOf(segments.at(-1) as SegmentMark).to };
+  const parts: Span[] = [];
+  for (const { from, to } of segments.filter((one) => kept.has(one)).map(spanOf)) {
+    const last = parts.at(-1);
+    if (last === undefined || from > last.to) parts.push({ from, to });
+    else parts[parts.length - 1] = { from: Math.min(from, last.from), to: Math.max(to, last.to) };
+  }
+  if (parts.length === 0) throw nothingThere(whole, unit);
+  return {
+    recording: selectMarks(recording, ({ mark }) => mark.kind === "segment" && (mark === header || kept.has(mark))),
+    ...{ header, parts, unit, isWidened: isWidened(choice, parts, whole, 0.05) },
+  };
+}
+
+async function findHeader(first: SegmentMark, { size, read }: Content): Promise<SegmentMark | undefined> {
+  if (first.offset > 0 || first.length > Math.min(size, 2 * block)) return undefined;
+  const types = boxesIn(await read(0, first.length)).map(({ type }) => type);
+  return types[0] === "ftyp" && types.includes("moov") && !types.includes("moof") && !types.includes("mdat")
+    ? first
+    : undefined;
+}
+
+/**
+ * The segments of a video at which a player cannot begin. Those of a transport stream are cut anywhere, so there it is
+ * enough that a key frame begins in them.
+ */
+async function findNeedy(segments: readonly SegmentMark[], content: Content): Promise<ReadonlySet<SegmentMark>> {
+  const video = await openVideo(readerOf(content));
+  const starts = [0];
+  for (const { length } of segments) starts.push((starts.at(-1) as number) + length);
+  const isEntry = new Map<number, boolean>();
+  const reached: number[] = [];
+  for await (const batch of video?.frames() ?? []) {
+    for (const { track, entry, end } of batch) {
+      if (video?.tracks[track]?.kind !== "picture") continue;
+      const isCutAnywhere = video.container === "transport";
+      const at = lastAtMost(starts, (start) => start, isCutAnywhere ? (reached[track] ?? 0) : end - 1);
+      if (!isEntry.has(at) || (isCutAnywhere && entry === "clean")) isEntry.set(at, entry === "clean");
+      reached[track] = end;
+    }
+  }
+  return new Set(segments.filter((_, at) => isEntry.get(at) === false));
+}
+
+/**
+ * The content of the chosen segments, each with its mark. A segment is checked against its hash when it ends.
+ * @param all the segments that the content has, one after another
+ * @throws VERIFY_DIGEST
+ */
+export async function* readSegments(
+  content: Content,
+  all: Recording,
+  chosen: Recording,
+): AsyncGenerator<{ readonly segment: SegmentMark; readonly bytes: Uint8Array }> {
+  const wanted = new Set(segmentsOf(chosen).map(({ offset }) => offset));
+  let start = 0;
+  for (const segment of segmentsOf(all)) {
+    const end = Math.min(start + segment.length, content.size);
+    if (wanted.has(segment.offset)) {
+      const hash = createSha256();
+      for (let at = start; at < end; at += block) {
+        const bytes = await content.read(at, Math.min(at + block, end));
+        hash.update(bytes);
+        yield { segment, bytes };
+      }
+      if (!equalBytes(hash.digest(), segment.digest)) throw changedThere();
+    }
+    start += segment.length;
+  }
+}

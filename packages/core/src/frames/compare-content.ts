@@ -1,0 +1,29 @@
+/** Compares a file with the recording in its proof. The code is loaded on first use, since most files are not recordings. */
+import { equalBytes } from "../bytes.ts";
+import { compareRecording } from "../recording/compare.ts";
+import type { Content } from "../recording/content.ts";
+import type { SegmentsReport } from "../recording/differences.ts";
+import { isWhole } from "../recording/recording.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
+
+/**
+ * What `verify` needs as `segments`: which parts of a recording, a clip or a redacted file are as they were signed, and
+ * where the others are. A video is compared by its frames where they were signed.
+ * @param digest SHA-256 of the file
+ * @param content the file; it is read only if its hash does not show that it is the whole recording
+ * @returns undefined if the proof is of no recording, if the file is needed and missing, or if it is not the redacted
+ * file that was signed
+ */
+export async function compareContent(
+  proof: ProofFile,
+  digest: Uint8Array,
+  content: Content | undefined,
+): Promise<SegmentsReport | undefined> {
+  const { statement, recording, source } = proof;
+  const isSame = equalBytes(digest, statement.digest);
+  if (isSame && recording !== undefined && isWhole(recording)) return compareRecording(recording, undefined);
+  if (content === undefined) return undefined;
+  if (recording !== undefined) return (await import("./compare.ts")).compareVideo({ ...proof, recording }, content);
+  if (source === undefined || !isSame) return undefined;
+  return (await import("./compare.ts")).compareRelease(source.proof, content, statement.redaction !== undefined);
+}

@@ -1,0 +1,76 @@
+/** Chooses how a file is compared with a recording: by frames, by segments, or by how far its bytes agree. */
+import { isAttestryError } from "../errors.ts";
+import { openVideo, readerOf } from "../media/open.ts";
+import { compareRecording, compareRedacted } from "../recording/compare.ts";
+import type { Content } from "../recording/content.ts";
+import type { SegmentsReport } from "../recording/differences.ts";
+import { segmentsOf } from "../recording/recording.ts";
+import type { SourceProof } from "../statement/proof-file.ts";
+import { findBreak, findChanges } from "./changes.ts";
+import { hashFrames } from "./hashes.ts";
+import { endOf, parseFrames, type SignedFrames } from "./marks.ts";
+import { checkClip, checkRedacted, type Examined, joined, partsOf } from "./part.ts";
+
+type Recorded = SourceProof["proof"];
+
+export async function compareVideo(proof: Recorded, content: Content): Promise<SegmentsReport | undefined> {
+  const { recording, frames } = proof;
+  const signed = signedOf(proof);
+  if (signed === undefined) return frames?.layout ? undefined : compareRecording(recording, content);
+  const file = await examine(content);
+  if (frames?.layout !== undefined) {
+    const listed = signed.runs.map((runs, at) => ({
+      channel: at + 1,
+      original: joined(runs.map((run) => ({ from: run.from, to: endOf(run) }))),
+    }));
+    return checkClip(signed, file) ?? { ...findChanges(signed, file), parts: partsOf(signed, listed) };
+  }
+  const [first, second] = segmentsOf(recording);
+  const hasFrames = file.tracks.some(({ times }) => times.length > 0);
+  if (!hasFrames && second === undefined) return findBreak(signed, content, first?.length ?? 0);
+  const { gaps, unit } = await compareRecording(recording, undefined);
+  const report = { ...findChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
+  const isEnough = report.isRemux || second === undefined || (hasFrames && (!file.isMp4 || unit === "bytes"));
+  if (isEnough) return report;
+  // A stream has segments too. They are found anywhere, also after damage at which the reader of an MP4 has to stop.
+  const bySegments = await compareRecording(recording, content);
+  const lost = ({ missing, altered }: SegmentsReport): number =>
+    joined(
+      [...missing, ...altered]
+        .map(({ from, to }) => ({ from: 1000 * from, to: 1000 * to }))
+        .sort((a, b) => a.from - b.from),
+    ).reduce((sum, { from, to }) => sum + to - from, 0);
+  return !hasFrames || lost(bySegments) <= lost(report) + 250 ? bySegments : report;
+}
+
+/** @param namesSource whether the redacted file's statement names the recording, which those of early versions do not */
+export async function compareRelease(
+  source: Recorded,
+  content: Content,
+  namesSource: boolean,
+): Promise<SegmentsReport | undefined> {
+  if (source.frames !== undefined) {
+    const signed = signedOf(source);
+    return signed && checkRedacted(signed, await examine(content));
+  }
+  const report = await compareRedacted(source.recording, content);
+  if (!namesSource) return report;
+  const video = await openVideo(readerOf(content));
+  return video === undefined ? { ...report, parts: [] } : { ...report, channels: video.tracks.map(({ kind }) => kind) };
+}
+
+/** Undefined also if the device signed marks that cannot be read: then nothing can be shown by frames. */
+function signedOf({ frames }: Recorded): SignedFrames | undefined {
+  try {
+    return frames && parseFrames(frames);
+  } catch (error) {
+    if (isAttestryError(error)) return undefined;
+    throw error;
+  }
+}
+
+async function examine(content: Content): Promise<Examined & { readonly isMp4?: boolean }> {
+  const video = await openVideo(readerOf(content));
+  if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasExtras: true } };
+  return { tracks: await hashFrames(video), flaws: video.flaws, isMp4: video.container === "mp4" };
+}

@@ -1,0 +1,235 @@
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { contentOf } from "../../test-kit/recording.ts";
+import { positions } from "../../test-kit/runs.ts";
+import { framesOf, signVideo, videoOf } from "../../test-kit/video.ts";
+import {
+  compareContent,
+  encodeProofFile,
+  hasNoOriginalPicture,
+  type ProofFile,
+  parseProofFile,
+  type SegmentsReport,
+  sha256,
+} from "../index.ts";
+import type { Frame } from "../media/media.ts";
+import { readerOf } from "../media/open.ts";
+import { selectLeaves } from "../recording/tree.ts";
+import { compareRelease } from "./compare.ts";
+import { type ClipChoice, clipRecording, indexVideo, type Redacting } from "./index.ts";
+import { parseFrames } from "./marks.ts";
+
+const frames = framesOf(10);
+const second = 90_000;
+const during =
+  (from: number, to: number) =>
+  ({ time }: Frame): boolean =>
+    time >= from * second && time < to * second;
+const moved =
+  (by: number) =>
+  (frame: Frame): Frame => ({ ...frame, time: frame.time + by * second });
+
+function compare(proof: ProofFile, bytes: Uint8Array): Promise<SegmentsReport | undefined> {
+  return compareContent(proof, sha256(bytes), contentOf(bytes));
+}
+
+/** "missing 1 4-6": the kind, the channel and the seconds. */
+function differences(report: SegmentsReport | undefined): string[] {
+  return (["missing", "altered", "moved", "repeated", "added"] as const).flatMap(
+    (kind) => report?.[kind].map(({ channel = "", from, to }) => `${kind} ${channel} ${from}-${to}`) ?? [],
+  );
+}
+
+async function clipOf(proof: ProofFile, bytes: Uint8Array, choice: ClipChoice, redacting?: Redacting) {
+  const clip = await clipRecording(proof, contentOf(bytes), choice, redacting);
+  const content = new Uint8Array(Buffer.concat(await Array.fromAsync(clip.bytes())));
+  return { ...clip, content, parsed: parseProofFile(clip.proof) };
+}
+
+const original = videoOf(frames);
+const proof = await signVideo(original);
+
+describe("a changed video", () => {
+  test("each kind of change is named with its seconds and its track", async () => {
+    const isPicture = ({ track }: Frame): boolean => track === 0;
+    const edits: [readonly Frame[], string[]][] = [
+      [frames.filter((frame) => !during(4, 6)(frame)), ["missing 1 4-6", "missing 2 4-6"]],
+      [frames.filter(isPicture), ["missing 2 0-10"]],
+      [
+        frames.map((frame) =>
+          isPicture(frame) && during(7.3, 7.4)(frame) ? { ...frame, units: [Uint8Array.of(0x41, 1)] } : frame,
+        ),
+        ["altered 1 7-8"],
+      ],
+      [
+        frames.map((frame) => (isPicture(frame) && during(2.5, 2.6)(frame) ? moved(0.05)(frame) : frame)),
+        ["altered 1 2-3"],
+      ],
+      [
+        frames.map((frame) =>
+          isPicture(frame) && during(8, 10)(frame)
+            ? { ...frame, settings: [Uint8Array.of(0x67, 9), Uint8Array.of(0x68, 1)] }
+            : frame,
+        ),
+        ["altered 1 8-10"],
+      ],
+      [frames.map((frame) => (isPicture(frame) ? frame : moved(1)(frame))), ["moved 2 0-10"]],
+      [frames.map((frame) => (during(6, 10)(frame) ? moved(5)(frame) : frame)), ["moved 1 6-7", "moved 2 6-7"]],
+      [frames.map(moved(-2)), ["altered 1 0-2", "altered 2 1-2"]],
+      [
+        [...frames, ...frames.filter(during(0, 2)).map(moved(10))],
+        ["repeated 1 0-2", "repeated 2 0-2"],
+      ],
+      [[...frames, ...framesOf(1, 2).filter(isPicture).map(moved(10))], ["added 1 10-10"]],
+    ];
+    for (const [edited, expected] of edits) {
+      const report = await compare(proof, videoOf(edited));
+      assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [expected, false, false]);
+    }
+  });
+
+  test("the same frames in another container are a remux, which is not intact", async () => {
+    const timed = frames.filter(({ track }) => track === 0);
+    const report = await compare(await signVideo(videoOf(timed)), videoOf(timed, "transport"));
+    assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [[], false, true]);
+  });
+
+  test("without its index, it is known up to which second the file is the signed one", async () => {
+    const mdat = Buffer.from(original).indexOf("mdat") - 4;
+    const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
+    // The index moves to the end, where cameras have it. A box of its length keeps the offsets right.
+    const free = Buffer.concat([movie.subarray(0, 4), Buffer.from("free"), new Uint8Array(movie.length - 8)]);
+    const camera = Buffer.concat([original.subarray(0, 16), free, data, movie]);
+    const report = await compare(await signVideo(camera), camera.subarray(0, mdat + 0.65 * data.length));
+    const [{ from = 0, to = 0 } = {}, ...more] = report?.missing ?? [];
+    assert.ok(from > 5.4 && from <= 6.5 && to === 10 && more.length === 0, JSON.stringify(report));
+  });
+
+  for (const container of ["mp4", "transport"] as const) {
+    test(`no byte of ${container} that is changed or cut off makes the reader throw`, async () => {
+      const bytes = videoOf(framesOf(1).slice(0, 9), container);
+      const own = await signVideo(bytes);
+      for (const at of positions(Math.min(bytes.length - 1, 1400))) {
+        assert.equal((await compare(own, bytes.with(at, 255 - (bytes[at] as number))))?.isIntact, false);
+        const cut = await indexVideo(readerOf(contentOf(bytes.subarray(0, at | 1))));
+        assert.notEqual(cut?.isDamaged, false, `cut at ${at}`);
+      }
+    });
+  }
+});
+
+describe("a clip", () => {
+  test("begins at a key frame, and resumes at one after a cut", async () => {
+    const clip = await clipOf(proof, original, { from: 1, to: 9, without: [{ from: 3, to: 4.5 }] });
+    const parts = [
+      { from: 0, to: 3 },
+      { from: 6, to: 9 },
+    ];
+    assert.deepEqual([clip.parts, clip.isWidened, clip.extension], [parts, true, ".mp4"]);
+    const report = await compare(clip.parsed, clip.content);
+    assert.deepEqual([report?.isIntact, report?.parts], [true, parts]);
+    assert.equal((await clipOf(proof, original, { from: 2, to: 5 })).isWidened, false);
+  });
+
+  test("has nothing of what was left out, and can be clipped again", async () => {
+    const clip = await clipOf(proof, original, { without: [{ from: 2, to: 4 }], channels: [1] });
+    const has = ({ units }: Frame): boolean => Buffer.from(clip.content).includes(units[0] as Uint8Array as Buffer);
+    assert.deepEqual(
+      frames.filter(has),
+      frames.filter((frame) => frame.track === 0 && !during(2, 4)(frame)),
+    );
+    const again = await clipOf(clip.parsed, clip.content, { from: 6, to: 8 });
+    const report = await compare(again.parsed, again.content);
+    assert.deepEqual([report?.isIntact, report?.parts], [true, [{ from: 6, to: 8, channel: 1 }]]);
+  });
+
+  test("is refused where the recording was changed, and where there is nothing", async () => {
+    const changed = original.with(original.length - 5, 0);
+    await assert.rejects(clipOf(proof, changed, { from: 8 }), { code: "VERIFY_DIGEST" });
+    assert.deepEqual((await clipOf(proof, changed, { to: 8 })).parts, [{ from: 0, to: 8 }]);
+    for (const choice of [
+      { from: 11 },
+      { from: 5, to: 4 },
+      { channels: [3] },
+      { unit: "bytes", to: 99 } as const,
+      { from: 3, to: 4, without: [{ from: 2, to: 3 }] },
+    ])
+      await assert.rejects(clipOf(proof, original, choice), { code: "USAGE" });
+  });
+
+  test("is not intact if it plays differently, although each frame is signed", async () => {
+    const { parsed, content } = await clipOf(proof, original, { from: 2, to: 6 });
+    const kept = frames.filter(during(2, 6)).map(moved(-2));
+    assert.equal((await compare(parsed, videoOf(kept)))?.isIntact, true);
+    const turned = Buffer.from(content).indexOf("tkhd") + 4 + 52;
+    const others = {
+      turned: content.with(turned, 255),
+      "with a title": Buffer.concat([content, Buffer.from("\0\0\0\x08udta")]),
+      "out of step": videoOf(kept.map((frame) => (frame.track === 1 ? moved(0.1)(frame) : frame))),
+      slower: videoOf(kept.map((frame) => (frame.time >= second ? moved(1)(frame) : frame))),
+      shorter: videoOf(kept.filter(during(0, 3))),
+      longer: videoOf(frames.filter(during(2, 7)).map(moved(-2))),
+    };
+    for (const [name, bytes] of Object.entries(others))
+      assert.equal((await compare(parsed, bytes))?.isIntact, false, name);
+  });
+
+  test("is not intact without the key frame that its pictures refer to", async () => {
+    const { parsed } = await clipOf(proof, original, { from: 2, to: 4, channels: [1] });
+    const tree = parsed.frames ?? assert.fail();
+    const part = selectLeaves(tree, new Set([0, parseFrames(tree).runs[0]?.[1]?.index ?? 0]));
+    const forged = parseProofFile(
+      encodeProofFile({ ...parsed, receipts: [], frames: { ...part, layout: tree.layout } }),
+    );
+    const report = await compare(
+      forged,
+      videoOf(frames.filter((frame) => frame.track === 0 && during(3, 4)(frame)).map(moved(-2))),
+    );
+    assert.deepEqual([report?.isIntact, report?.total], [false, 1]);
+  });
+
+  test("with any byte of its proof's frames changed is malformed, or not intact", async () => {
+    const { proof: bytes, content } = await clipOf(proof, original, { from: 2, to: 3 });
+    const start = Buffer.from(bytes).indexOf("attestry/frames-part");
+    const end = Buffer.from(bytes).indexOf("attestry/recording-part");
+    assert.ok(start > 0 && end > start + 200);
+    for (const at of positions(end - start)) {
+      const changed = bytes.with(start + at, (bytes[start + at] as number) ^ 64);
+      const result = await (async () => (await compare(parseProofFile(changed), content))?.isIntact)().catch(
+        ({ code }) => code,
+      );
+      assert.match(String(result), /^(false|MALFORMED_)/, `byte ${at}`);
+    }
+  });
+});
+
+describe("a redacted file", () => {
+  const redact = async (spans: Redacting["spans"], choice: ClipChoice = {}): Promise<SegmentsReport> => {
+    const replacement: Redacting["replacement"] = async ({ channel }) =>
+      contentOf(videoOf(framesOf(10, 9).filter(({ track }) => track === channel - 1)));
+    const { parsed, content } = await clipOf(proof, original, choice, { spans, replacement });
+    const source = { ...parsed, recording: parsed.recording ?? assert.fail() };
+    return (await compareRelease(source, contentOf(content), true)) ?? assert.fail();
+  };
+
+  test("has original and changed seconds in each track; the picture is changed up to its next key frame", async () => {
+    const report = await redact(
+      [
+        { from: 3, to: 4.5, channel: 1 },
+        { from: 7, to: 8, channel: 2 },
+      ],
+      { from: 2 },
+    );
+    assert.deepEqual(differences(report), ["altered 1 3-6", "altered 2 7-8"]);
+    assert.deepEqual(
+      report.parts?.map(({ channel, from, to }) => `${channel} ${from}-${to}`),
+      ["1 2-3", "1 6-10", "2 2-7", "2 8-10"],
+    );
+    assert.equal(hasNoOriginalPicture(report), false);
+  });
+
+  test("may be any video if all of its pictures were replaced", async () => {
+    assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 1 }])), true);
+    assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 2 }])), false);
+  });
+});

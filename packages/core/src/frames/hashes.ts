@@ -1,0 +1,94 @@
+/** The hash and time of each frame of a video. Signing, comparing and clipping all begin with them. */
+import { concatBytes } from "../bytes.ts";
+import { createSha256, sha256 } from "../crypto/index.ts";
+import { type Entry, type Frame, type Interval, type Media, numbers, type Track } from "../media/media.ts";
+import { withoutCut } from "../media/nal.ts";
+
+/** A track's frames in decoding order. Times are the file's own, in milliseconds. */
+export interface HashedTrack {
+  readonly track: Track;
+  readonly times: readonly number[];
+  readonly durations: readonly number[];
+  /** The offset in the file after each frame. */
+  readonly ends: readonly number[];
+  entryAt(position: number): Entry;
+  isHiddenAt(position: number): boolean;
+  fingerprintAt(position: number): number;
+  /** SHA-256 of the hashes of these frames. */
+  digestOf(position: number, count: number): Uint8Array;
+}
+
+/** Frames in a page of hashes. */
+const pageSize = 1024;
+const entries: readonly Entry[] = ["none", "clean", "open"];
+
+/** One for each of the video's tracks. @param within as in `Media.frames` */
+export async function hashFrames(media: Media, within?: Interval): Promise<HashedTrack[]> {
+  const tracks: ReturnType<typeof createHashedTrack>[] = [];
+  const own = (position: number): (typeof tracks)[number] => {
+    tracks[position] ??= createHashedTrack(media.tracks[position] as Track);
+    return tracks[position];
+  };
+  for await (const batch of media.frames(within)) for (const frame of batch) own(frame.track).add(frame);
+  return media.tracks.map((_, position) => own(position));
+}
+
+function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): void } {
+  const [times, durations, ends]: [number[], number[], number[]] = [[], [], []];
+  /** Each holds the hashes of its frames, then a byte of flags for each. */
+  const pages: Uint8Array[] = [];
+  const pageOf = (position: number): Uint8Array => pages[Math.floor(position / pageSize)] as Uint8Array;
+  const flagsAt = (position: number): number => pageOf(position)[32 * pageSize + (position % pageSize)] as number;
+  const scale = 1000 / track.timescale;
+  let [settings, settingsHash]: [Frame["settings"] | undefined, Uint8Array] = [undefined, new Uint8Array()];
+  return {
+    ...{ track, times, durations, ends },
+    add(frame) {
+      if (frame.settings !== settings) [settings, settingsHash] = [frame.settings, hashUnits([], frame.settings)];
+      const units = track.codec === "h265" && frame.entry === "clean" ? withoutCut(frame.units) : frame.units;
+      const position = times.length;
+      if (position % pageSize === 0) pages.push(new Uint8Array(33 * pageSize));
+      const page = pageOf(position);
+      page.set(hashUnits(settingsHash, units), 32 * (position % pageSize));
+      page[32 * pageSize + (position % pageSize)] = entries.indexOf(frame.entry) + (frame.isHidden ? 4 : 0);
+      times.push(frame.time * scale);
+      durations.push(frame.duration * scale);
+      ends.push(frame.end);
+    },
+    entryAt: (position) => entries[flagsAt(position) & 3] as Entry,
+    isHiddenAt: (position) => flagsAt(position) > 3,
+    fingerprintAt: (position) => new DataView(pageOf(position).buffer).getUint32(32 * (position % pageSize)),
+    digestOf(position, count) {
+      const parts: Uint8Array[] = [];
+      for (let at = position; at < position + count; at += pageSize - (at % pageSize))
+        parts.push(
+          pageOf(at).subarray(32 * (at % pageSize), 32 * Math.min(pageSize, (at % pageSize) + position + count - at)),
+        );
+      return sha256(concatBytes(...parts));
+    },
+  };
+}
+
+/** Frames up to this size are copied and hashed in one call, which costs less than a hash with a state. */
+const scratch = new Uint8Array(64 * 1024);
+const scratchView = new DataView(scratch.buffer);
+
+/** SHA-256 of the prefix, and of each unit after its length in four bytes. */
+function hashUnits(prefix: ArrayLike<number>, units: readonly Uint8Array[]): Uint8Array {
+  let length = prefix.length;
+  for (const unit of units) length += 4 + unit.length;
+  if (length > scratch.length) {
+    const hash = createSha256();
+    hash.update(Uint8Array.from(prefix));
+    for (const unit of units) for (const part of [numbers(4, [unit.length]), unit]) hash.update(part);
+    return hash.digest();
+  }
+  scratch.set(prefix);
+  let at = prefix.length;
+  for (const unit of units) {
+    scratchView.setUint32(at, unit.length);
+    scratch.set(unit, at + 4);
+    at += 4 + unit.length;
+  }
+  return sha256(scratch.subarray(0, at));
+}

@@ -1,0 +1,173 @@
+/**
+ * The leaves of the tree of a video's frames (docs/format/recording.md, "Frames"): its head, its runs, and its
+ * milestones. Times are whole milliseconds since the video's first picture.
+ */
+import { asArray, asBytes, asInteger, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import { type Entry, maxFrames, maxTracks, type Track } from "../media/media.ts";
+import type { FrameTree, Layout } from "../recording/frame-tree.ts";
+
+export interface Head {
+  /** The file's own time at the video's time 0. */
+  readonly origin: number;
+  /** Where the last frame that is shown ends. */
+  readonly duration: number;
+  /** By channel, starting with 1. `view` is the SHA-256 of `Track.view`. */
+  readonly tracks: readonly Pick<Track, "kind" | "codec" | "view">[];
+}
+
+/** Consecutive frames of a track, about a second long. None needs a later run to be decoded. */
+export interface Run {
+  readonly channel: number;
+  /** Counts the channel's runs from 0 on. */
+  readonly number: number;
+  readonly from: number;
+  readonly duration: number;
+  /** Of its first frame. */
+  readonly entry: Entry;
+  /** The first four bytes of its first frame's hash. */
+  readonly fingerprint: number;
+  /** SHA-256 of its frames' hashes. */
+  readonly digest: Uint8Array;
+  /** When each frame is shown, in decoding order. */
+  readonly times: readonly number[];
+}
+
+/** The beginning of the signed file. It locates damage in a file whose index is lost. */
+export interface Milestone {
+  /** Bytes. */
+  readonly length: number;
+  /** All frames before this time are within these bytes. */
+  readonly time: number;
+  /** The first 16 bytes of their SHA-256. */
+  readonly digest: Uint8Array;
+}
+
+export interface SignedRun extends Run {
+  /** Its number in the tree. */
+  readonly index: number;
+}
+
+export interface SignedFrames extends Head {
+  /** The runs that the proof has, for each channel in order. */
+  readonly runs: readonly (readonly SignedRun[])[];
+  readonly milestones: readonly Milestone[];
+  /** Where the file that the proof is for has them. */
+  readonly layout: Layout;
+}
+
+const code = "MALFORMED_PROOF_FILE";
+const kinds = ["picture", "sound", "data"] as const;
+const codecs = ["other", "h264", "h265", "aac"] as const;
+const entries = ["none", "clean", "open"] as const;
+
+export function endOf({ from, duration }: Run): number {
+  return from + duration;
+}
+
+export function encodeHead({ origin, duration, tracks }: Head): Uint8Array {
+  const listed = tracks.map(({ kind, codec, view }) => [kinds.indexOf(kind), codecs.indexOf(codec), view]);
+  return encodeCbor([0, origin, duration, listed]);
+}
+
+export function encodeRun(run: Run): Uint8Array {
+  const { channel, number, from, duration, entry, fingerprint, digest, times } = run;
+  const even = evenTimes(from, duration, times.length);
+  const isEven = times.every((time, at) => Math.abs(time - (even[at] as number)) <= 1);
+  const steps = isEven ? [] : times.flatMap((time, at) => encodeStep(time - (times[at - 1] ?? from)));
+  const fields = [channel, number, from, duration, times.length, entries.indexOf(entry), fingerprint, digest];
+  return encodeCbor([1, ...fields, Uint8Array.from(steps)]);
+}
+
+export function encodeMilestones(milestones: readonly Milestone[]): Uint8Array {
+  return encodeCbor([2, milestones.map(({ length, time, digest }) => [length, time, digest])]);
+}
+
+function evenTimes(from: number, duration: number, count: number): number[] {
+  return Array.from({ length: count }, (_, at) => from + (at * duration) / count);
+}
+
+/** Twice the number, less one if it is negative, in groups of seven bits with the lowest first. */
+function encodeStep(step: number): number[] {
+  const bytes: number[] = [];
+  let rest = step < 0 ? -2 * step - 1 : 2 * step;
+  for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push(128 + (rest % 128));
+  return [...bytes, rest];
+}
+
+function parseTimes(steps: Uint8Array, from: number): number[] {
+  const times: number[] = [];
+  let [value, weight] = [0, 1];
+  for (const byte of steps) {
+    value += (byte & 127) * weight;
+    weight *= 128;
+    if (byte > 127) continue;
+    times.push((times.at(-1) ?? from) + (value % 2 === 1 ? -(value + 1) / 2 : value / 2));
+    [value, weight] = [0, 1];
+  }
+  return weight === 1 && times.every(Number.isSafeInteger) ? times : refuse();
+}
+
+/** Marks of a kind that is not known here are skipped. @throws MALFORMED_PROOF_FILE */
+export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
+  const marks = leaves.map(({ index, bytes }) => ({ index, fields: list(decodeCbor(bytes, { code })) }));
+  const [kind, origin, duration, listed] = marks[0]?.fields ?? [];
+  const tracks = list(listed).map((track) => {
+    const [one, codec, view] = list(track);
+    return { kind: oneOf(kinds, one), codec: oneOf(codecs, codec), view: asBytes(view, "A track's view", code, 32) };
+  });
+  if (kind !== 0 || tracks.length > maxTracks || layout?.channels.some((one) => one > tracks.length)) refuse();
+  const runs = tracks.map((): SignedRun[] => []);
+  const budget = { frames: maxFrames };
+  for (const { index, fields } of marks) {
+    if (fields[0] !== 1) continue;
+    const run = parseRun(fields, budget);
+    const own = runs[run.channel - 1];
+    if (own === undefined || run.number <= (own.at(-1)?.number ?? -1)) refuse();
+    own.push({ ...run, index });
+  }
+  const milestones = list(marks.find(({ fields }) => fields[0] === 2)?.fields[1] ?? []).map((one) => {
+    const [length, time, digest] = list(one);
+    return { length: whole(length), time: whole(time), digest: asBytes(digest, "A milestone's hash", code, 16) };
+  });
+  const own = { channels: tracks.map((_, at) => at + 1), pieces: [{ file: whole(origin), source: 0 }] };
+  return { origin: whole(origin), duration: whole(duration), tracks, runs, milestones, layout: layout ?? own };
+}
+
+function parseRun(fields: readonly CborValue[], budget: { frames: number }): Run {
+  const [, channel, number, start, length, counted, entry, fingerprint, digest, given] = fields;
+  const [from, duration, count] = [whole(start, Number.MIN_SAFE_INTEGER), whole(length), whole(counted, 1)];
+  const steps = asBytes(given, "A run's times", code);
+  budget.frames -= count;
+  if (budget.frames < 0) refuse();
+  const times = steps.length === 0 ? evenTimes(from, duration, count) : parseTimes(steps, from);
+  if (fields.length !== 10 || times.length !== count) refuse();
+  return {
+    ...{ channel: whole(channel, 1), number: whole(number), from, duration, times },
+    ...{ entry: oneOf(entries, entry), fingerprint: whole(fingerprint) },
+    digest: asBytes(digest, "A run's hash", code, 32),
+  };
+}
+
+const list = (value: CborValue | undefined): CborValue[] => asArray(value, "A mark of frames", code);
+const whole = (value: CborValue | undefined, least = 0): number => asInteger(value, "A mark's number", code, least);
+
+function oneOf<T>(values: readonly T[], value: CborValue | undefined): T {
+  return values[whole(value)] ?? refuse();
+}
+
+function refuse(): never {
+  throw new AttestryError(code, "The marks of the frames contradict their format.");
+}
+
+export interface SignedTrack {
+  /** From 1 on. */
+  readonly channel: number;
+  readonly kind: Track["kind"];
+}
+
+/** The tracks of the file that the proof is for, in its order. @throws MALFORMED_PROOF_FILE */
+export function tracksOf(frames: FrameTree): SignedTrack[] {
+  const { tracks, layout } = parseFrames({ ...frames, leaves: frames.leaves.slice(0, 1) });
+  return layout.channels.map((channel) => ({ channel, kind: (tracks[channel - 1] as Track).kind }));
+}

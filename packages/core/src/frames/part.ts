@@ -1,0 +1,153 @@
+/** Checks a clip or a redacted file: which of its frames are the recording's, and play as they were recorded. */
+import { equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import type { Flaws, Interval } from "../media/media.ts";
+import type { SegmentsReport, Span } from "../recording/differences.ts";
+import type { HashedTrack } from "./hashes.ts";
+import { endOf, type SignedFrames } from "./marks.ts";
+import { hidesFrames, type PlacedRun, placeRuns, shiftAt } from "./place.ts";
+import { durationAt } from "./sign.ts";
+
+/** A file's frames. */
+export interface Examined {
+  readonly tracks: readonly HashedTrack[];
+  readonly flaws: Flaws;
+}
+
+interface Judged {
+  readonly channel: number;
+  /** In the recording's milliseconds. */
+  readonly original: readonly Interval[];
+  readonly changed: readonly Interval[];
+  /** Number of runs that are original. */
+  readonly count: number;
+}
+
+/** What a clip holds; undefined unless that is all of the proof's runs and nothing else. */
+export function checkClip(signed: SignedFrames, file: Examined): SegmentsReport | undefined {
+  const judged = judge(signed, file);
+  const { total } = reportOf(signed);
+  const isExact = judged.every(({ changed, channel }) => changed.length === 0 && channel <= signed.tracks.length);
+  if (total === 0 || !isExact || judged.reduce((sum, { count }) => sum + count, 0) !== total) return undefined;
+  return { ...reportOf(signed), isIntact: true, parts: partsOf(signed, judged) };
+}
+
+/** As `compareRedacted`, second by second. */
+export function checkRedacted(signed: SignedFrames, file: Examined): SegmentsReport {
+  const judged = judge(signed, file);
+  const spans = (which: "original" | "changed", isAdded: boolean): Span[] =>
+    judged.flatMap((one) => (one.channel > signed.tracks.length === isAdded ? toSpans(one[which], one.channel) : []));
+  const added = file.tracks.slice(signed.layout.channels.length).map(({ track }) => track.kind);
+  const channels = signed.tracks.map(
+    ({ kind }, at) => file.tracks[signed.layout.channels.indexOf(at + 1)]?.track.kind ?? kind,
+  );
+  return {
+    ...reportOf(signed),
+    ...{ parts: spans("original", false), altered: spans("changed", false), added: spans("changed", true) },
+    channels: [...channels, ...added],
+  };
+}
+
+/** A report that names no difference, and calls nothing intact. */
+export function reportOf({ runs, tracks }: SignedFrames): SegmentsReport {
+  const nothing = { missing: [], altered: [], moved: [], repeated: [], added: [], gaps: [] };
+  const total = runs.reduce((sum, { length }) => sum + length, 0);
+  return { unit: "seconds", total, isIntact: false, ...nothing, channels: tracks.map(({ kind }) => kind) };
+}
+
+function judge(signed: SignedFrames, { tracks, flaws }: Examined): Judged[] {
+  const { layout } = signed;
+  return tracks.map((track, at) => {
+    const channel = layout.channels[at] ?? signed.tracks.length + 1 + at - layout.channels.length;
+    const view = signed.tracks[channel - 1]?.view;
+    const isPlain = !flaws.isDamaged && !flaws.hasExtras && view && equalBytes(view, sha256(track.track.view));
+    const placed = isPlain ? placeRuns(track, signed.runs[channel - 1] ?? [], layout) : [];
+    const playing = playable(track, placed, signed.duration);
+    const changed = changedOf(track, playing, signed);
+    const original = without(joined(playing.map(({ shown }) => shown)), changed);
+    return { channel, original, changed, count: playing.length };
+  });
+}
+
+interface Playing extends PlacedRun {
+  readonly shown: Interval;
+}
+
+/** A run shows what was recorded only after the frames that it refers to, which go back to a key frame. */
+function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: number): Playing[] {
+  const playing: Playing[] = [];
+  for (const one of placed) {
+    const { run, position } = one;
+    const last = playing.at(-1);
+    const follows = last?.run.number === run.number - 1 && last.position + last.run.times.length === position;
+    const isCut = run.entry === "open" && (position === 0 || track.entryAt(position) === "clean");
+    if (!(follows || isCut || run.entry === "clean") || hidesFrames(track, one, duration)) continue;
+    playing.push({ ...one, shown: { from: isCut ? (run.times[0] as number) : run.from, to: endOf(run) } });
+  }
+  return playing;
+}
+
+/** When the other frames are shown. */
+function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: SignedFrames): Interval[] {
+  const isOriginal = new Uint8Array(track.times.length);
+  for (const { run, position } of playing) isOriginal.fill(1, position, position + run.times.length);
+  if (!isOriginal.includes(0)) return [];
+  const order = [...track.times.keys()].sort((a, b) => (track.times[a] as number) - (track.times[b] as number));
+  return joined(
+    order.flatMap((position, at) => {
+      if (isOriginal[position]) return [];
+      const time = track.times[position] as number;
+      const to = track.times[order[at + 1] ?? -1] ?? time + durationAt(track, position);
+      const shift = shiftAt(layout, time + 1);
+      return [{ from: time + shift, to: Math.max(to, time + 1) + shift }];
+    }),
+  );
+}
+
+/** Merges neighbours. @param intervals ascending */
+export function joined(intervals: readonly Interval[]): Interval[] {
+  const merged: Interval[] = [];
+  for (const { from, to } of intervals) {
+    const last = merged.at(-1);
+    if (last === undefined || from > last.to + 3) merged.push({ from, to });
+    else merged[merged.length - 1] = { from: last.from, to: Math.max(last.to, to) };
+  }
+  return merged;
+}
+
+/** @param intervals ascending, and `removed` too */
+function without(intervals: readonly Interval[], removed: readonly Interval[]): Interval[] {
+  const kept: Interval[] = [];
+  let next = 0;
+  for (const { from, to } of intervals) {
+    let start = from;
+    for (let cut = removed[next]; cut !== undefined && cut.from < to; cut = removed[++next]) {
+      if (cut.from > start + 3) kept.push({ from: start, to: cut.from });
+      start = Math.max(start, cut.to);
+      if (cut.to > to) break;
+    }
+    if (start === from || to > start + 3) kept.push({ from: start, to });
+  }
+  return kept;
+}
+
+/** In seconds. What lies before time 0 is not shown. */
+export function toSpans(intervals: readonly Interval[], channel?: number): Span[] {
+  const seconds = (time: number): number => Math.max(0, Math.round(time)) / 1000;
+  return intervals.map(({ from, to }) => ({ from: seconds(from), to: seconds(to), ...(channel && { channel }) }));
+}
+
+/** The spans of the first picture stand for all, if every picture and sound is there for about the same time. */
+export function partsOf({ tracks }: SignedFrames, judged: readonly Pick<Judged, "channel" | "original">[]): Span[] {
+  const ofKind = (kind: string): (readonly Interval[])[] =>
+    tracks.flatMap((track, at) =>
+      track.kind === kind ? [judged.find(({ channel }) => channel === at + 1)?.original ?? []] : [],
+    );
+  const [main = [], ...others] = [...ofKind("picture"), ...ofKind("sound")];
+  const isNear = (a: Interval, b: Interval | undefined): boolean =>
+    b !== undefined && Math.abs(a.from - b.from) < 600 && Math.abs(a.to - b.to) < 600;
+  const agree = others.every((own) => own.length === main.length && own.every((one, at) => isNear(one, main[at])));
+  return agree && main.length > 0
+    ? toSpans(main)
+    : judged.flatMap(({ channel, original }) => toSpans(original, channel));
+}

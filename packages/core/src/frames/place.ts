@@ -1,0 +1,79 @@
+/** Finds a proof's runs in a file at exactly the times that its layout gives. */
+import { equalBytes } from "../bytes.ts";
+import type { Layout } from "../recording/frame-tree.ts";
+import type { HashedTrack } from "./hashes.ts";
+import type { Run, SignedRun } from "./marks.ts";
+
+export interface PlacedRun {
+  readonly run: SignedRun;
+  /** Of its first frame in the file's track. */
+  readonly position: number;
+}
+
+/** Milliseconds by which the tracks of a clip may overlap at a cut, since frames of sound and picture differ in length. */
+const overlap = 25;
+
+/** What is added to a time of the file to get the recording's. */
+export function shiftAt({ pieces }: Layout, time: number): number {
+  const { file, source } = pieces[
+    Math.max(
+      0,
+      lastAtMost(pieces, ({ file }) => file, time),
+    )
+  ] as Layout["pieces"][0];
+  return source - file;
+}
+
+/** The position of the last item whose key is at most `most`; -1 if there is none. @param items ascending by key */
+export function lastAtMost<T>(items: readonly T[], keyOf: (item: T) => number, most: number): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (keyOf(items[middle] as T) <= most) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+/**
+ * Whether the track has the run's frames from that position on, each at its time.
+ * @param shift is added to the file's times
+ * @param tolerance milliseconds
+ */
+export function hasRun(track: HashedTrack, position: number, run: Run, shift: number, tolerance: number): boolean {
+  const { times, fingerprint, digest } = run;
+  if (position + times.length > track.times.length || track.fingerprintAt(position) !== fingerprint) return false;
+  const isOnTime = (time: number, at: number): boolean =>
+    Math.abs((track.times[position + at] as number) + shift - time) <= tolerance;
+  return times.every(isOnTime) && equalBytes(track.digestOf(position, times.length), digest);
+}
+
+/** Whether the file hides a frame of the run that the recording shows. @param duration of the recording */
+export function hidesFrames(track: HashedTrack, { run, position }: PlacedRun, duration: number): boolean {
+  return run.times.some((time, at) => time >= 0 && time < duration && track.isHiddenAt(position + at));
+}
+
+/** The runs that the track has, in order. */
+export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout: Layout): PlacedRun[] {
+  const placed: PlacedRun[] = [];
+  const tolerance = track.track.kind === "picture" ? 3 : overlap;
+  const find = (position: number, time: number, shift: number): SignedRun | undefined => {
+    const next = lastAtMost(runs, ({ number }) => number, placed.at(-1)?.run.number ?? -1) + 1;
+    const near = lastAtMost(runs, ({ from }) => from, time + shift + tolerance);
+    return [next, near - 1, near]
+      .map((at) => (at < next ? undefined : runs[at]))
+      .find((run) => {
+        if (run === undefined || !hasRun(track, position, run, shift, tolerance)) return false;
+        // A run lies within one piece, or the tracks could show different times together.
+        return run.times.every((signed) => shiftAt(layout, signed - shift - overlap) <= shift);
+      });
+  };
+  for (let position = 0; position < track.times.length; ) {
+    const time = track.times[position] as number;
+    const [early, late] = [shiftAt(layout, time - overlap), shiftAt(layout, time + overlap)];
+    const run = find(position, time, late) ?? (early === late ? undefined : find(position, time, early));
+    if (run !== undefined) placed.push({ run, position });
+    position += run?.times.length ?? 1;
+  }
+  return placed;
+}

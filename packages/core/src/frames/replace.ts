@@ -1,0 +1,88 @@
+/** The parts of a redacted file that replace runs of the recording. */
+import { AttestryError } from "../errors.ts";
+import type { Frame, Interval, Track } from "../media/media.ts";
+import { isSameSettings } from "../media/nal.ts";
+import { openVideo, readerOf } from "../media/open.ts";
+import type { Content } from "../recording/content.ts";
+import type { Span } from "../recording/differences.ts";
+import { canResume, intervalOf, overlaps } from "./choose.ts";
+import { endOf, type Head, type SignedRun } from "./marks.ts";
+
+export interface Redacting {
+  /** The seconds of the recording to replace, each with its channel. More may be replaced, never less. */
+  readonly spans: readonly Span[];
+  /**
+   * Returns a video whose first track is what the change shows instead, in the codec and container of the recording.
+   * Its pictures begin with a key frame, and are not reordered.
+   */
+  replacement(change: Change): Promise<Content>;
+}
+
+export interface Change {
+  readonly channel: number;
+  /** Seconds of the recording. */
+  readonly from: number;
+  readonly to: number;
+  /** The second of the clipped file at which it begins. It differs from `from` if that file is a clip itself. */
+  readonly at: number;
+}
+
+/** The runs to replace, in groups of neighbours. After a changed picture, the original resumes at a key frame. */
+export function chooseReplaced(
+  chosen: readonly (readonly SignedRun[])[],
+  spans: readonly Span[],
+  head: Head,
+): SignedRun[][] {
+  const groups: SignedRun[][] = [];
+  for (const run of chosen.flat()) {
+    const last = groups.at(-1)?.at(-1);
+    const follows = last?.channel === run.channel && last.number === run.number - 1;
+    const isNamed = spans.some(
+      ({ from, to, channel }) =>
+        channel === run.channel &&
+        overlaps(intervalOf(run), { from: from ? 1000 * from : Number.NEGATIVE_INFINITY, to: 1000 * to }),
+    );
+    if (follows && (isNamed || !canResume(run, head))) groups.at(-1)?.push(run);
+    else if (isNamed) groups.push([run]);
+  }
+  return groups;
+}
+
+export function extentOf(group: readonly SignedRun[]): Interval {
+  return { from: Math.max(0, (group[0] as SignedRun).from), to: endOf(group.at(-1) as SignedRun) };
+}
+
+/**
+ * The replacement's frames as frames of that track of the clip. Each is valid until the next is asked for.
+ * @param shown when, in the clip's milliseconds
+ * @throws USAGE_FILE
+ */
+export async function* replacementFrames(
+  content: Content,
+  target: { readonly position: number; readonly track: Track; readonly settings: Frame["settings"] },
+  shown: Interval,
+): AsyncGenerator<Frame, undefined> {
+  const { position, track } = target;
+  const video = await openVideo(readerOf(content));
+  let first: number | undefined;
+  for await (const batch of video?.frames() ?? []) {
+    for (const frame of batch) {
+      const own = video?.tracks[0];
+      if (own === undefined || frame.track !== 0 || frame.isHidden) continue;
+      // Only H.264 and H.265 can change their settings within a track.
+      const fits = own.codec === "h264" || own.codec === "h265" || isSameSettings(frame.settings, target.settings);
+      if (own.codec !== track.codec || !fits || (first === undefined && frame.entry !== "clean")) throw unfit();
+      first ??= frame.time;
+      const [from, duration] = [(1000 * (frame.time - first)) / own.timescale, (1000 * frame.duration) / own.timescale];
+      if (from > 0 && from + Math.max(3, duration / 2) > shown.to - shown.from) return;
+      const ticks = track.timescale / 1000;
+      yield { ...frame, track: position, time: (shown.from + from) * ticks, duration: duration * ticks };
+    }
+  }
+  if (first === undefined) throw unfit();
+}
+
+function unfit(): AttestryError {
+  const why = "The changed seconds cannot be encoded with the recording's own settings, so they cannot be put into it.";
+  return new AttestryError("USAGE_FILE", `${why} Cut them out instead.`);
+}

@@ -1,0 +1,207 @@
+/** Groups a video's frames into runs, and makes the marks that a device signs. */
+import { sha256 } from "../crypto/index.ts";
+import type { Read } from "../media/media.ts";
+import { openVideo } from "../media/open.ts";
+import type { FrameTree } from "../recording/frame-tree.ts";
+import type { RecordingHead } from "../recording/recording.ts";
+import { rootOf } from "../recording/tree.ts";
+import { type HashedTrack, hashFrames } from "./hashes.ts";
+import { encodeHead, encodeMilestones, encodeRun, type Milestone, type Run } from "./marks.ts";
+
+/** A video whose frames were read. */
+export interface IndexedVideo {
+  /** Whether some frames could not be read, or the file ends early. */
+  readonly isDamaged: boolean;
+  /** Milliseconds. */
+  readonly duration: number;
+  /**
+   * The leaves of its tree.
+   * @param room the most bytes for them; a long video gets longer runs to fit
+   */
+  marks(room: number, prefixes?: Prefixes): Uint8Array[];
+}
+
+/** The SHA-256 of the file's first `step` bytes, of its first `2 * step`, and so on. */
+export interface Prefixes {
+  readonly step: number;
+  readonly digests: readonly Uint8Array[];
+}
+
+/** The longest run in milliseconds, where the frames allow it: a second, also at 29.97 frames a second. */
+const second = 1010;
+/** No encoder reorders this many frames, so the times are wrong. */
+const maxReordered = 600;
+
+/**
+ * Reads an MP4, a QuickTime file or an MPEG transport stream once. Undefined for other content, and for a video without
+ * a readable header, without picture and sound, or whose times run backwards.
+ */
+export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> {
+  const video = await openVideo(read);
+  if (video === undefined || video.container === "matroska") return undefined;
+  const tracks = await hashFrames(video);
+  const filled = (kind: string) => tracks.find(({ track, times }) => track.kind === kind && times.length > 0);
+  const main = filled("picture") ?? filled("sound");
+  const cuts = tracks.map((one) => (one.track.kind === "data" ? [] : cutsOf(one.times)));
+  if (main === undefined || cuts.includes(undefined)) return undefined;
+  const origin = Math.max(0, Math.round(main.times.reduce((least, time) => Math.min(least, time))));
+  const duration = Math.max(0, ...tracks.map((one) => Math.round(shownUntil(one) - origin)));
+  const head = { origin, duration, tracks: video.tracks.map((track) => ({ ...track, view: sha256(track.view) })) };
+  const runsOf = (longest: number): Run[] => {
+    const pictures = tracks.map((one, at) =>
+      one.track.kind === "picture"
+        ? toRuns(one, at + 1, origin, pictureStarts(one, cuts[at] ?? [], longest))
+        : undefined,
+    );
+    const bounds = pictures[tracks.indexOf(main)]?.map(({ from }) => from + origin) ?? [];
+    return tracks.flatMap((one, at) => pictures[at] ?? toRuns(one, at + 1, origin, otherStarts(one, bounds, longest)));
+  };
+  return {
+    isDamaged: video.flaws.isDamaged,
+    duration,
+    marks(room, prefixes) {
+      const milestones = prefixes && encodeMilestones(milestonesOf(tracks, prefixes, origin, duration));
+      for (let longest = second; ; longest *= 2) {
+        const runs = inOrder(runsOf(longest)).map(encodeRun);
+        const marks = [encodeHead(head), ...runs, ...(milestones === undefined ? [] : [milestones])];
+        if (marks.reduce((sum, { length }) => sum + length + 3, 0) <= room) return marks;
+        if (longest > duration) return [];
+      }
+    },
+  };
+}
+
+/** The whole tree of these marks, and what a statement signs of it. */
+export function frameTreeOf(marks: readonly Uint8Array[]): { readonly tree: FrameTree; readonly head: RecordingHead } {
+  const tree = { size: marks.length, leaves: marks.map((bytes, index) => ({ index, bytes })), others: [] };
+  return { tree, head: { size: tree.size, rootHash: rootOf(tree) } };
+}
+
+/** By time, so that a clip's marks are neighbours in the tree. Each channel keeps its own order. */
+function inOrder(runs: readonly Run[]): Run[] {
+  let latest = 0;
+  const timed = runs.map((run) => {
+    latest = run.number === 0 ? run.from : Math.max(latest, run.from);
+    return { run, latest };
+  });
+  return timed.sort((a, b) => a.latest - b.latest).map(({ run }) => run);
+}
+
+interface Cut {
+  readonly position: number;
+  /** The earliest time of the frames from here on. */
+  readonly time: number;
+}
+
+/** The positions before which all frames are shown earlier than all after; undefined if the times are out of order. */
+function cutsOf(times: readonly number[]): Cut[] | undefined {
+  const earliest = Float64Array.from(times);
+  for (let at = times.length - 2; at >= 0; at--)
+    earliest[at] = Math.min(earliest[at] as number, earliest[at + 1] as number);
+  const cuts: Cut[] = [];
+  let [latest, last] = [Number.NEGATIVE_INFINITY, 0];
+  for (let position = 0; position < times.length; position++) {
+    const time = earliest[position] as number;
+    if (latest < time) [last] = [position, cuts.push({ position, time })];
+    if (position - last > maxReordered || time < latest - 10 * second) return undefined;
+    latest = Math.max(latest, times[position] as number);
+  }
+  return cuts;
+}
+
+/** Each run ends at the last key frame within reach, or else at the last cut. */
+function pictureStarts(track: HashedTrack, cuts: readonly Cut[], longest: number): number[] {
+  const starts: number[] = [];
+  const end = shownUntil(track);
+  for (let at = 0; at < cuts.length; ) {
+    const { position, time } = cuts[at] as Cut;
+    starts.push(position);
+    let [key, last] = [0, at + 1];
+    for (let next = at + 1; (cuts[next]?.time ?? Number.POSITIVE_INFINITY) - time <= longest; next++) {
+      if (track.entryAt((cuts[next] as Cut).position) !== "none") key = next;
+      last = next;
+    }
+    if (key === 0 && last >= cuts.length - 1 && end - time <= longest) break;
+    at = key || last;
+  }
+  return starts;
+}
+
+/** Sound and data begin a run with the picture, so that a clip can cut all tracks at the same time. */
+function otherStarts({ times }: HashedTrack, bounds: readonly number[], longest: number): number[] {
+  const starts: number[] = [];
+  let [next, began] = [1, Number.NEGATIVE_INFINITY];
+  for (const [position, time] of times.entries()) {
+    const before = next;
+    while (time >= (bounds[next] ?? Number.POSITIVE_INFINITY) - 0.5) next += 1;
+    // The first run also holds what precedes the first picture.
+    if (next === before && time - began < (next === 1 && bounds.length > 1 ? 1.25 : 0.99) * longest) continue;
+    starts.push(position);
+    began = time;
+  }
+  return starts;
+}
+
+function toRuns(track: HashedTrack, channel: number, origin: number, starts: readonly number[]): Run[] {
+  const groups = starts.map((start, at) => {
+    const times = track.times.slice(start, starts[at + 1]).map((time) => Math.round(time - origin));
+    return { start, times, from: times.reduce((least, time) => Math.min(least, time)) };
+  });
+  return groups.map(({ start, times, from }, number) => {
+    const last = times.reduce((most, time) => Math.max(most, time));
+    const own = Math.round(last + durationAt(track, start + times.indexOf(last)));
+    const next = groups[number + 1]?.from;
+    // A picture is shown until the next one. Sound and data may pause.
+    const to = next !== undefined && (track.track.kind === "picture" || next <= own + 2) ? next : own;
+    const [fingerprint, digest] = [track.fingerprintAt(start), track.digestOf(start, times.length)];
+    return {
+      channel,
+      number,
+      from,
+      duration: Math.max(0, to - from),
+      entry: track.entryAt(start),
+      fingerprint,
+      digest,
+      times,
+    };
+  });
+}
+
+/** The track's average where its container gives no durations. */
+export function durationAt({ track, times, durations }: HashedTrack, position: number): number {
+  const average = ((times.at(-1) as number) - (times[0] as number)) / Math.max(1, times.length - 1);
+  return durations[position] || (track.kind === "data" ? 0 : Math.min(second, Math.max(0, average)));
+}
+
+function shownUntil(track: HashedTrack): number {
+  if (track.track.kind === "data") return 0;
+  const { times, isHiddenAt } = track;
+  const last = times.reduce((most, time, at) => (time > (times[most] as number) && !isHiddenAt(at) ? at : most), 0);
+  return times.length === 0 ? 0 : (times[last] as number) + durationAt(track, last);
+}
+
+/** One for about each second. */
+function milestonesOf(
+  tracks: readonly HashedTrack[],
+  { step, digests }: Prefixes,
+  origin: number,
+  duration: number,
+): Milestone[] {
+  // The earliest frame that ends after each number of steps.
+  const earliest = new Float64Array(digests.length + 1).fill(duration);
+  for (const { times, ends } of tracks.filter(({ track }) => track.kind !== "data")) {
+    for (const [at, end] of ends.entries()) {
+      const steps = Math.min(digests.length, Math.ceil(end / step) - 1);
+      earliest[steps] = Math.min(earliest[steps] as number, (times[at] as number) - origin);
+    }
+  }
+  for (let at = digests.length - 1; at >= 0; at--)
+    earliest[at] = Math.min(earliest[at] as number, earliest[at + 1] as number);
+  const milestones: Milestone[] = [];
+  for (const [at, digest] of digests.entries()) {
+    const time = Math.round(earliest[at + 1] as number);
+    if (time >= (milestones.at(-1)?.time ?? 0) + 750)
+      milestones.push({ length: (at + 1) * step, time, digest: digest.subarray(0, 16) });
+  }
+  return milestones;
+}

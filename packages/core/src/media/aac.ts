@@ -1,0 +1,38 @@
+/** AAC's settings (ISO 14496-3 §1.6.2.1), and the header that each frame has in a transport stream (ADTS, §1.A.2). */
+
+const rates = [96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8000, 7350];
+
+/** The part of an AudioSpecificConfig that ADTS can hold; all of it where ADTS cannot describe the stream. */
+export function aacSettings(config: Uint8Array): Uint8Array {
+  const [first = 0, second = 0] = config;
+  const isPlain = first >> 3 <= 4 && (((first & 7) << 1) | (second >> 7)) < rates.length && ((second >> 3) & 15) > 0;
+  return isPlain ? config.subarray(0, 2) : config;
+}
+
+export interface AdtsFrame {
+  /** Bytes, with the header. */
+  readonly length: number;
+  readonly header: number;
+  /** The two bytes of `aacSettings`, as a number. */
+  readonly config: number;
+  readonly seconds: number;
+}
+
+export const adtsHeaderLength = 7;
+
+/** Undefined unless a header of exactly one frame begins here. */
+export function parseAdts(bytes: Uint8Array): AdtsFrame | undefined {
+  const [sync = 0, flags = 0, a = 0, b = 0, c = 0, d = 0, blocks = 0] = bytes.subarray(0, adtsHeaderLength);
+  const [index, header] = [(a >> 2) & 15, flags & 1 ? 7 : 9];
+  const [rate, length] = [rates[index], ((b & 3) << 11) | (c << 3) | (d >> 5)];
+  if (sync !== 255 || (flags & 0xf6) !== 0xf0 || rate === undefined || length <= header || blocks & 3) return undefined;
+  const config = (((a >> 6) + 1) << 11) | (index << 7) | ((((a & 1) << 2) | (b >> 6)) << 3);
+  return { length, header, config, seconds: 1024 / rate };
+}
+
+/** @param length of the frame, without this header */
+export function encodeAdts([first = 0, second = 0]: Uint8Array, length: number): Uint8Array {
+  const [index, channels, whole] = [((first & 7) << 1) | (second >> 7), (second >> 3) & 7, length + adtsHeaderLength];
+  const stream = (((first >> 3) - 1) << 6) | (index << 2) | (channels >> 2);
+  return Uint8Array.of(255, 0xf1, stream, (channels << 6) | (whole >> 11), whole >> 3, (whole << 5) | 31, 0xfc);
+}

@@ -1,0 +1,125 @@
+/**
+ * A video's tracks and frames in a form that does not depend on its container (docs/format/recording.md, "Frames").
+ * The readers are strict: what they cannot read exactly is reported as damage, never guessed.
+ */
+
+/**
+ * The bytes from `from` up to `to`; fewer only at the end of the content. With `isBrief`, the reader needs them only
+ * until its next read, and needs nothing before `from` again unless the file's frames are out of order.
+ */
+export type Read = (from: number, to: number, isBrief?: boolean) => Promise<Uint8Array>;
+
+export type TrackKind = "picture" | "sound" | "data";
+
+export interface Track {
+  readonly kind: TrackKind;
+  /** The codecs whose frames are stored differently in each container are named; all others are taken as they are. */
+  readonly codec: "h264" | "h265" | "aac" | "other";
+  /** Ticks a second. */
+  readonly timescale: number;
+  /** All that the container tells a player about the track, such as its size and rotation. */
+  readonly view: Uint8Array;
+}
+
+/**
+ * Whether a decoder can begin at a frame. `clean`: anywhere. `open`: at the beginning of a file, where it skips the
+ * following frames that refer to earlier ones. `none`: it cannot.
+ */
+export type Entry = "none" | "clean" | "open";
+
+export interface Frame {
+  /** Position in `Media.tracks`. */
+  readonly track: number;
+  /** When it is shown, in the track's ticks. */
+  readonly time: number;
+  /** Ticks; 0 if the container does not say. */
+  readonly duration: number;
+  readonly entry: Entry;
+  /** Whether the container tells players to skip it. */
+  readonly isHidden: boolean;
+  /** The decoder's settings in force. The same array until they change. */
+  readonly settings: readonly Uint8Array[];
+  /** The NAL units of H.264 and H.265; the whole frame of any other codec. */
+  readonly units: readonly Uint8Array[];
+  /** The offset in the file after its last byte. */
+  readonly end: number;
+}
+
+export type Payload = Pick<Frame, "entry" | "settings" | "units">;
+
+/** What a reader has found so far. It is complete once all frames were read. */
+export interface Flaws {
+  /** Some frames could not be read, or the file ends early. */
+  isDamaged: boolean;
+  /** The file has more than tracks and their frames, such as a title, a cover picture or unknown packets. */
+  hasExtras: boolean;
+}
+
+export interface Media<T extends Track = Track> {
+  /** A transport stream adds its tracks as it is read. */
+  readonly tracks: readonly T[];
+  readonly flaws: Flaws;
+  /**
+   * The frames in batches, those of each track in decoding order. A batch's bytes are valid until the next is asked for.
+   * @param within a hint, in the file's milliseconds: frames outside it may be left out
+   */
+  frames(within?: Interval): AsyncIterable<readonly Frame[]>;
+}
+
+export interface Interval {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** About ten hours of picture and sound. The bound keeps a crafted index from exhausting memory. */
+export const maxFrames = 8_000_000;
+export const maxTracks = 64;
+
+/** Thrown inside a reader where the file breaks its format. It never leaves this folder. */
+export class Unreadable extends Error {}
+
+/** A big-endian number. @throws Unreadable */
+export function numberAt(bytes: Uint8Array, at: number, length: number): number {
+  if (at + length > bytes.length) throw new Unreadable();
+  let value = 0;
+  for (let i = at; i < at + length; i++) value = value * 256 + (bytes[i] as number);
+  return value;
+}
+
+/** Big-endian numbers of `length` bytes each. */
+export function numbers(length: number, values: ArrayLike<number>): Uint8Array {
+  const bytes = new Uint8Array(length * values.length);
+  for (let index = 0; index < values.length; index++) {
+    let rest = values[index] as number;
+    for (let at = (index + 1) * length - 1; at >= index * length; at--, rest = Math.floor(rest / 256)) bytes[at] = rest;
+  }
+  return bytes;
+}
+
+/** Ends the frames where the file becomes unreadable, and notes the damage. */
+export async function* untilDamage(
+  batches: AsyncIterable<readonly Frame[]>,
+  flaws: Flaws,
+): AsyncGenerator<readonly Frame[]> {
+  let count = 0;
+  try {
+    for await (const batch of batches) {
+      count += batch.length;
+      if (count > maxFrames) throw new Unreadable();
+      yield batch;
+    }
+  } catch (error) {
+    if (!(error instanceof Unreadable)) throw error;
+    flaws.isDamaged = true;
+  }
+}
+
+/** Undefined if `read` finds the file unreadable. */
+export async function unlessUnreadable<T>(read: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return await read();
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
+  }
+}

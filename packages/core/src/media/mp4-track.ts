@@ -1,0 +1,181 @@
+/** What the header of an MP4 (ISO 14496-12 §8) or of a QuickTime file says of a track. */
+import { concatBytes, encodeUtf8 } from "../bytes.ts";
+import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
+import { aacSettings } from "./aac.ts";
+import { numberAt, numbers, type Track, Unreadable } from "./media.ts";
+import { parseConfiguration } from "./nal.ts";
+
+export interface Mp4Track extends Track {
+  readonly id: number;
+  /** The decoder's settings in the header. */
+  readonly settings: readonly Uint8Array[];
+  /** For H.264 and H.265: bytes of each unit's length. */
+  readonly lengthSize: number;
+  /** For uncompressed sound, whose samples are too small to be frames. */
+  readonly pcm: { readonly bytesPerSample: number; readonly samplesPerFrame: number } | undefined;
+  /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
+  readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
+  /** The body of `stbl`. */
+  readonly tables: Uint8Array;
+  /** What a copy of the track repeats. */
+  readonly header: {
+    /** The flags of `tkhd`, and its fields from the layer on. */
+    readonly flags: number;
+    readonly layout: Uint8Array;
+    readonly language: number;
+    readonly handler: Uint8Array;
+    /** `vmhd`, `smhd` or the like. */
+    readonly mediaHeader: readonly Box[];
+    readonly description: Uint8Array;
+  };
+}
+
+/** The only box of that type. Players differ in which of two they take. @throws Unreadable */
+export function onlyBox(body: Uint8Array, type: string): Uint8Array {
+  return optionalBox(body, type) ?? unreadable();
+}
+
+export function optionalBox(body: Uint8Array, type: string): Uint8Array | undefined {
+  const [first, second] = boxesIn(body).filter((box) => box.type === type);
+  return second === undefined ? first?.body : unreadable();
+}
+
+function unreadable(): never {
+  throw new Unreadable();
+}
+
+/** The field after the two dates of `mvhd`, `tkhd` and `mdhd`. */
+export function afterDates(body: Uint8Array): number {
+  return numberAt(body, body[0] === 1 ? 20 : 12, 4);
+}
+
+/** The matrix of `mvhd`, which moves and turns all tracks. */
+export function matrixOf(movieHeader: Uint8Array): Uint8Array {
+  return movieHeader.subarray(movieHeader[0] === 1 ? 48 : 36).subarray(0, 36);
+}
+
+/** @throws Unreadable */
+export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragmented: boolean): Mp4Track {
+  const [own, media] = [onlyBox(body, "tkhd"), onlyBox(body, "mdia")];
+  const [times, handler, information] = [onlyBox(media, "mdhd"), onlyBox(media, "hdlr"), onlyBox(media, "minf")];
+  const tables = onlyBox(information, "stbl");
+  const description = onlyBox(tables, "stsd");
+  const [entry, ...others] = boxesIn(description.subarray(8));
+  const timescale = afterDates(times);
+  // §8.7.2: without this flag, the samples are in another file.
+  const references = boxesIn((boxAt(information, "dinf/dref") ?? new Uint8Array()).subarray(8));
+  const isOwn = references.every((reference) => numberAt(reference.body, 0, 4) & 1);
+  if (entry === undefined || others.length > 0 || timescale === 0 || !isOwn) unreadable();
+  const type = String.fromCharCode(...handler.subarray(8, 12));
+  const kind = type === "vide" ? "picture" : type === "soun" ? "sound" : "data";
+  const [flags, layout] = [numberAt(own, 1, 3), own.subarray(own[0] === 1 ? 44 : 32)];
+  const mediaHeader = boxesIn(information).filter((box) => box.type.endsWith("hd"));
+  const language = numberAt(times, times[0] === 1 ? 32 : 20, 2);
+  const edit = parseEdits(optionalBox(body, "edts"), timescale / (afterDates(movieHeader) || unreadable()));
+  return {
+    ...{ id: afterDates(own), kind, timescale, tables },
+    ...decoderOf(kind, entry),
+    view: concatBytes(numbers(4, [flags, layout.length]), layout, matrixOf(movieHeader), encodeUtf8(type), description),
+    pcm: kind === "sound" ? pcmOf(entry, tables, timescale) : undefined,
+    // The header of a fragmented file is written before its length is known.
+    edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
+    header: { flags, layout, language, handler, mediaHeader, description },
+  };
+}
+
+/** §8.6.6. Only a delay and one stretch at normal speed are read: more would repeat or reorder frames. */
+function parseEdits(edits: Uint8Array | undefined, ticksPerUnit: number): Mp4Track["edit"] {
+  const list = edits && optionalBox(edits, "elst");
+  const count = list === undefined ? 0 : numberAt(list, 4, 4);
+  if (list === undefined || count === 0)
+    return { shift: 0, from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };
+  const size = list[0] === 1 ? 8 : 4;
+  const entryAt = (index: number): { length: number; start: number; rate: number } => {
+    const at = 8 + index * (2 * size + 4);
+    const start = list[at + size] === 255 ? -1 : numberAt(list, at + size, size);
+    return { length: numberAt(list, at, size) * ticksPerUnit, start, rate: numberAt(list, at + 2 * size, 4) };
+  };
+  const [first, last] = [entryAt(0), entryAt(count - 1)];
+  if (count > 2 || (count === 2 && first.start >= 0) || last.start < 0 || last.rate !== 0x1_0000) unreadable();
+  const from = count === 2 ? Math.round(first.length) : 0;
+  return { shift: from - last.start, from, to: from + last.length };
+}
+
+const nalCodecs = new Map<string, "h264" | "h265">([
+  ["avc1", "h264"],
+  ["avc3", "h264"],
+  ["hvc1", "h265"],
+  ["hev1", "h265"],
+]);
+/** The boxes in which other codecs keep their settings. */
+const settingBoxes = new Set(["av1C", "vpcC", "dOps", "dfLa", "dac3", "dec3", "alac", "glbl"]);
+
+function decoderOf(kind: Track["kind"], { type, body }: Box): Pick<Mp4Track, "codec" | "settings" | "lengthSize"> {
+  if (kind === "data") return { codec: "other", settings: [], lengthSize: 0 };
+  if (type === "encv" || type === "enca") unreadable(); // its keys and vectors are outside the frames
+  // §12.1.3, §12.2.3; QuickTime's later versions of a sound description are longer.
+  const extensions = body.subarray(kind === "picture" ? 78 : ([28, 44, 64][numberAt(body, 8, 2)] ?? 28));
+  const codec = nalCodecs.get(type);
+  if (codec !== undefined)
+    return { codec, ...parseConfiguration(codec, onlyBox(extensions, codec === "h264" ? "avcC" : "hvcC")) };
+  const stream = boxAt(extensions, "esds") ?? boxAt(extensions, "wave/esds");
+  const { objectType = 0, config = new Uint8Array() } = stream === undefined ? {} : parseStream(stream);
+  if (kind === "sound" && objectType === 0x40) return { codec: "aac", settings: [aacSettings(config)], lengthSize: 0 };
+  const boxes = boxesIn(extensions).flatMap((box) => (settingBoxes.has(box.type) ? [box.body] : []));
+  return { codec: "other", settings: [config, ...boxes].filter(({ length }) => length > 0), lengthSize: 0 };
+}
+
+/** The descriptors in `esds` (ISO 14496-1 §7.2.6.5 to §7.2.6.7). */
+function parseStream(body: Uint8Array): { readonly objectType?: number; readonly config?: Uint8Array } {
+  let at = 4;
+  const enter = (tag: number): number => {
+    if (body[at] !== tag) return -1;
+    for (let length = 0; ; length *= 128) {
+      at += 1;
+      length += numberAt(body, at, 1) & 127;
+      if ((body[at] as number) > 127) continue;
+      at += 1;
+      return length;
+    }
+  };
+  if (enter(3) < 0) unreadable();
+  const flags = numberAt(body, at + 2, 1);
+  at += 3 + (flags & 128 ? 2 : 0) + (flags & 32 ? 2 : 0);
+  if (flags & 64 || enter(4) < 0) unreadable();
+  const objectType = numberAt(body, at, 1);
+  at += 13;
+  const length = enter(5);
+  return { objectType, config: body.subarray(at, at + Math.max(0, length)) };
+}
+
+/** A frame of uncompressed sound is 10 milliseconds. */
+function pcmOf({ body }: Box, tables: Uint8Array, timescale: number): Mp4Track["pcm"] {
+  const [durations, size] = [onlyBox(tables, "stts"), numberAt(onlyBox(tables, "stsz"), 4, 4)];
+  if (size === 0 || numberAt(durations, 4, 4) !== 1 || numberAt(durations, 12, 4) !== 1) return undefined;
+  const samplesPerFrame = Math.ceil(timescale / 100);
+  if (size > 1) return { bytesPerSample: size, samplesPerFrame };
+  // Old QuickTime files give 1 as the size, and the true one in the description.
+  const isExtended = numberAt(body, 8, 2) === 1;
+  const bytesPerSample = isExtended ? numberAt(body, 36, 4) : (numberAt(body, 16, 2) * numberAt(body, 18, 2)) / 8;
+  if ((isExtended && numberAt(body, 28, 4) !== 1) || !Number.isInteger(bytesPerSample) || bytesPerSample < 1)
+    unreadable();
+  return { bytesPerSample, samplesPerFrame };
+}
+
+const plainBoxes: ReadonlyMap<string, RegExp> = new Map([
+  ["moov", /^(mvhd|trak)$/],
+  ["trak", /^(tkhd|edts|mdia)$/],
+  ["edts", /^elst$/],
+  ["mdia", /^(mdhd|hdlr|minf)$/],
+  ["minf", /^([a-z]{2}hd|dinf|stbl)$/],
+  ["stbl", /^(stsd|stts|ctts|stss|stsc|stsz|stco|co64)$/],
+]);
+
+/** Whether a box holds nothing but the tracks and their tables. */
+export function isPlain({ type, body }: Box): boolean {
+  const allowed = plainBoxes.get(type);
+  if (allowed === undefined) return true;
+  const boxes = boxesIn(body);
+  const isFilled = boxes.reduce((sum, box) => sum + 8 + box.body.length, 0) === body.length;
+  return isFilled && boxes.every((box) => allowed.test(box.type) && isPlain(box));
+}

@@ -1,0 +1,178 @@
+/** Reads the frames of an MP4 or QuickTime file, ordinary or fragmented (ISO 14496-12). */
+import { concatBytes } from "../bytes.ts";
+import { boxesIn, boxHeader, readHeader } from "../recording/boxes.ts";
+import {
+  type Flaws,
+  type Frame,
+  type Interval,
+  type Media,
+  maxFrames,
+  maxTracks,
+  type Payload,
+  type Read,
+  Unreadable,
+  untilDamage,
+} from "./media.ts";
+import { createFragmentReader, inFileOrder, type Sample, tableSamples } from "./mp4-samples.ts";
+import { isPlain, type Mp4Track, matrixOf, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
+import { createNalReader, splitByLength } from "./nal.ts";
+
+export interface Mp4 extends Media<Mp4Track> {
+  readonly container: "mp4";
+  /** The body of `ftyp`, which old QuickTime files lack. */
+  readonly brands: Uint8Array | undefined;
+  readonly matrix: Uint8Array;
+}
+
+interface Placed {
+  readonly type: string;
+  readonly start: number;
+  /** Where its body begins. */
+  readonly body: number;
+  /** Infinite for a box that reaches to the end of the file. */
+  readonly end: number;
+}
+
+const mebibyte = 1024 * 1024;
+/** The most bytes of a header or of a frame. */
+const largest = 128 * mebibyte;
+
+/** @throws Unreadable */
+export async function openMp4(read: Read): Promise<Mp4> {
+  const flaws: Flaws = { isDamaged: false, hasExtras: false };
+  let brands: Uint8Array | undefined;
+  for await (const box of boxesFrom(read, 0, flaws)) {
+    if (box.type === "ftyp") brands = await bodyOf(read, box);
+    if (box.type !== "moov") continue;
+    const movie = await bodyOf(read, box);
+    const [header, extension] = [onlyBox(movie, "mvhd"), optionalBox(movie, "mvex")];
+    const tracks = boxesIn(movie).flatMap(({ type, body }) =>
+      type === "trak" ? [parseTrack(body, header, extension !== undefined)] : [],
+    );
+    if (tracks.length > maxTracks || new Set(tracks.map(({ id }) => id)).size < tracks.length) break;
+    flaws.hasExtras ||= !isPlain({ type: "moov", body: movie });
+    async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
+      const framesOf = createFrameReader(read, tracks, flaws, within);
+      yield* framesOf(inFileOrder(tracks.map(tableSamples)));
+      const samplesOf = createFragmentReader(tracks, extension ?? new Uint8Array());
+      for await (const next of boxesFrom(read, box.end, flaws)) {
+        if (next.type === "moov") throw new Unreadable();
+        if (next.type === "moof") yield* framesOf(samplesOf(await bodyOf(read, next), next.start));
+      }
+    }
+    const frames: Media["frames"] = (within) => untilDamage(batches(within), flaws);
+    return { container: "mp4", brands, matrix: matrixOf(header), tracks, flaws, frames };
+  }
+  throw new Unreadable();
+}
+
+/** The boxes at the top of the file. Some cameras append data that is not a box; it ends the list. */
+async function* boxesFrom(read: Read, first: number, flaws: Flaws): AsyncGenerator<Placed> {
+  for (let [start, count] = [first, 0]; Number.isFinite(start); count++) {
+    const bytes = await read(start, start + boxHeader);
+    const found = readHeader(bytes);
+    if (found === undefined || !/^[\x20-\x7e]{4}$/.test(found.type) || count > maxFrames) {
+      flaws.hasExtras ||= bytes.length > 0;
+      return;
+    }
+    flaws.hasExtras ||= !["ftyp", "moov", "mdat"].includes(found.type);
+    const end = found.length === 0 ? Number.POSITIVE_INFINITY : start + found.length;
+    yield { type: found.type, start, body: start + found.header, end };
+    start = end;
+  }
+}
+
+async function bodyOf(read: Read, { body, end }: Placed): Promise<Uint8Array> {
+  const bytes = end - body > largest ? undefined : await read(body, end);
+  if (bytes?.length !== end - body) throw new Unreadable();
+  return bytes;
+}
+
+/** Returns a function that reads samples, about a mebibyte at a time. */
+function createFrameReader(
+  read: Read,
+  tracks: readonly Mp4Track[],
+  flaws: Flaws,
+  within: Interval | undefined,
+): (samples: Iterable<Sample>) => AsyncGenerator<readonly Frame[]> {
+  const decoders = tracks.map(createDecoder);
+  let [count, total, furthest] = [0, 0, 0];
+  const isWanted = ({ track, time }: Sample): boolean => {
+    const { timescale, edit } = tracks[track] as Mp4Track;
+    const at = ((time + edit.shift) * 1000) / timescale;
+    return within === undefined || (at >= within.from && at <= within.to);
+  };
+  async function framesOf(batch: readonly Sample[]): Promise<Frame[]> {
+    const [first, last] = [batch[0], batch.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    const bytes = await read(first.offset, last.offset + last.size, true);
+    if (bytes.length > 0) furthest = Math.max(furthest, first.offset + bytes.length);
+    total += Math.max(bytes.length, 4096);
+    // A crafted index could name the same bytes again and again.
+    if (total > 64 * (furthest + mebibyte)) throw new Unreadable();
+    const frames: Frame[] = [];
+    for (const sample of batch) {
+      const at = sample.offset - first.offset;
+      if (at + sample.size > bytes.length) flaws.isDamaged = true;
+      else decoders[sample.track]?.add(sample, bytes.subarray(at, at + sample.size), frames);
+    }
+    return frames;
+  }
+  return async function* (samples) {
+    let batch: Sample[] = [];
+    let [start, end] = [0, 0];
+    for (const sample of samples) {
+      count += 1;
+      if (count > maxFrames || sample.size > largest || sample.offset < 0) throw new Unreadable();
+      if (!isWanted(sample)) continue;
+      if (batch.length > 0 && (sample.offset < end || sample.offset + sample.size > start + mebibyte)) {
+        yield await framesOf(batch);
+        batch = [];
+      }
+      if (batch.length === 0) start = sample.offset;
+      batch.push(sample);
+      end = sample.offset + sample.size;
+    }
+    const frames = await framesOf(batch);
+    for (const decoder of decoders) decoder.end(frames);
+    yield frames;
+  };
+}
+
+interface Decoder {
+  add(sample: Sample, bytes: Uint8Array, frames: Frame[]): void;
+  end(frames: Frame[]): void;
+}
+
+function createDecoder({ kind, codec, settings, lengthSize, edit, pcm }: Mp4Track, track: number): Decoder {
+  const readUnits = codec === "h264" || codec === "h265" ? createNalReader(codec, settings) : undefined;
+  const payloadOf = ({ isSync }: Sample, bytes: Uint8Array): Payload =>
+    readUnits?.(bytes, splitByLength(bytes, lengthSize)) ?? {
+      entry: isSync || kind !== "picture" ? "clean" : "none",
+      settings,
+      units: [bytes],
+    };
+  const frameOf = (sample: Sample, bytes: Uint8Array): Frame => {
+    const { duration } = sample;
+    const time = sample.time + edit.shift;
+    // A sound that begins before the edit is still heard in part.
+    const isHidden = time + (kind === "picture" ? 0 : Math.max(0, duration - 1)) < edit.from || time >= edit.to;
+    const { entry, settings: inForce, units } = payloadOf(sample, bytes);
+    return { track, time, duration, entry, isHidden, settings: inForce, units, end: sample.offset + sample.size };
+  };
+  if (pcm === undefined) return { add: (sample, bytes, frames) => void frames.push(frameOf(sample, bytes)), end() {} };
+  let held: { readonly sample: Sample; readonly bytes: Uint8Array } | undefined;
+  const end = (frames: Frame[]): void => {
+    if (held !== undefined) frames.push(frameOf(held.sample, held.bytes));
+    held = undefined;
+  };
+  return {
+    add(piece, bytes, frames) {
+      const { time = piece.time, duration = 0 } = held?.sample ?? {};
+      const sample = { ...piece, time, duration: duration + piece.duration };
+      held = { sample, bytes: concatBytes(held?.bytes ?? new Uint8Array(), bytes) };
+      if ((piece.time + piece.duration) % pcm.samplesPerFrame === 0) end(frames);
+    },
+    end,
+  };
+}

@@ -1,0 +1,180 @@
+/**
+ * The NAL units of H.264 (§7.3.1, Annex B) and H.265 (§7.3.1), and their forms in MP4 (ISO 14496-15). Containers add,
+ * move and repeat some units; this module undoes that, so that a frame is the same in each of them.
+ */
+import { concatBytes, decodeHex, equalBytes } from "../bytes.ts";
+import { type Entry, numberAt, type Payload, Unreadable } from "./media.ts";
+
+export type NalCodec = "h264" | "h265";
+
+const types = {
+  h264: { sequence: 7, picture: 8, delimiter: 9, settings: [7, 8, 13], lastSlice: 5 },
+  h265: { sequence: 33, picture: 34, delimiter: 35, settings: [32, 33, 34], lastSlice: 31 },
+};
+/** H.265 Table 7-1: a key frame after a cut (BLA_W_LP), and the same frame without the cut (CRA_NUT). */
+const [brokenLink, cleanAccess] = [16, 21];
+const maxSettings = 512;
+
+function typeOf(codec: NalCodec, unit: Uint8Array): number {
+  return codec === "h264" ? (unit[0] as number) & 31 : ((unit[0] as number) >> 1) & 63;
+}
+
+/** The parameter sets, and the bytes of each unit's length, in an `avcC` or `hvcC` box (ISO 14496-15 §5.3.3, §8.3.3). */
+export function parseConfiguration(
+  codec: NalCodec,
+  record: Uint8Array,
+): { readonly settings: readonly Uint8Array[]; readonly lengthSize: number } {
+  const units: Uint8Array[] = [];
+  let at = codec === "h264" ? 5 : 23;
+  const next = (length: number): number => {
+    at += length;
+    return numberAt(record, at - length, length);
+  };
+  const take = (count: number): void => {
+    for (let left = count; left > 0; left--) {
+      const length = next(2);
+      if (at + length > record.length) throw new Unreadable();
+      units.push(trimmed(record.subarray(at, at + length)));
+      at += length;
+    }
+  };
+  if (codec === "h264") for (const mask of [31, 255]) take(next(1) & mask);
+  else for (let arrays = numberAt(record, 22, 1); arrays > 0; arrays--) take(next(3) & 0xffff);
+  const settings = units.filter((unit) => unit.length > 0 && types[codec].settings.includes(typeOf(codec, unit)));
+  return {
+    settings: merged(codec, [], settings),
+    lengthSize: (numberAt(record, codec === "h264" ? 4 : 21, 1) & 3) + 1,
+  };
+}
+
+/** Undefined if the lengths do not add up to the sample. */
+export function splitByLength(sample: Uint8Array, lengthSize: number): Uint8Array[] | undefined {
+  const units: Uint8Array[] = [];
+  for (let at = 0; at < sample.length; ) {
+    if (at + lengthSize > sample.length) return undefined;
+    const start = at + lengthSize;
+    at = start + numberAt(sample, at, lengthSize);
+    if (at > sample.length) return undefined;
+    units.push(sample.subarray(start, at));
+  }
+  return units;
+}
+
+/** Undefined if anything but zeros precedes the first start code. */
+export function splitByStartCode(stream: Uint8Array): Uint8Array[] | undefined {
+  const units: Uint8Array[] = [];
+  let start = -1;
+  for (let at = 2; at < stream.length; ) {
+    const byte = stream[at] as number;
+    if (byte === 0) at += 1;
+    else if (byte === 1 && stream[at - 1] === 0 && stream[at - 2] === 0) {
+      if (start >= 0) units.push(stream.subarray(start, at - 2));
+      else if (stream.subarray(0, at).some((one) => one !== 0)) return undefined;
+      start = at + 1;
+      at += 3;
+    } else at += 3;
+  }
+  return start < 0 ? undefined : [...units, stream.subarray(start)];
+}
+
+/**
+ * Turns the samples of a track, in decoding order, into frames.
+ * @param initial the parameter sets in the container's header
+ */
+export function createNalReader(
+  codec: NalCodec,
+  initial: readonly Uint8Array[],
+): (sample: Uint8Array, stored: readonly Uint8Array[] | undefined) => Payload {
+  const { delimiter, settings: settingTypes, lastSlice } = types[codec];
+  let settings = initial;
+  return (sample, stored) => {
+    // No intact frame has an empty unit, so a damaged sample cannot equal one.
+    if (stored === undefined) return { entry: "none", settings, units: [new Uint8Array(), sample] };
+    const [units, given]: [Uint8Array[], Uint8Array[]] = [[], []];
+    let entry: Entry | undefined;
+    for (const unit of stored.map(trimmed)) {
+      const type = typeOf(codec, unit);
+      if (unit.length === 0 || (type === delimiter && unit.length <= 3) || isEncoderNote(codec, unit)) continue;
+      if (entry === undefined && settingTypes.includes(type)) given.push(unit);
+      else units.push(unit);
+      if (entry === undefined && type <= lastSlice) entry = entryOf(codec, unit, units);
+    }
+    if (given.length > 0) {
+      const next = merged(codec, settings, given);
+      if (!isSameSettings(next, settings)) settings = next;
+    }
+    return { entry: settings.length === 0 ? "none" : (entry ?? "none"), settings, units };
+  };
+}
+
+export function isSameSettings(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
+  return a === b || (a.length === b.length && a.every((one, at) => equalBytes(one, b[at] as Uint8Array)));
+}
+
+/** A sequence parameter set together with a picture parameter set replaces all earlier ones. */
+function merged(codec: NalCodec, before: readonly Uint8Array[], given: readonly Uint8Array[]): Uint8Array[] {
+  const has = (type: number): boolean => given.some((unit) => typeOf(codec, unit) === type);
+  const all = [...(has(types[codec].sequence) && has(types[codec].picture) ? [] : before), ...given];
+  if (all.length > maxSettings) throw new Unreadable();
+  const isNew = (unit: Uint8Array): boolean => given.includes(unit);
+  return all
+    .filter((unit, at) => !all.some((later, other) => other > at && isNew(later) && equalBytes(unit, later)))
+    .map((unit) => (isNew(unit) ? Uint8Array.from(unit) : unit))
+    .sort((a, b) => typeOf(codec, a) - typeOf(codec, b));
+}
+
+/** A byte stream may pad a unit with zeros (H.264 §B.1.1). */
+function trimmed(unit: Uint8Array): Uint8Array {
+  let length = unit.length;
+  while (length > 0 && unit[length - 1] === 0) length -= 1;
+  return length === unit.length ? unit : unit.subarray(0, length);
+}
+
+/** @param units those of the frame up to its first slice */
+function entryOf(codec: NalCodec, slice: Uint8Array, units: readonly Uint8Array[]): Entry {
+  const type = typeOf(codec, slice);
+  if (codec === "h265") return type === cleanAccess ? "open" : type >= brokenLink && type <= 20 ? "clean" : "none";
+  if (type === 5) return "clean";
+  // An intra slice (§7.3.3: first_mb_in_slice 0, slice_type 2 or 7) at a recovery point (§D.1.8).
+  const isIntra = (slice[1] ?? 0) >> 4 === 0b1011 || slice[1] === 0b1000_1000;
+  return isIntra && units.some(hasRecoveryPoint) ? "open" : "none";
+}
+
+function hasRecoveryPoint(unit: Uint8Array): boolean {
+  if (typeOf("h264", unit) !== 6) return false;
+  for (let at = 1; at + 1 < unit.length; at += 2 + (unit[at + 1] as number)) if (unit[at] === 6) return true;
+  return false;
+}
+
+const x265 = decodeHex("2ca2de09b51747dbbb55a4fe7fc2fc4e");
+
+/** x265 notes its version and options in the header, and remuxers copy that note into each key frame. */
+function isEncoderNote(codec: NalCodec, unit: Uint8Array): boolean {
+  if (codec !== "h265" || typeOf(codec, unit) !== 39 || unit[2] !== 5) return false;
+  let at = 3;
+  while (unit[at] === 255) at += 1;
+  const text = unit.subarray(at + 17, -1);
+  const isAlone = (at - 3) * 255 + (unit[at] ?? 0) === 16 + text.length;
+  return isAlone && equalBytes(unit.subarray(at + 1, at + 17), x265) && text.every((byte) => byte >= 32);
+}
+
+/**
+ * Marks an open key frame of H.265 as following a cut, so that decoders skip the frames that refer to what was cut
+ * (§8.1.3). Only the type of its slices changes.
+ */
+export function afterCut(units: readonly Uint8Array[]): readonly Uint8Array[] {
+  return retyped(units, cleanAccess, brokenLink);
+}
+
+/** Undoes `afterCut`. */
+export function withoutCut(units: readonly Uint8Array[]): readonly Uint8Array[] {
+  return retyped(units, brokenLink, cleanAccess);
+}
+
+function retyped(units: readonly Uint8Array[], from: number, to: number): readonly Uint8Array[] {
+  return units.map((unit) =>
+    unit.length > 0 && typeOf("h265", unit) === from
+      ? concatBytes(Uint8Array.of(((unit[0] as number) & 0x81) | (to << 1)), unit.subarray(1))
+      : unit,
+  );
+}

@@ -1,0 +1,32 @@
+/** Recognises a video's container by its first bytes. */
+import { encodeHex } from "../bytes.ts";
+import type { Content } from "../recording/content.ts";
+import { type Matroska, openMatroska } from "./matroska.ts";
+import { type Read, unlessUnreadable } from "./media.ts";
+import { type Mp4, openMp4 } from "./mp4.ts";
+import { openTransport, strideOf, type Transport } from "./transport.ts";
+
+export type Video = Mp4 | Transport | Matroska;
+
+/** A QuickTime file may begin with any of these; one of ISO 14496-12 begins with the first (§4.3). */
+const firstBoxes = new Set(["ftyp", "moov", "mdat", "wide", "free", "skip"]);
+
+/** @param head the first kilobyte, or more */
+export function containerOf(head: Uint8Array): Video["container"] | undefined {
+  if (firstBoxes.has(String.fromCharCode(...head.subarray(4, 8)))) return "mp4";
+  if (encodeHex(head.subarray(0, 4)) === "1a45dfa3") return "matroska";
+  return strideOf(head) === undefined ? undefined : "transport";
+}
+
+/** Undefined if the content is no video, or its header cannot be read. */
+export async function openVideo(read: Read): Promise<Video | undefined> {
+  const head = await read(0, 1024);
+  const [container, stride] = [containerOf(head), strideOf(head)];
+  if (container === "mp4") return unlessUnreadable(() => openMp4(read));
+  if (container === "matroska") return openMatroska(read);
+  return stride === undefined ? undefined : openTransport(read, stride);
+}
+
+export function readerOf({ size, read }: Content): Read {
+  return async (from, to) => (from >= size || from >= to ? new Uint8Array() : read(from, Math.min(to, size)));
+}

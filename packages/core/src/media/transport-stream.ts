@@ -1,0 +1,164 @@
+/** One track of an MPEG transport stream: its packets (PES, ISO 13818-1 §2.4.3.6) as frames. */
+import { concatBytes } from "../bytes.ts";
+import { adtsHeaderLength, parseAdts } from "./aac.ts";
+import { type Flaws, type Frame, numberAt, numbers, type Track, Unreadable } from "./media.ts";
+import { createNalReader, splitByStartCode } from "./nal.ts";
+
+export interface TransportTrack extends Track {
+  readonly pid: number;
+  /** Table 2-34. */
+  readonly streamType: number;
+  readonly descriptors: Uint8Array;
+  /** Table 2-22; known once a packet was read. */
+  streamId: number;
+}
+
+export interface Stream {
+  /** Whether a packet with this continuity counter follows the previous one. */
+  follows(counter: number): boolean;
+  begin(isRandomAccess: boolean): void;
+  add(payload: Uint8Array, end: number): void;
+  end(): void;
+}
+
+const codecs: Readonly<Record<number, Track["codec"]>> = { 27: "h264", 36: "h265", 15: "aac" };
+const [pictureTypes, soundTypes] = [new Set([1, 2, 16, 27, 36]), new Set([3, 4, 15, 17, 0x80, 0x81, 0x87])];
+export const clockRate = 90_000;
+/** Time stamps have 33 bits, and start again after 26 hours. */
+export const clockPeriod: number = 2 ** 33;
+const largest = 64 * 1024 * 1024;
+
+export function trackOf(pid: number, streamType: number, descriptors: Uint8Array): TransportTrack {
+  const kind = pictureTypes.has(streamType) ? "picture" : soundTypes.has(streamType) ? "sound" : "data";
+  const view = concatBytes(Uint8Array.of(streamType), descriptors);
+  const codec = codecs[streamType] ?? "other";
+  return { kind, codec, timescale: clockRate, view, pid, streamType, descriptors, streamId: 0xbd };
+}
+
+interface Surroundings {
+  /** The latest time of any track, in ticks; not a number at first. */
+  readonly clock: { latest: number };
+  readonly flaws: Flaws;
+  emit(frame: Frame): void;
+}
+
+/** The payload of a packet, with that of the packets without a time that continue it. */
+interface Unit {
+  readonly time: number;
+  readonly isRandomAccess: boolean;
+  readonly parts: Uint8Array[];
+  end: number;
+}
+
+export function createStream(track: TransportTrack, position: number, around: Surroundings): Stream {
+  const { clock, flaws } = around;
+  const split = createSplitter(track, position, around);
+  let buffer = new Uint8Array(4096);
+  let [length, reach, counter] = [0, 0, -1];
+  let begun: { readonly isRandomAccess: boolean } | undefined;
+  let unit: Unit | undefined;
+  const endUnit = (): void => {
+    if (unit !== undefined) split(unit);
+    unit = undefined;
+  };
+
+  function endPacket(): void {
+    const packet = buffer.subarray(0, length);
+    const { isRandomAccess } = begun ?? {};
+    [begun, length] = [undefined, 0];
+    if (isRandomAccess === undefined) return;
+    if (packet.length < 9 || numberAt(packet, 0, 3) !== 1) {
+      flaws.hasExtras = true;
+      return;
+    }
+    track.streamId = packet[3] as number;
+    const declared = numberAt(packet, 4, 2);
+    if (declared > packet.length - 6) flaws.isDamaged = true;
+    const payload = packet.slice(9 + (packet[8] as number), declared === 0 ? undefined : 6 + declared);
+    const time = (packet[7] as number) > 127 && packet.length >= 14 ? timeOf(packet, clock.latest) : undefined;
+    if (time === undefined && unit !== undefined) {
+      unit.parts.push(payload);
+      unit.end = reach;
+      if (unit.parts.length > 4096) throw new Unreadable();
+      return;
+    }
+    endUnit();
+    // Data without times, such as a drone's positions, belongs to the picture that it follows.
+    const at = time ?? clock.latest;
+    if (Number.isNaN(at)) return;
+    if (track.kind !== "data" || Number.isNaN(clock.latest)) clock.latest = clock.latest > at ? clock.latest : at;
+    unit = { time: at, isRandomAccess, parts: [payload], end: reach };
+    if (track.kind === "data") endUnit();
+  }
+
+  return {
+    follows(next) {
+      const isNext = counter < 0 || next === (counter + 1) % 16;
+      counter = next;
+      return isNext;
+    },
+    begin(isRandomAccess) {
+      endPacket();
+      begun = { isRandomAccess };
+    },
+    add(payload, end) {
+      flaws.hasExtras ||= begun === undefined;
+      if (begun === undefined) return;
+      if (length > largest) throw new Unreadable();
+      if (length + payload.length > buffer.length) buffer = concatBytes(buffer, buffer) as typeof buffer;
+      buffer.set(payload, length);
+      length += payload.length;
+      reach = end;
+      const declared = length < 6 ? 0 : ((buffer[4] as number) << 8) | (buffer[5] as number);
+      if (declared > 0 && length >= 6 + declared) endPacket();
+    },
+    end() {
+      endPacket();
+      endUnit();
+    },
+  };
+}
+
+/** The time stamp in the period of the clock that is nearest to `near`. */
+function timeOf(packet: Uint8Array, near: number): number {
+  const high = ((packet[9] as number) >> 1) & 7;
+  const time = high * 2 ** 30 + (numberAt(packet, 10, 2) >> 1) * 2 ** 15 + (numberAt(packet, 12, 2) >> 1);
+  return Number.isNaN(near) ? time : time + clockPeriod * Math.round((near - time) / clockPeriod);
+}
+
+function createSplitter({ kind, codec }: Track, track: number, { flaws, emit }: Surroundings): (unit: Unit) => void {
+  const joined = (parts: readonly Uint8Array[]): Uint8Array =>
+    parts.length === 1 ? (parts[0] as Uint8Array) : concatBytes(...parts);
+  let settings: readonly Uint8Array[] = [];
+  if (codec !== "aac") {
+    const readUnits = codec === "other" ? undefined : createNalReader(codec, []);
+    return ({ time, isRandomAccess, parts, end }) => {
+      const bytes = joined(parts);
+      const entry = isRandomAccess || kind !== "picture" ? "clean" : "none";
+      const payload = readUnits?.(bytes, splitByStartCode(bytes)) ?? { entry, settings, units: [bytes] };
+      emit({ track, time, duration: 0, isHidden: false, end, ...payload });
+    };
+  }
+  // A packet holds several frames of AAC, and the last may end in the next packet.
+  let [rest, next, config]: [Uint8Array, number, number] = [new Uint8Array(), 0, -1];
+  return ({ time, parts, end }) => {
+    const [bytes, carried] = [joined(rest.length === 0 ? parts : [rest, ...parts]), rest.length];
+    let [at, isTimed] = [0, false];
+    while (at + adtsHeaderLength <= bytes.length) {
+      const found = parseAdts(bytes.subarray(at));
+      if (found === undefined) {
+        flaws.isDamaged = true;
+        at += 1;
+        continue;
+      }
+      if (at >= carried && !isTimed) [next, isTimed] = [time, true];
+      if (at + found.length > bytes.length) break;
+      if (found.config !== config) [config, settings] = [found.config, [numbers(2, [found.config])]];
+      const [duration, units] = [found.seconds * clockRate, [bytes.subarray(at + found.header, at + found.length)]];
+      emit({ track, time: Math.round(next), duration, entry: "clean", isHidden: false, settings, units, end });
+      next += duration;
+      at += found.length;
+    }
+    rest = bytes.subarray(at);
+  };
+}

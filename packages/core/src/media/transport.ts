@@ -1,0 +1,141 @@
+/** Reads the frames of an MPEG transport stream (ISO 13818-1 §2.4), also with the 192-byte packets of AVCHD. */
+import { concatBytes } from "../bytes.ts";
+import { type Flaws, type Frame, type Interval, type Media, maxTracks, type Read, untilDamage } from "./media.ts";
+import { createStream, type Stream, type TransportTrack, trackOf } from "./transport-stream.ts";
+
+export interface Transport extends Media<TransportTrack> {
+  readonly container: "transport";
+}
+
+export const packetLength = 188;
+export const syncByte = 0x47;
+const block = 1024 * 1024;
+/** Programme association and the other tables with fixed numbers (Table 2-3), and padding. */
+const [lastReserved, padding] = [0x1f, 0x1fff];
+/** Milliseconds by which tracks may lag behind one another in the stream. */
+const lag = 10_000;
+
+/** The distance between packets; undefined if this is no transport stream. It may begin in the middle of a packet. */
+export function strideOf(head: Uint8Array): number | undefined {
+  return [packetLength, packetLength + 4].find((stride) =>
+    head.subarray(0, stride).some((_, at) => [0, 1, 2, 3].every((next) => head[at + next * stride] === syncByte)),
+  );
+}
+
+export function openTransport(read: Read, stride: number): Transport {
+  const flaws: Flaws = { isDamaged: false, hasExtras: false };
+  const tracks: TransportTrack[] = [];
+  async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
+    const demuxer = createDemuxer(tracks, flaws);
+    const prefix = stride - packetLength;
+    for (let [offset, isLast, isInStep] = [0, false, true]; !isLast; ) {
+      const bytes = await read(offset, offset + block, true);
+      isLast = bytes.length < block;
+      let at = 0;
+      while (at + (isLast ? stride : 3 * stride) <= bytes.length) {
+        const start = at + prefix;
+        const continues = (next: number): boolean => (bytes[start + next * stride] ?? syncByte) === syncByte;
+        isInStep = bytes[start] === syncByte && (isInStep || (continues(1) && continues(2)));
+        if (isInStep) demuxer.add(bytes, start, offset + start + packetLength);
+        else flaws.isDamaged = true;
+        at += isInStep ? stride : 1;
+      }
+      offset += at;
+      if (isLast && at < bytes.length) flaws.isDamaged = true;
+      yield demuxer.take(isLast);
+      if (within !== undefined && demuxer.clock.latest / 90 > within.to + lag) return;
+    }
+  }
+  return { container: "transport", tracks, flaws, frames: (within) => untilDamage(batches(within), flaws) };
+}
+
+interface Demuxer {
+  readonly clock: { latest: number };
+  /** @param end the offset in the file after the packet */
+  add(bytes: Uint8Array, start: number, end: number): void;
+  /** The frames that have ended since the last call. */
+  take(isLast: boolean): readonly Frame[];
+}
+
+function createDemuxer(tracks: TransportTrack[], flaws: Flaws): Demuxer {
+  const streams = new Map<number, Stream>();
+  /** The unfinished section of each table, by packet identifier. */
+  const tables = new Map<number, Uint8Array | undefined>([[0, undefined]]);
+  const clock = { latest: Number.NaN };
+  let frames: Frame[] = [];
+  const emit = (frame: Frame): void => void frames.push(frame);
+
+  /** §2.4.4.8. A track that a later table describes differently keeps its first description. */
+  function addProgramme(section: Uint8Array): void {
+    for (let at = 12 + twelveBits(section, 10); at + 5 <= section.length; at += 5 + twelveBits(section, at + 3)) {
+      const pid = pidAt(section, at + 1);
+      const found = trackOf(pid, section[at] as number, section.slice(at + 5, at + 5 + twelveBits(section, at + 3)));
+      if (!tracks.some((one) => one.pid === pid) && tracks.length < maxTracks) tracks.push(found);
+      const position = tracks.findIndex((one) => one.pid === pid);
+      const track = tracks[position];
+      flaws.hasExtras ||= track?.view.join() !== found.view.join();
+      if (track && !streams.has(pid)) streams.set(pid, createStream(track, position, { clock, flaws, emit }));
+    }
+  }
+
+  function addTable(pid: number, payload: Uint8Array, isStart: boolean): void {
+    const before = isStart ? new Uint8Array() : tables.get(pid);
+    if (before === undefined) return;
+    const held = concatBytes(before, payload.subarray(isStart ? 1 + (payload[0] ?? 0) : 0));
+    const length = 3 + twelveBits(held, 1);
+    tables.set(pid, held.length < length ? held : undefined);
+    if (held.length < length) return;
+    if (checksumOf(held.subarray(0, length)) !== 0) {
+      flaws.isDamaged = true;
+      return;
+    }
+    const section = held.subarray(0, length - 4);
+    if (section[0] === 2) addProgramme(section);
+    if (section[0] !== 0) return;
+    for (let at = 8; at + 4 <= section.length; at += 4)
+      if (!tables.has(pidAt(section, at + 2))) tables.set(pidAt(section, at + 2), undefined);
+  }
+
+  return {
+    clock,
+    add(bytes, start, end) {
+      const [pid, control] = [pidAt(bytes, start + 1), bytes[start + 3] as number];
+      const isStart = ((bytes[start + 1] as number) & 0x40) !== 0;
+      const adaptation = control & 0x20 ? 1 + (bytes[start + 4] as number) : 0;
+      if (!(control & 0x10) || pid === padding) return;
+      const payload = bytes.subarray(start + 4 + adaptation, start + packetLength);
+      const stream = streams.get(pid);
+      // Players may drop a packet that is flagged as faulty, scrambled or out of sequence.
+      flaws.hasExtras ||= (bytes[start + 1] as number) > 127 || control > 63 || stream?.follows(control & 15) === false;
+      if (stream !== undefined) {
+        if (isStart) stream.begin(adaptation > 1 && ((bytes[start + 5] as number) & 0x40) !== 0);
+        stream.add(payload, end);
+      } else if (tables.has(pid)) addTable(pid, payload, isStart);
+      else flaws.hasExtras ||= pid > lastReserved;
+    },
+    take(isLast) {
+      if (isLast) for (const stream of streams.values()) stream.end();
+      const taken = frames;
+      frames = [];
+      return taken;
+    },
+  };
+}
+
+function pidAt(bytes: Uint8Array, at: number): number {
+  return (((bytes[at] ?? 0) & 31) << 8) | (bytes[at + 1] ?? 0);
+}
+
+function twelveBits(bytes: Uint8Array, at: number): number {
+  return pidAt(bytes, at) & 0xfff;
+}
+
+/** The CRC of Annex A; 0 for a section that ends with its own. */
+export function checksumOf(bytes: Uint8Array): number {
+  let sum = -1;
+  for (const byte of bytes) {
+    sum ^= byte << 24;
+    for (let bit = 0; bit < 8; bit++) sum = (sum << 1) ^ (sum < 0 ? 0x04c1_1db7 : 0);
+  }
+  return sum >>> 0;
+}

@@ -1,0 +1,153 @@
+/** Writes frames as an ordinary MP4 or QuickTime file, with the index first and each track described as in its source. */
+import { concatBytes } from "../bytes.ts";
+import { type Frame, numbers } from "./media.ts";
+import type { Mp4 } from "./mp4.ts";
+import type { Mp4Track } from "./mp4-track.ts";
+import { isSameSettings } from "./nal.ts";
+import { decodingTimes, type Writer } from "./writer.ts";
+
+/** The frames of one track. Each is a chunk of its own. */
+interface Table {
+  readonly source: Mp4Track;
+  /** A coarse timescale is multiplied, so that times can be moved by milliseconds. */
+  readonly factor: number;
+  readonly times: number[];
+  readonly sizes: number[];
+  /** From the first frame of the file. */
+  readonly offsets: number[];
+  /** Numbers of the key frames, from 1. */
+  readonly keys: number[];
+  lastDuration: number;
+}
+
+const movieScale = 90_000;
+
+/** @param repeatsSettings whether each key frame gets its parameter sets, as a track needs that has several encoders */
+export function createMp4Writer(source: Mp4, repeatsSettings: boolean): Writer {
+  const tables = source.tracks.map((track): Table => {
+    const factor = track.kind === "sound" || track.timescale >= 1000 ? 1 : Math.ceil(1000 / track.timescale);
+    return { source: track, factor, times: [], sizes: [], offsets: [], keys: [], lastDuration: 0 };
+  });
+  const [measure, write] = [createEncoder(source, repeatsSettings), createEncoder(source, repeatsSettings)];
+  let length = 0;
+  return {
+    start: 0,
+    plan(frame) {
+      const table = tables[frame.track] as Table;
+      const size = measure(frame).reduce((sum, bytes) => sum + bytes.length, 0);
+      table.times.push(Math.round(frame.time * table.factor));
+      table.sizes.push(size);
+      table.offsets.push(length);
+      if (frame.entry !== "none") table.keys.push(table.times.length);
+      table.lastDuration = Math.max(1, Math.round(frame.duration * table.factor));
+      length += size;
+    },
+    begin() {
+      const brands = source.brands === undefined ? [] : [box("ftyp", source.brands)];
+      const used = tables.filter(({ times }) => times.length > 0);
+      const data = concatBytes(u32(1), text("mdat"), u64(16 + length));
+      const before = concatBytes(...brands, movieOf(source, used, 0), data).length;
+      return [...brands, movieOf(source, used, before), data];
+    },
+    write,
+  };
+}
+
+function createEncoder({ tracks }: Mp4, repeatsSettings: boolean): (frame: Frame) => readonly Uint8Array[] {
+  const inForce = tracks.map(({ settings }) => settings);
+  return ({ track, entry, settings, units }) => {
+    const { lengthSize, settings: inHeader } = tracks[track] as Mp4Track;
+    if (lengthSize === 0) return units;
+    const isNeededToSeek = entry !== "none" && (repeatsSettings || !isSameSettings(settings, inHeader));
+    const given = isNeededToSeek || !isSameSettings(settings, inForce[track] ?? []) ? settings : [];
+    inForce[track] = settings;
+    return [...given, ...units].flatMap((unit) => [numbers(lengthSize, [unit.length]), unit]);
+  };
+}
+
+/** @param before bytes of the file before its first frame */
+function movieOf({ matrix }: Mp4, tables: readonly Table[], before: number): Uint8Array {
+  const tracks = tables.map((table, at) => trackOf(table, at + 1, before));
+  const length = Math.max(...tracks.map((track) => track.length));
+  const fields = [u64(0, 0), u32(movieScale), u64(length), u32(0x1_0000, 0x100_0000, 0, 0), matrix, u64(0, 0, 0)];
+  return box("moov", box("mvhd", version(1), ...fields, u32(tables.length + 1)), ...tracks.map(({ bytes }) => bytes));
+}
+
+function trackOf(table: Table, id: number, before: number): { readonly bytes: Uint8Array; readonly length: number } {
+  const { source, factor, times, lastDuration } = table;
+  const { flags, layout, language, handler, mediaHeader } = source.header;
+  const timescale = source.timescale * factor;
+  const decoding = decodingTimes(times);
+  const durations = decoding.map((time, at) => (decoding[at + 1] ?? time + lastDuration) - time);
+  const ticks = durations.reduce((sum, one) => sum + one, 0);
+  const first = times.reduce((least, time) => Math.min(least, time));
+  const inMovie = (value: number): number => Math.ceil((value * movieScale) / timescale);
+  // Frames before time 0 were hidden in the source too: an encoder needs them to get started.
+  const shown = Math.max(0, first);
+  const edits = [
+    ...(shown > 0 ? [concatBytes(u64(inMovie(shown)), u32(-1, -1, 0x1_0000))] : []),
+    concatBytes(u64(inMovie(Math.max(0, first + ticks - shown)), shown - (decoding[0] as number)), u32(0x1_0000)),
+  ];
+  const length = inMovie(Math.max(0, first + ticks));
+  const delays = times.map((time, at) => time - (decoding[at] as number));
+  const bytes = box(
+    "trak",
+    box("tkhd", version(1, flags), u64(0, 0), u32(id, 0), u64(length, 0), layout),
+    box("edts", box("elst", version(1), u32(edits.length), ...edits)),
+    box(
+      "mdia",
+      box("mdhd", version(1), u64(0, 0), u32(timescale), u64(ticks), numbers(2, [language, 0])),
+      box("hdlr", handler),
+      box(
+        "minf",
+        ...mediaHeader.map(({ type, body }) => box(type, body)),
+        box("dinf", box("dref", u32(0, 1), box("url ", u32(1)))),
+        box("stbl", ...tablesOf(table, durations, delays, before)),
+      ),
+    ),
+  );
+  return { bytes, length };
+}
+
+function tablesOf(
+  { source, sizes, offsets, keys }: Table,
+  durations: readonly number[],
+  delays: readonly number[],
+  before: number,
+): Uint8Array[] {
+  const { pcm, header } = source;
+  const list = (type: string, width: number, values: readonly number[]): Uint8Array =>
+    box(type, u32(0, values.length / width), numbers(4, values));
+  const counts = sizes.map((size) => (pcm === undefined ? 1 : Math.floor(size / pcm.bytesPerSample)));
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const chunks = counts.flatMap((count, at) => (count === counts[at - 1] ? [] : [at + 1, count, 1]));
+  const places = offsets.map((offset) => before + offset);
+  return [
+    box("stsd", header.description),
+    list("stts", 2, pcm === undefined ? runsOf(durations) : [total, 1]),
+    ...(delays.some((delay) => delay !== 0) ? [list("ctts", 2, runsOf(delays))] : []),
+    ...(keys.length < sizes.length ? [list("stss", 1, keys)] : []),
+    list("stsc", 3, chunks),
+    box("stsz", u32(0, pcm?.bytesPerSample ?? 0, total), numbers(4, pcm === undefined ? sizes : [])),
+    box("co64", u32(0, places.length), numbers(8, places)),
+  ];
+}
+
+/** Counts and values, in turns. */
+function runsOf(values: readonly number[]): number[] {
+  const runs: number[] = [];
+  for (const value of values) {
+    if (runs.at(-1) === value) runs[runs.length - 2] = (runs.at(-2) as number) + 1;
+    else runs.push(1, value);
+  }
+  return runs;
+}
+
+function box(type: string, ...parts: readonly Uint8Array[]): Uint8Array {
+  return concatBytes(u32(parts.reduce((sum, { length }) => sum + length, 8)), text(type), ...parts);
+}
+
+const text = (type: string): Uint8Array => Uint8Array.from(type, (letter) => letter.charCodeAt(0));
+const u32 = (...values: readonly number[]): Uint8Array => numbers(4, values);
+const u64 = (...values: readonly number[]): Uint8Array => numbers(8, values);
+const version = (number: number, flags = 0): Uint8Array => u32(number * 2 ** 24 + flags);

@@ -1,0 +1,116 @@
+/** Writes frames as an MPEG transport stream (ISO 13818-1 §2.4) of one programme, each track described as in its source. */
+import { concatBytes } from "../bytes.ts";
+import { encodeAdts } from "./aac.ts";
+import { type Frame, numbers } from "./media.ts";
+import { isSameSettings } from "./nal.ts";
+import { checksumOf, packetLength, syncByte, type Transport } from "./transport.ts";
+import { clockPeriod, clockRate, type TransportTrack } from "./transport-stream.ts";
+import { decodingTimes, type Writer } from "./writer.ts";
+
+const [programmePid, firstPid] = [0x1000, 0x100];
+/** Ticks before the first frame is shown: room for frames that are decoded early. */
+const start = 60 * clockRate;
+/** Ticks by which the stream's clock is ahead of decoding. */
+const buffered = clockRate / 2;
+const startCode = Uint8Array.of(0, 0, 0, 1);
+/** Each frame begins with an access unit delimiter (§2.14.1, §2.17.1). */
+const delimiters = { h264: Uint8Array.of(9, 0xf0), h265: Uint8Array.of(0x46, 1, 0x50) };
+
+export function createTransportWriter({ tracks }: Transport): Writer {
+  const shown = new Map<number, number[]>();
+  const decoding = new Map<number, Iterator<number, undefined>>();
+  const inForce = new Map<number, Frame["settings"]>();
+  const packetsOf = createPacketizer();
+  let [clockTrack, tables] = [0, (): Uint8Array[] => []];
+  return {
+    start: start / 90,
+    plan({ track, time }) {
+      if (!shown.has(track)) shown.set(track, []);
+      shown.get(track)?.push(start + Math.round(time));
+    },
+    begin() {
+      const used = [...shown.keys()].sort((a, b) => a - b);
+      for (const [track, times] of shown) decoding.set(track, decodingTimes(times).values());
+      clockTrack = used.find((track) => tracks[track]?.kind === "picture") ?? (used[0] as number);
+      const streams = used.flatMap((track) => {
+        const { streamType, descriptors } = tracks[track] as TransportTrack;
+        const fields = numbers(2, [0xe000 | (firstPid + track), 0xf000 | descriptors.length]);
+        return [Uint8Array.of(streamType), fields, descriptors];
+      });
+      const association = sectionOf(0, numbers(2, [1, 0xe000 | programmePid]));
+      const programme = sectionOf(2, concatBytes(numbers(2, [0xe000 | (firstPid + clockTrack), 0xf000]), ...streams));
+      tables = () => [packetsOf(0, association, []), packetsOf(programmePid, programme, [])];
+      return tables();
+    },
+    write(frame) {
+      const { track, time, entry, settings } = frame;
+      const source = tracks[track] as TransportTrack;
+      const isKey = entry !== "none" && source.kind === "picture";
+      const payload = payloadOf(source, frame, isKey || !isSameSettings(settings, inForce.get(track) ?? []));
+      inForce.set(track, settings);
+      const [shownAt, decodedAt = shownAt] = [start + Math.round(time), decoding.get(track)?.next().value];
+      const stamps = shownAt === decodedAt ? stampOf(2, shownAt) : [...stampOf(3, shownAt), ...stampOf(1, decodedAt)];
+      const length = payload.reduce((sum, bytes) => sum + bytes.length, 3 + stamps.length);
+      const flags = [0x84, shownAt === decodedAt ? 0x80 : 0xc0, stamps.length];
+      const header = [0, 0, 1, source.streamId, ...numbers(2, [length > 0xffff ? 0 : length]), ...flags, ...stamps];
+      const clock = track === clockTrack ? [...numbers(6, [wrapped(decodedAt - buffered) * 2 ** 15 + 0x7e00])] : [];
+      const adaptation =
+        isKey || clock.length > 0 ? [(isKey ? 0x40 : 0) | (clock.length > 0 ? 0x10 : 0), ...clock] : [];
+      const packets = packetsOf(firstPid + track, concatBytes(Uint8Array.from(header), ...payload), adaptation);
+      return [...(isKey ? tables() : []), packets];
+    },
+  };
+}
+
+function payloadOf(
+  { codec }: TransportTrack,
+  { settings, units }: Frame,
+  needsSettings: boolean,
+): readonly Uint8Array[] {
+  if (codec === "other") return units;
+  if (codec === "aac") return units.flatMap((unit) => [encodeAdts(settings[0] ?? new Uint8Array(), unit.length), unit]);
+  return [delimiters[codec], ...(needsSettings ? settings : []), ...units].flatMap((unit) => [startCode, unit]);
+}
+
+/** A table's section after its pointer, padded to whole packets (§2.4.4). */
+function sectionOf(table: number, body: Uint8Array): Uint8Array {
+  const section = concatBytes(
+    Uint8Array.of(table),
+    numbers(2, [0xb000 | (body.length + 9), 1]),
+    Uint8Array.of(0xc1, 0, 0),
+    body,
+  );
+  const padded = new Uint8Array(184 * Math.ceil((section.length + 5) / 184)).fill(255);
+  padded.set(concatBytes(Uint8Array.of(0), section, numbers(4, [checksumOf(section)])));
+  return padded;
+}
+
+function wrapped(time: number): number {
+  return ((time % clockPeriod) + clockPeriod) % clockPeriod;
+}
+
+/** §2.4.3.7: 33 bits in three parts, each followed by a marker bit. */
+function stampOf(prefix: number, time: number): number[] {
+  const part = (shift: number): number => (Math.floor(wrapped(time) / 2 ** shift) % 2 ** 15) * 2 + 1;
+  return [(prefix << 4) | part(30), ...numbers(2, [part(15), part(0)])];
+}
+
+/** Returns a function that splits a payload into packets. `adaptation`: the flags and fields of the first (§2.4.3.4). */
+function createPacketizer(): (pid: number, payload: Uint8Array, adaptation: readonly number[]) => Uint8Array {
+  const counters = new Map<number, number>();
+  const room = packetLength - 4;
+  return (pid, payload, adaptation) => {
+    const reserved = adaptation.length === 0 ? 0 : 1 + adaptation.length;
+    const packets = new Uint8Array(packetLength * Math.ceil((reserved + payload.length) / room)).fill(255);
+    for (let [at, taken] = [0, 0]; at < packets.length; at += packetLength) {
+      const part = payload.subarray(taken, taken + room - (at === 0 ? reserved : 0));
+      const [filler, counter] = [room - part.length, counters.get(pid) ?? 0];
+      packets.set([syncByte, (at === 0 ? 0x40 : 0) | (pid >> 8), pid, (filler > 0 ? 0x30 : 0x10) | counter], at);
+      if (filler > 0) packets.set([filler - 1, ...(at === 0 && reserved > 0 ? adaptation : [0])], at + 4);
+      packets.set(part, at + 4 + filler);
+      counters.set(pid, (counter + 1) % 16);
+      taken += part.length;
+    }
+    return packets;
+  };
+}

@@ -1,0 +1,27 @@
+/** What the writers of MP4 and of transport streams share. */
+import type { Frame } from "./media.ts";
+
+/**
+ * Writes a video in two passes over the same frames, since a frame's decoding time depends on later ones. Times are in
+ * the ticks of the frame's track, may have fractions, and start at 0.
+ */
+export interface Writer {
+  /** The first pass. */
+  plan(frame: Frame): void;
+  /** Ends the first pass, and returns the bytes before the first frame. */
+  begin(): readonly Uint8Array[];
+  /** The second pass. */
+  write(frame: Frame): readonly Uint8Array[];
+  /** The file's own time, in milliseconds, at which it shows time 0. */
+  readonly start: number;
+}
+
+/**
+ * When to decode each frame of a track: in the rhythm in which they are shown, and just early enough.
+ * @param shown the frames' times, in decoding order
+ */
+export function decodingTimes(shown: readonly number[]): number[] {
+  const sorted = shown.toSorted((a, b) => a - b);
+  const lead = sorted.reduce((most, time, at) => Math.max(most, time - (shown[at] as number)), 0);
+  return sorted.map((time) => time - lead);
+}

@@ -1,0 +1,56 @@
+/**
+ * The tree of a video's frames in a proof file (docs/format/recording.md, "Frames"). Its marks are checked against the
+ * signed root here, and read in `frames/`, which is loaded only for a video that has to be compared.
+ */
+import { asArray, asInteger, type CborValue } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import type { RecordingHead } from "./recording.ts";
+import { type Tree, treeFromCbor, treeToCbor } from "./tree.ts";
+
+/** Where a clip has the recording's tracks and times. It is not signed: each frame must be found where it says. */
+export interface Layout {
+  /** For each of the file's tracks, its channel in the recording; ascending. */
+  readonly channels: readonly number[];
+  /** From `file` on, the file's time runs with the recording's from `source` on. Milliseconds; at least one piece. */
+  readonly pieces: readonly { readonly file: number; readonly source: number }[];
+}
+
+export interface FrameTree extends Tree {
+  /** Set for a clip. */
+  readonly layout?: Layout | undefined;
+}
+
+const maxFrameMarks = 100_000;
+const code = "MALFORMED_PROOF_FILE";
+
+export function framesToCbor(frames: FrameTree): CborValue {
+  const { layout } = frames;
+  const pieces = layout?.pieces.map(({ file, source }) => [file, source]) ?? [];
+  return [...treeToCbor(frames), ...(layout === undefined ? [] : [[...layout.channels], pieces])];
+}
+
+/** @throws MALFORMED_PROOF_FILE */
+export function framesFromCbor(value: CborValue | undefined, head: RecordingHead, isPart: boolean): FrameTree {
+  const parts = asArray(value, "The frames", code);
+  const tree = treeFromCbor(isPart ? parts.slice(0, -2) : parts, head, maxFrameMarks);
+  if (tree.leaves[0]?.index !== 0 || !(isPart || tree.leaves.length === tree.size))
+    throw new AttestryError(code, "Marks of the frames are missing.");
+  return isPart ? { ...tree, layout: layoutOf(parts[3], parts[4]) } : tree;
+}
+
+function layoutOf(listed: CborValue | undefined, placed: CborValue | undefined): Layout {
+  const channels: number[] = [];
+  for (const one of asArray(listed, "The clip's channels", code))
+    channels.push(asInteger(one, "A channel", code, (channels.at(-1) ?? 0) + 1));
+  const pieces: { file: number; source: number }[] = [];
+  for (const piece of asArray(placed, "The clip's pieces", code)) {
+    const [first, second, ...more] = asArray(piece, "A piece", code);
+    const last = pieces.at(-1);
+    const file = asInteger(first, "A piece's time", code, last ? last.file + 1 : 0);
+    // A clip can leave time out, and can neither repeat nor stretch it.
+    pieces.push({ file, source: asInteger(second, "A piece's time", code, last ? last.source + file - last.file : 0) });
+    if (more.length > 0) throw new AttestryError(code, "A piece is [time in the file, time in the recording].");
+  }
+  if (pieces.length === 0) throw new AttestryError(code, "The clip has no pieces.");
+  return { channels, pieces };
+}

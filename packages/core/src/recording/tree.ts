@@ -1,0 +1,118 @@
+/**
+ * A Merkle tree (RFC 9162 §2.1.1) as a proof file holds it: all of its leaves, or some with the hashes that prove that
+ * they belong to it (docs/format/recording.md, "In the proof file").
+ */
+import { equalBytes } from "../bytes.ts";
+import { asArray, asBytes, asInteger, type CborValue } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import { floorLog2, leafHash, nodeHash } from "../merkle/hash.ts";
+
+export interface Leaf {
+  /** Its number in the tree, from 0 on. */
+  readonly index: number;
+  readonly bytes: Uint8Array;
+}
+
+export interface Tree {
+  /** Number of leaves in the whole tree. */
+  readonly size: number;
+  /** In order. */
+  readonly leaves: readonly Leaf[];
+  /** Hashes of the subtrees of omitted leaves, left to right; empty for a whole tree. */
+  readonly others: readonly Uint8Array[];
+}
+
+const code = "MALFORMED_PROOF_FILE";
+
+/** `[size, [[number of the first, [leaf, …]], …], [hash, …]]` */
+export function treeToCbor({ size, leaves, others }: Tree): CborValue[] {
+  const runs: [number, Uint8Array[]][] = [];
+  for (const { index, bytes } of leaves) {
+    const last = runs.at(-1);
+    if (last !== undefined && last[0] + last[1].length === index) last[1].push(bytes);
+    else runs.push([index, [bytes]]);
+  }
+  return [size, runs, [...others]];
+}
+
+/**
+ * @param head what the statement signs
+ * @throws MALFORMED_PROOF_FILE, also if the leaves belong to another tree
+ */
+export function treeFromCbor(
+  parts: readonly CborValue[],
+  head: { readonly size: number; readonly rootHash: Uint8Array },
+  maxSize: number,
+): Tree {
+  const size = asInteger(parts[0], "The recording's size", code, 1);
+  if (parts.length !== 3 || size !== head.size || size > maxSize) throw notSigned();
+  const leaves: Leaf[] = [];
+  for (const run of asArray(parts[1], "The recording's marks", code)) {
+    const [first, list, ...more] = asArray(run, "A run of marks", code);
+    let index = asInteger(first, "The number of a mark", code, (leaves.at(-1)?.index ?? -1) + 1);
+    const items = asArray(list, "A run of marks", code);
+    if (more.length > 0 || items.length === 0) throw new AttestryError(code, "A run of marks is [number, [mark, …]].");
+    for (const item of items) leaves.push({ index: index++, bytes: asBytes(item, "A mark", code) });
+    if (index > size) throw new AttestryError(code, "The recording's marks are not consecutive.");
+  }
+  const others = asArray(parts[2], "The hashes of other marks", code).map((one) => asBytes(one, "A hash", code, 32));
+  const tree = { size, leaves, others };
+  if (!equalBytes(rootOf(tree), head.rootHash)) throw notSigned();
+  return tree;
+}
+
+function notSigned(): AttestryError {
+  return new AttestryError(code, "The list of segments is not the one that was signed.");
+}
+
+/** @throws MALFORMED_PROOF_FILE when the tree lacks the hashes that its leaves need */
+export function rootOf(tree: Tree): Uint8Array {
+  return walk(tree, []).root;
+}
+
+/** The same tree with only the leaves of these numbers. */
+export function selectLeaves(tree: Tree, chosen: ReadonlySet<number>): Tree {
+  const leaves = tree.leaves.filter(({ index }) => chosen.has(index));
+  const kept = leaves.map(({ index }) => index);
+  return { size: tree.size, leaves, others: walk(tree, kept).others };
+}
+
+/** The root hash, and the hashes of the largest subtrees that hold none of the `kept` leaves, left to right. */
+function walk(
+  { size, leaves, others: given }: Tree,
+  kept: readonly number[],
+): { readonly root: Uint8Array; readonly others: readonly Uint8Array[] } {
+  const others: Uint8Array[] = [];
+  let [next, used] = [0, 0];
+  // Subtrees are hashed from left to right, so leaves and given hashes are consumed in their stored order.
+  const hash = (start: number, end: number, isStoodFor: boolean): Uint8Array => {
+    const holds = hasBetween(kept, start, end);
+    const value = ((): Uint8Array => {
+      const index = leaves[next]?.index;
+      if (index === undefined || index >= end) return given[used++] ?? refuse();
+      if (end - start === 1) return leafHash((leaves[next++] as Leaf).bytes);
+      const middle = start + 2 ** floorLog2(end - start - 1);
+      const left = hash(start, middle, isStoodFor || !holds);
+      return nodeHash(left, hash(middle, end, isStoodFor || !holds));
+    })();
+    if (!holds && !isStoodFor) others.push(value);
+    return value;
+  };
+  const root = hash(0, size, false);
+  if (used !== given.length) refuse();
+  return { root, others };
+}
+
+function refuse(): never {
+  throw new AttestryError(code, "The recording has the wrong number of hashes for its marks.");
+}
+
+function hasBetween(sorted: readonly number[], start: number, end: number): boolean {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((sorted[middle] as number) < start) low = middle + 1;
+    else high = middle;
+  }
+  return (sorted[low] ?? end) < end;
+}

@@ -1,0 +1,124 @@
+/** Videos whose frames are noise, made without an encoder, and their proofs. */
+import assert from "node:assert/strict";
+import { concatBytes } from "../src/bytes.ts";
+import { frameTreeOf, indexVideo } from "../src/frames/index.ts";
+import {
+  encodeProofFile,
+  type ProofFile,
+  parseProofFile,
+  parseStatement,
+  sha256,
+  signStatement,
+} from "../src/index.ts";
+import { type Frame, numbers } from "../src/media/media.ts";
+import type { Mp4 } from "../src/media/mp4.ts";
+import { readerOf } from "../src/media/open.ts";
+import { trackOf } from "../src/media/transport-stream.ts";
+import { createMp4Writer } from "../src/media/write-mp4.ts";
+import { createTransportWriter } from "../src/media/write-transport.ts";
+import { encodeMark, type Mark } from "../src/recording/mark.ts";
+import { ed25519Signer } from "./note.ts";
+import { contentOf, noise } from "./recording.ts";
+
+const [sequence, picture] = [Uint8Array.of(0x67, 66, 0, 30, 1), Uint8Array.of(0x68, 1)];
+const config = Uint8Array.of(0x11, 0x88);
+
+/** Ten pictures and twenty frames of sound a second, with a key frame every two seconds. Times are in 90,000ths. */
+export function framesOf(seconds: number, seed = 1): Frame[] {
+  const [pictureSettings, soundSettings] = [[sequence, picture], [config]];
+  const bytes = (number: number): Uint8Array => noise(60, seed * 100_000 + number).map((byte) => byte | 4);
+  return Array.from({ length: 10 * seconds }, (_, at): Frame[] => {
+    const isKey = at % 20 === 0;
+    const common = { isHidden: false, end: 0 };
+    const units = [concatBytes(Uint8Array.of(isKey ? 0x65 : 0x41), bytes(3 * at))];
+    const sounds = [0, 1].map((half): Frame => {
+      const timing = { time: 9000 * at + 4500 * half, duration: 4500 };
+      return {
+        ...common,
+        ...timing,
+        track: 1,
+        entry: "clean",
+        settings: soundSettings,
+        units: [bytes(3 * at + 1 + half)],
+      };
+    });
+    const entry = isKey ? "clean" : "none";
+    return [
+      { ...common, track: 0, time: 9000 * at, duration: 9000, entry, settings: pictureSettings, units },
+      ...sounds,
+    ];
+  }).flat();
+}
+
+/** H.264 and AAC in that container. */
+export function videoOf(frames: readonly Frame[], container: "mp4" | "transport" = "mp4"): Uint8Array {
+  const flaws = { isDamaged: false, hasExtras: false };
+  const unread = (): never => assert.fail("a writer reads no frames");
+  const writer =
+    container === "mp4"
+      ? createMp4Writer(
+          { container, brands: text("isom\0\0\0\0"), matrix, tracks: mp4Tracks, flaws, frames: unread },
+          false,
+        )
+      : createTransportWriter({
+          container,
+          tracks: [27, 15].map((type) => trackOf(type, type, new Uint8Array())),
+          flaws,
+          frames: unread,
+        });
+  for (const frame of frames) writer.plan(frame);
+  return new Uint8Array(Buffer.concat([...writer.begin(), ...frames.flatMap((frame) => writer.write(frame))]));
+}
+
+const text = (letters: string): Uint8Array => Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+const box = (type: string, ...parts: Uint8Array[]): Uint8Array =>
+  concatBytes(numbers(4, [concatBytes(...parts).length + 8]), text(type), ...parts);
+const matrix = numbers(4, [65_536, 0, 0, 0, 65_536, 0, 0, 0, 2 ** 30]);
+const configuration = box("avcC", Uint8Array.of(1, 66, 0, 30, 255, 225, 0, 5, ...sequence, 1, 0, 2, ...picture));
+const stream = box(
+  "esds",
+  Uint8Array.of(0, 0, 0, 0, 3, 22, 0, 0, 0, 4, 17, 0x40, ...new Uint8Array(12), 5, 2, ...config),
+);
+const mp4Tracks: Mp4["tracks"] = [
+  {
+    kind: "picture",
+    handler: "vide",
+    lengthSize: 4,
+    settings: [sequence, picture],
+    entry: box("avc1", new Uint8Array(78), configuration),
+  } as const,
+  {
+    kind: "sound",
+    handler: "soun",
+    lengthSize: 0,
+    settings: [config],
+    entry: box("mp4a", new Uint8Array(28), stream),
+  } as const,
+].map(({ handler, entry, ...track }) => ({
+  ...{ ...track, codec: "other" as const, id: 0, timescale: 90_000, view: new Uint8Array(), tables: new Uint8Array() },
+  ...{ pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
+  header: {
+    ...{ flags: 3, layout: concatBytes(new Uint8Array(8), matrix, new Uint8Array(8)), language: 0, mediaHeader: [] },
+    handler: concatBytes(new Uint8Array(8), text(handler), new Uint8Array(13)),
+    description: concatBytes(numbers(4, [0, 1]), entry),
+  },
+}));
+
+/** The proof that a device makes of a finished video, without a receipt. */
+export async function signVideo(bytes: Uint8Array): Promise<ProofFile> {
+  const video = await indexVideo(readerOf(contentOf(bytes)));
+  assert.equal(video?.isDamaged, false, "the video can be read");
+  const [digest, step] = [sha256(bytes), Math.max(512, Math.ceil(bytes.length / 64))];
+  const digests = Array.from({ length: bytes.length / step }, (_, at) => sha256(bytes.subarray(0, (at + 1) * step)));
+  const frames = frameTreeOf(video.marks(3_000_000, { step, digests }));
+  const marks: Mark[] = [
+    { kind: "start", time: 0, unit: "seconds", evidence: "none" },
+    { kind: "segment", from: 0, duration: video.duration, offset: 0, length: bytes.length, fingerprint: 0, digest },
+    { kind: "end", from: video.duration, offset: bytes.length, reason: "input" },
+  ];
+  const trees = { recording: frameTreeOf(marks.map(encodeMark)).head, frames: frames.head };
+  const claims = { issuer: "urn:camera", subject: "camera/video", issuedAt: 1, digest, ...trees };
+  const statement = parseStatement(await signStatement(claims, ed25519Signer(7)));
+  const recording = { size: 3, marks: marks.map((mark, index) => ({ index, mark })), others: [] };
+  return parseProofFile(encodeProofFile({ statement, evidence: {}, receipts: [], recording, frames: frames.tree }));
+}
