@@ -35,6 +35,7 @@ export interface Sessions {
   start(who: { readonly name: string; readonly roles: readonly Role[]; readonly provider?: string }): Promise<string>;
   /** The session with that id, if it has not ended; resets its inactivity. */
   find(id: string): Promise<LiveSession | undefined>;
+  /** Signs out. The end is recorded in the log if the log accepts it. */
   end(id: string): Promise<void>;
   /** The active sessions, oldest first. Their `key` is not a credential. */
   list(): Promise<Session[]>;
@@ -51,15 +52,24 @@ export interface SessionsParts {
   readonly now: () => number;
 }
 
+const principalOf = ({ name, roles }: Session): Principal => ({ name, kind: "session", roles: new Set(roles) });
+
 export function createSessions({ store, reader, issuer, actions, now }: SessionsParts): Sessions {
   /**
-   * Signing out is not logged, so these sessions are remembered until they expire, in case somebody restores their
-   * rows.
+   * Signing out must work even while the log refuses entries, so these sessions are also remembered until they expire,
+   * in case somebody restores their rows.
    */
   const signedOut = new Map<string, number>();
   const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
   const isLive = ({ key, startedAt, seenAt }: Session): boolean =>
     !signedOut.has(key) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
+
+  function logEnd(who: Principal, { key, name, startedAt }: Session): Promise<void> {
+    const states = [stateEnding(`session ${key}`, now())];
+    return actions.perform(who, { action: "session-ended", facts: { name, startedAt }, states }, () =>
+      store.removeSession(key),
+    );
+  }
 
   return {
     async start({ name, roles, provider }): Promise<string> {
@@ -75,19 +85,23 @@ export function createSessions({ store, reader, issuer, actions, now }: Sessions
       const key = hashSecret(id);
       const session = await reader.session(key);
       if (session === undefined || !isLive(session)) return undefined;
-      const { name, roles, provider, startedAt, seenAt } = session;
+      const { provider, startedAt, seenAt } = session;
       const at = now();
       // A full disk must not end sessions early.
       if (at >= seenAt + useInterval)
         await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {});
-      const principal: Principal = { name, kind: "session", roles: new Set(roles) };
+      const principal = principalOf(session);
       return { principal, csrf: deriveSecret(id, "csrf"), provider, endsAt: startedAt + sessionLimits.absolute };
     },
 
     async end(id: string): Promise<void> {
       const key = hashSecret(id);
       for (const [old, at] of signedOut) if (now() >= at + sessionLimits.idle) signedOut.delete(old);
-      if ((await reader.session(key)) !== undefined) signedOut.set(key, now());
+      const session = await reader.session(key);
+      if (session !== undefined && isLive(session)) {
+        signedOut.set(key, now());
+        await logEnd(principalOf(session), session).catch(() => {});
+      }
       await store.removeSession(key);
     },
 
@@ -96,9 +110,7 @@ export function createSessions({ store, reader, issuer, actions, now }: Sessions
     async endFor(who: Principal, key: string): Promise<void> {
       const session = await reader.session(key);
       if (session === undefined) throw new AttestryError("NOT_FOUND");
-      const facts = { name: session.name, startedAt: session.startedAt };
-      const states = [stateEnding(`session ${key}`, now())];
-      await actions.perform(who, { action: "session-ended", facts, states }, () => store.removeSession(key));
+      await logEnd(who, session);
     },
   };
 }

@@ -178,6 +178,16 @@ test("a forged or ended session or enrollment code gives no access", async (t) =
   await asAdministrator(`/v1/sessions/${sessions[0]?.id}/end`, {});
   await putBack();
   assert.deepEqual([await statusOf(cookie), await enroll(code)], [401, 401]);
+
+  const left = await signIn();
+  const putBackSession = await keep("access.db");
+  const { csrf } = (await (await ask("/v1/session", { cookie: left })).json()) as { csrf: string };
+  assert.equal(
+    (await ask("/auth/logout", { cookie: left, origin: server().url, "x-attestry-csrf": csrf }, {})).status,
+    200,
+  );
+  await putBackSession();
+  assert.equal(await statusOf(left), 401, "its user has signed out");
 });
 
 test("a revocation interrupted by a crash is completed, and is not reported as a mismatch", async (t) => {
