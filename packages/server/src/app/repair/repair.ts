@@ -31,6 +31,7 @@ import { announceWriteOff } from "./announce.ts";
 import { createEvidence, type Evidence } from "./evidence.ts";
 import { dropPlantedCode, restoreContent, restoreRenewals } from "./files.ts";
 import { type Older, type OlderLocation, openOlder } from "./older.ts";
+import { removeStrayContent } from "./stray-content.ts";
 
 export interface RepairOptions {
   readonly data: string;
@@ -106,7 +107,10 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   const ids = new Set(findings.flatMap(({ at }) => (typeof at["object"] === "string" ? [at["object"]] : [])));
   const restored = older && keys ? await restoreContent({ storage, database, older, keys, evidence }, ids) : [];
   if (restored.length > 0) findings = await audit(job);
-  mended.push(...restored);
+  const mayRemove = keys !== undefined && job.needsBackup.length === 0;
+  const removed = mayRemove ? await removeStrayContent({ storage, database, evidence }, findings) : [];
+  if (removed.length > 0) findings = await audit(job);
+  mended.push(...restored, ...removed);
   const isMended = findings.length === 0 && job.needsBackup.length === 0;
   noteAuditResult(data, !isMended);
   const alarms = isMended ? await endAlarms(folder, evidence) : [];

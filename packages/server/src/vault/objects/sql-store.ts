@@ -115,9 +115,27 @@ async function remove({ db, dialect, transaction }: Tables<ObjectTables>, id: st
 /** The most objects that one query of the check reads. */
 const checkedAtOnce = 500;
 
-/** Finds objects that are marked as complete, and have too few or too many segments. */
-async function check({ db, dialect }: Sql<ObjectTables>): Promise<string[]> {
-  const wrong: string[] = [];
+async function check(on: Sql<ObjectTables>): Promise<string[]> {
+  const wrong = (await listInconsistent(on)).map(
+    ({ id, sealed, all, wanted }) =>
+      `Object ${id} should have the segments 0 to ${sealed - 1}; it has ${wanted} of them, and ${all} in all.`,
+  );
+  return [...wrong, ...(await listWithoutObject(on)).map((id) => `There are segments of ${id}, but no such object.`)];
+}
+
+/** The ids of segments whose object has no row. Only somebody who switches off the foreign key can make those. */
+export async function listWithoutObject({ db }: Sql<ObjectTables>): Promise<string[]> {
+  const segments = db.selectFrom("segment as stored").leftJoin("object as owner", "owner.id", "stored.id");
+  return (await segments.select("stored.id").distinct().where("owner.id", "is", null).execute()).map(({ id }) => id);
+}
+
+interface Inconsistent extends Readonly<Record<"sealed" | "all" | "wanted", number>> {
+  readonly id: string;
+}
+
+/** The objects that are marked as complete, and have too few or too many segments. */
+export async function listInconsistent({ db, dialect }: Sql<ObjectTables>): Promise<Inconsistent[]> {
+  const wrong: Inconsistent[] = [];
   for (let after = ""; ; ) {
     const later = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", after).orderBy("id");
     const rows = await db
@@ -134,9 +152,7 @@ async function check({ db, dialect }: Sql<ObjectTables>): Promise<string[]> {
       .execute();
     for (const { id, sealed, all, wanted } of rows) {
       if (sealed === null || (all === sealed && wanted === sealed)) continue;
-      wrong.push(
-        `Object ${id} should have the segments 0 to ${sealed - 1}; it has ${wanted} of them, and ${all} in all.`,
-      );
+      wrong.push({ id, sealed, all, wanted });
     }
     if (rows.length < checkedAtOnce) return wrong;
     after = String(rows.at(-1)?.id);

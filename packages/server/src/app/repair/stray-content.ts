@@ -1,0 +1,57 @@
+/** Removes ciphertext that belongs to no stored record: an erased record's that was put back, and stray rows. */
+import type { Storage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+import type { Finding } from "../../log/audit/finding.ts";
+import { catalogueSchema } from "../../vault/catalogue/schema.ts";
+import { sqlCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
+import { objectsSchema } from "../../vault/objects/schema.ts";
+import { listInconsistent, listWithoutObject } from "../../vault/objects/sql-store.ts";
+import { openObjects } from "../backup/records.ts";
+import type { Evidence } from "./evidence.ts";
+
+export interface StrayContentParts {
+  readonly storage: Storage;
+  readonly database: string | undefined;
+  readonly evidence: Evidence;
+}
+
+const isErasedButStored = ({ record, problem }: Finding): boolean => record === "object" && problem === "older";
+
+/**
+ * Call it only after the catalogue is fully repaired. It does nothing while a stored record is damaged, since the stray
+ * ciphertext may be that record's only copy.
+ * @param findings the audit's, after all other repairs
+ * @returns what was mended
+ */
+export async function removeStrayContent(parts: StrayContentParts, findings: readonly Finding[]): Promise<string[]> {
+  const { storage, evidence } = parts;
+  if (findings.length === 0 || findings.some((one) => "object" in one.at && !isErasedButStored(one))) return [];
+  await using opened = new AsyncDisposableStack();
+  const catalogue = sqlCatalogue(opened.adopt(await openTables(storage, catalogueSchema), (one) => one.close()));
+  const mended: string[] = [];
+  for (const { at } of findings.filter(isErasedButStored)) {
+    const row = await catalogue.readObject(String(at["object"]));
+    if (row?.state !== "erased" || (await catalogue.usesStorageId(row.storageId))) continue;
+    await using one = new AsyncDisposableStack();
+    const objects = one.adopt(await openObjects(storage.folder.folder, parts.database, false), (open) => open.close());
+    // What was erased must not survive in the evidence.
+    await evidence.saveRow("object", { object: row.id, stat: await objects.stat(row.storageId) });
+    await objects.remove(row.storageId);
+    mended.push(`the content of the erased record ${row.id}, which is removed`);
+  }
+  if (storage.database === undefined) return mended;
+  const tables = opened.adopt(await openTables(storage, objectsSchema), (one) => one.close());
+  const { db } = tables;
+  for (const id of [...(await listInconsistent(tables)).map((one) => one.id), ...(await listWithoutObject(tables))]) {
+    if (await catalogue.usesStorageId(id)) continue;
+    for (const { idx } of await db.selectFrom("segment").select("idx").where("id", "=", id).execute()) {
+      const segment = db.selectFrom("segment").selectAll().where("id", "=", id).where("idx", "=", idx);
+      await evidence.saveRow("segment", await segment.executeTakeFirstOrThrow());
+    }
+    for (const row of await db.selectFrom("object").selectAll().where("id", "=", id).execute())
+      await evidence.saveRow("object", row);
+    for (const table of ["segment", "object"] as const) await db.deleteFrom(table).where("id", "=", id).execute();
+    mended.push(`the stray content ${id}, which is removed`);
+  }
+  return mended;
+}
