@@ -21,6 +21,8 @@ export interface Piece {
    * faster than it plays.
    */
   readonly notBefore?: number | undefined;
+  /** Whether the source knows that it missed input just before. That is signed as a gap, however short. */
+  readonly followsOutage?: boolean | undefined;
   /** Whether a segment must not end here, since a player could not begin with what follows. */
   readonly isPartial?: boolean | undefined;
   /** Whether it is a header that a player needs first. It becomes a segment of its own, with no duration. */

@@ -213,6 +213,7 @@ export async function openRecorder(options: RecorderOptions, resumeFrom: StartMa
         return;
       }
       if (fullSince !== undefined) gap("disk-full", at);
+      else if (piece.followsOutage) gap("silence", now);
       else if (
         isLive &&
         piece.at === undefined &&

@@ -29,6 +29,8 @@ export interface SourceHealth {
   readonly waitedFor: number;
   /** Seconds from a segment's end to its receipt: the 99th percentile of the last 1,800. */
   readonly receiptAfter?: number | undefined;
+  /** Answers of a feed that were error pages, and are not recorded. Absent until there is one. */
+  readonly errorPages?: number | undefined;
   /** Only for a watched folder. */
   readonly files?: FolderHealth | undefined;
 }
@@ -49,6 +51,7 @@ export interface RunningSource {
   readonly name: string;
   readonly device: Pick<Device, "status">;
   readonly trouble: string | undefined;
+  readonly errorPages?: number | undefined;
   readonly files?: FolderHealth | undefined;
 }
 
@@ -87,11 +90,11 @@ export function readHealth({ folder, running, uploads, clockError }: HealthParts
   return { problems, sources, uploads: uploads?.waiting() ?? { recordings: 0, bytes: 0 }, disk, clockAhead };
 }
 
-function healthOf({ name, trouble, files, device }: RunningSource): SourceHealth {
+function healthOf({ name, trouble, errorPages, files, device }: RunningSource): SourceHealth {
   const { segments, bytes, gaps, lastSegment, waiting, waitedFor, receipts } = device.status();
   const sorted = receipts.toSorted((a, b) => a - b);
   return {
-    ...{ name, trouble, files, segments, bytes, gaps, waiting, waitedFor: Math.round(waitedFor) },
+    ...{ name, trouble, errorPages, files, segments, bytes, gaps, waiting, waitedFor: Math.round(waitedFor) },
     lastSegment: lastSegment === undefined ? undefined : new Date(lastSegment).toISOString(),
     receiptAfter: sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * 0.99))],
   };

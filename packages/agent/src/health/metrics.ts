@@ -8,6 +8,7 @@ const ofSources: readonly Metric<SourceHealth>[] = [
   ["segments_total", "Segments that were recorded.", ({ segments }) => segments],
   ["bytes_total", "Bytes that were recorded.", ({ bytes }) => bytes],
   ["gaps_total", "Gaps that were signed.", ({ gaps }) => gaps],
+  ["error_pages_total", "Answers of a feed that were error pages.", ({ errorPages = 0 }) => errorPages],
   [
     "last_segment_timestamp_seconds",
     "End of the last segment.",

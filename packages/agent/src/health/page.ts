@@ -24,6 +24,9 @@ export function healthPage({ problems, sources, uploads, disk, clockAhead }: Rec
         ? []
         : [[`Files of ${escaped(name)}`, `${files.waiting} waiting, ${files.passedOver} passed over`]],
     ),
+    ...sources.flatMap(({ name, errorPages }) =>
+      errorPages ? [[`Error pages from ${escaped(name)}`, errorPages]] : [],
+    ),
     ["Waiting for the vault", uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${size(uploads.bytes)})`],
     ["Free disk space", `${size(disk.free)} of ${size(disk.size)}`],
     ["Clock", clockAhead === 0 ? "right" : `${duration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`],

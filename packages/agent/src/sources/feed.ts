@@ -1,6 +1,7 @@
 /**
  * Polls an address, such as a GTFS-realtime feed. Each response is one piece, byte for byte. Responses are not parsed,
- * so no extension is lost.
+ * so no extension is lost. An error page is counted and left out, also if it comes with status 200, as the pages of
+ * proxies and of networks with a sign-in do.
  */
 import { pause } from "@attestry/core/retry";
 import type { Piece } from "../cutter.ts";
@@ -16,25 +17,42 @@ export interface Feed {
 /** The largest feeds of whole countries have a few megabytes. */
 const maxBytes = 64 * 1024 * 1024;
 
+/** Addresses whose name promises data. Any other may be of a web page that is recorded on purpose. */
+const dataNames = /\.(pb|pbf|proto|bin|json|geojson|jsonl|xml|gpx|kml|csv|zip|jpe?g|png)$/i;
+
+/** An answer that came in place of the feed's data. */
+class ErrorPage extends Error {}
+
 /**
  * Ends when `stop` aborts.
  * @param onTrouble called with the reason for a failed request, and with undefined on recovery. A gap records the
  * outage
+ * @param onErrorPage called for each answer that is an error page
  */
 export async function* fetchFeed(
   { url, every, headers = {} }: Feed,
   stop: AbortSignal,
   onTrouble: (why: string | undefined) => void,
+  onErrorPage: () => void = () => {},
 ): AsyncGenerator<Piece> {
+  let isData = dataNames.test(new URL(url).pathname);
+  let followsOutage = false;
   const began = performance.now();
   for (let next = began; !stop.aborted; ) {
     try {
       const signal = AbortSignal.any([stop, AbortSignal.timeout(Math.max(every, 5000))]);
       const bytes = await read(await fetch(url, { headers, signal }));
+      const isPage = isWebPage(bytes);
+      if (isPage && isData) throw new ErrorPage("it responded with a web page instead of its data");
       onTrouble(undefined);
-      if (bytes.length > 0) yield { bytes };
+      if (bytes.length > 0) {
+        yield { bytes, followsOutage };
+        [isData, followsOutage] = [!isPage, false];
+      }
     } catch (error) {
       if (stop.aborted) return;
+      followsOutage = true;
+      if (error instanceof ErrorPage) onErrorPage();
       onTrouble(reasonOf(error));
     }
     next = Math.max(next + every, performance.now());
@@ -45,7 +63,7 @@ export async function* fetchFeed(
 async function read(response: Response): Promise<Uint8Array> {
   if (!response.ok) {
     await response.body?.cancel();
-    throw new Error(`it responded with status ${response.status}`);
+    throw new ErrorPage(`it responded with status ${response.status}`);
   }
   const parts: Uint8Array[] = [];
   let length = 0;
@@ -55,6 +73,13 @@ async function read(response: Response): Promise<Uint8Array> {
     parts.push(part);
   }
   return new Uint8Array(Buffer.concat(parts));
+}
+
+/** By its content (WHATWG MIME Sniffing §7.1), since many feeds are sent with the type text/html by mistake. */
+function isWebPage(bytes: Uint8Array): boolean {
+  const head = new TextDecoder().decode(bytes.subarray(0, 2048));
+  const start = head.replace(/^(?:\s|<\?xml[^>]*>|<!--.*?-->)+/s, "");
+  return /^<(?:!doctype\s+html|html|head|body|title|script|meta|h1|div|br|p|b)[\s>/]/i.test(start);
 }
 
 function reasonOf(error: unknown): string {

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Piece } from "../cutter.ts";
+import { mavlink } from "./mavlink.ts";
 import { packetFormatOf, splitPackets } from "./packets.ts";
 
 const evidence = join(import.meta.dirname, "../../../../../shared/evidence");
@@ -45,4 +46,40 @@ for (const { file, length, timeAt } of samples) {
 test("data that only begins like a packet is not detected as a log", () => {
   const text = Buffer.from("12345678\xfd0000000000000000000000000000000000000000000000000000000000000000000", "latin1");
   assert.equal(packetFormatOf(text, "notes.txt"), undefined);
+});
+
+/** Seconds that a flight log with these stamps, in seconds, lasts. It arrives in parts that split its packets. */
+async function durationOf(stamps: readonly number[]): Promise<number> {
+  const content = Buffer.alloc(16 * stamps.length);
+  for (const [at, stamp] of stamps.entries()) {
+    content.writeBigUInt64BE(BigInt(stamp * 1e6), 16 * at);
+    content[16 * at + 8] = 0xfe;
+  }
+  async function* inParts(): AsyncGenerator<Piece> {
+    for (let at = 0; at < content.length; at += 50) yield { bytes: content.subarray(at, at + 50) };
+  }
+  const given = await Array.fromAsync(splitPackets(inParts(), mavlink));
+  assert.ok(Buffer.concat(given.map(({ bytes }) => bytes)).equals(content));
+  return (given.at(-1)?.at ?? 0) / 1000;
+}
+
+const takeOff = 1_790_000_000;
+const flight = (from: number, step = 1): number[] => Array.from({ length: 21 }, (_, at) => from + at * step);
+
+test("a wrong time stamp does not lengthen a flight, wherever it is and however wrong", async () => {
+  const stamps = flight(takeOff);
+  for (const [at, stamp] of stamps.entries())
+    for (const wrong of [0, stamp - 7200, stamp + 7200, stamp + 86_400, 2 * stamp]) {
+      const expected = at === 0 || at === stamps.length - 1 ? 19 : 20;
+      assert.equal(await durationOf(stamps.with(at, wrong)), expected, `packet ${at} says ${wrong}`);
+    }
+  assert.equal(await durationOf(stamps.with(9, takeOff + 12)), 20, "a few seconds ahead");
+  assert.equal(await durationOf(stamps.toSpliced(9, 3, ...flight(takeOff + 7200).slice(0, 3))), 20, "three in a row");
+});
+
+test("a pause in a log takes its time, and setting the clock takes none", async () => {
+  assert.equal(await durationOf([...flight(takeOff), ...flight(takeOff + 600)]), 620);
+  assert.equal(await durationOf(flight(takeOff, 300)), 6000, "a packet every five minutes");
+  assert.equal(await durationOf([...flight(0), ...flight(takeOff)]), 40);
+  assert.equal(await durationOf([...flight(takeOff), ...flight(takeOff - 3600)]), 40);
 });

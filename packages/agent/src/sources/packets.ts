@@ -4,16 +4,14 @@
  */
 import type { Piece } from "../cutter.ts";
 import { klv } from "./klv.ts";
+import { createLogClock, witnesses } from "./log-clock.ts";
 import { mavlink } from "./mavlink.ts";
 import type { PacketFormat } from "./packet-format.ts";
 
-/**
- * The longest time jump between packets, in milliseconds. Without a limit, a logger whose clock is set during the
- * flight could produce a recording of fifty years.
- */
-const longestStep = 24 * 3600 * 1000;
 /** Packets within this many milliseconds are yielded together. */
 const together = 100;
+/** The most bytes that are searched for the stamps after a jump. */
+const farthest = 256 * 1024;
 
 /** Detects the format from the file's name or its first two packets. @param name the file's name */
 export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | undefined {
@@ -25,35 +23,55 @@ export function packetFormatOf(head: Uint8Array, name: string): PacketFormat | u
 }
 
 /** Yields the packets with their timestamps. Other data passes through unchanged. */
-export async function* splitPackets(
-  pieces: AsyncIterable<Piece>,
-  { packetLength, timeOf }: PacketFormat,
-): AsyncGenerator<Piece> {
+export async function* splitPackets(pieces: AsyncIterable<Piece>, format: PacketFormat): AsyncGenerator<Piece> {
+  const clock = createLogClock();
   let held: Uint8Array = new Uint8Array();
-  let [before, last] = [undefined as number | undefined, 0];
-  for await (const { bytes } of pieces) {
-    held = held.length === 0 ? bytes : Buffer.concat([held, bytes]);
-    let [given, end, at] = [0, 0, last];
-    for (;;) {
-      const rest = held.subarray(end);
-      let length = packetLength(rest);
-      if (length === undefined || length > rest.length) break;
-      if (length === 0) {
-        // An interrupted logger restarts in the middle of a packet: skip to the next valid one.
-        for (length = 1; packetLength(rest.subarray(length)) === 0; ) length += 1;
-      } else {
-        const time = timeOf(rest.subarray(0, length));
-        if (time !== undefined && before !== undefined) last += Math.min(Math.max(0, time - before), longestStep);
-        before = time ?? before;
+
+  /** Yields the held packets whose time is known. */
+  function* release(isEnd: boolean): Generator<Piece> {
+    let [given, end, at] = [0, 0, clock.elapsed];
+    for (const { length, stamp } of packetsIn(held, format)) {
+      if (stamp !== undefined) {
+        const isInDoubt = clock.isInDoubt(stamp);
+        const following = isInDoubt ? firstStamps(held.subarray(end + length, end + length + farthest), format) : [];
+        if (isInDoubt && following.length < witnesses && !isEnd && held.length - end < farthest) break;
+        clock.advance(stamp, following);
       }
-      if (last - at >= together) {
+      if (clock.elapsed - at >= together) {
         if (end > given) yield { bytes: held.subarray(given, end), at };
-        [given, at] = [end, last];
+        [given, at] = [end, clock.elapsed];
       }
       end += length;
     }
     if (end > given) yield { bytes: held.subarray(given, end), at };
     held = held.subarray(end);
   }
-  if (held.length > 0) yield { bytes: held, at: last };
+
+  for await (const { bytes } of pieces) {
+    held = held.length === 0 ? bytes : Buffer.concat([held, bytes]);
+    yield* release(false);
+  }
+  yield* release(true);
+  if (held.length > 0) yield { bytes: held, at: clock.elapsed };
+}
+
+/** The whole packets, and the data between them, which has no stamp. */
+function* packetsIn(
+  bytes: Uint8Array,
+  { packetLength, timeOf }: PacketFormat,
+): Generator<{ readonly length: number; readonly stamp: number | undefined }> {
+  for (let rest = bytes; ; ) {
+    let length = packetLength(rest);
+    if (length === undefined || length > rest.length) return;
+    const stamp = length === 0 ? undefined : timeOf(rest.subarray(0, length));
+    // An interrupted logger restarts in the middle of a packet: skip to the next valid one.
+    if (length === 0) for (length = 1; packetLength(rest.subarray(length)) === 0; ) length += 1;
+    yield { length, stamp };
+    rest = rest.subarray(length);
+  }
+}
+
+function firstStamps(bytes: Uint8Array, format: PacketFormat): number[] {
+  const stamps = packetsIn(bytes, format).flatMap(({ stamp }) => (stamp === undefined ? [] : [stamp]));
+  return stamps.take(witnesses).toArray();
 }

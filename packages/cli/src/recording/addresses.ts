@@ -22,10 +22,10 @@ async function recordTopics(topics: Topics, recording: Recording): Promise<void>
 }
 
 async function recordFeed(url: string, recording: Recording): Promise<void> {
-  const { device, segment, every = 0, headers, longest, stop, onTrouble } = recording;
+  const { device, segment, every = 0, headers, longest, stop, onTrouble, onErrorPage } = recording;
   const path = new URL(url).pathname;
   const extension = /^\.\w{1,8}$/.exec(extname(path))?.[0];
-  const pieces = fetchFeed({ url, every, headers }, stop, onTrouble);
+  const pieces = fetchFeed({ url, every, headers }, stop, onTrouble, onErrorPage);
   await device.record({ pieces, segment, longest, extension, contentType: mediaType(path) }, stop);
 }
 

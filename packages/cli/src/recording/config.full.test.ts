@@ -12,7 +12,11 @@ import { hasBroker, startBroker } from "../../../agent/test-kit/broker.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
 const { suite, home, notary } = await startSuite(["--no-ledger"]);
-const feed = createServer((_request, response) => void response.end("as fetched;"));
+let fetched = 0;
+/** The second answer is a proxy's page, with status 200. */
+const feed = createServer((_request, response) =>
+  response.end(++fetched === 2 ? "<!DOCTYPE html>\n<title>Maintenance</title>" : "as fetched;"),
+);
 await once(feed.listen(0, "127.0.0.1"), "listening");
 suite.after(() => void feed.close());
 const feedUrl = `http://127.0.0.1:${(feed.address() as AddressInfo).port}/positions.pb`;
@@ -63,11 +67,13 @@ test("a feed's answers are segments, one source that fails leaves the others run
   assert.equal((await fetch(`${url}/health`)).status, 503);
   assert.match(await (await fetch(url)).text(), />bus-positions<\/td>/);
   assert.match(await (await fetch(`${url}/metrics`)).text(), /^attestry_recorder_recording\{source="not-there"\} 0$/m);
+  assert.match(await (await fetch(url)).text(), /Error pages from bus-positions<\/th><td>1</);
   child.kill("SIGINT");
   assert.deepEqual(await once(child, "exit"), [0, null]);
   const { content, answer } = await verified("feeds", "bus-positions");
   assert.equal(answer.verdict, "verified");
   assert.equal(content, "as fetched;".repeat(answer.segments.total));
+  assert.ok(answer.segments.gaps.length > 0, "the error page left a gap");
 });
 
 const missing = hasBroker()

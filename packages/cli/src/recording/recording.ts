@@ -14,6 +14,8 @@ export interface Recording extends SourceSettings {
   note(text: string): void;
   /** Called with the reason for an outage, and with undefined on recovery. */
   onTrouble(why: string | undefined): void;
+  /** Called when a feed answers with an error page. */
+  onErrorPage(): void;
   /** Called after each scan of a watched folder. */
   onFiles(files: FolderHealth): void;
 }

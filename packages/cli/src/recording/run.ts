@@ -43,6 +43,7 @@ export interface RecorderTarget {
 interface Running extends SourceSettings {
   readonly device: Device;
   trouble: string | undefined;
+  errorPages?: number;
   files?: FolderHealth;
 }
 
@@ -158,13 +159,17 @@ async function recordOne(
   const onFiles = (files: FolderHealth): void => {
     running.files = files;
   };
+  const onErrorPage = (): void => {
+    running.errorPages = (running.errorPages ?? 0) + 1;
+  };
+  const events = { note, onTrouble, onErrorPage, onFiles };
   const resumed = device.interrupted();
   const resuming = device.resume();
   resuming.catch(() => {}); // it is waited for below
   if (source === undefined || !comesOnce(source)) await resuming;
   while (source !== undefined && !stop.aborted) {
     try {
-      await recordSource(source, { ...running, ...{ folder: out, resumed, stop, mqtt, note, onTrouble, onFiles } });
+      await recordSource(source, { ...running, ...events, folder: out, resumed, stop, mqtt });
       break;
     } catch (error) {
       if (!isService) throw error;
@@ -194,6 +199,8 @@ async function finish(
     "not in the vault yet": uploads?.waiting().recordings ?? 0,
   });
   for (const [what, number] of left) if (number > 0) output.note(`Files that are ${what}: ${number}.`);
+  for (const { name, errorPages } of running)
+    if (errorPages) output.note(`Answers of ${name} that were error pages, and are not recorded: ${errorPages}.`);
   if (trouble === undefined) return refused > 0 ? 1 : 0;
   report.tellWaiting();
   output.note(

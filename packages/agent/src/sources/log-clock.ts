@@ -1,0 +1,55 @@
+/**
+ * Turns the time stamps of a log's packets into time since its start. Stamps have no checksum, and a logger's clock may
+ * be set during a flight, so a jump counts only if the packets after it agree. All times are milliseconds.
+ */
+
+/** Steps up to this length count at once. */
+const ordinaryStep = 5000;
+/** Where no packet can confirm it, at either end of the log, a step of this length still counts. */
+const unconfirmedStep = 60_000;
+/** A longer jump means that the clock was set, and takes no time. */
+const longestPause = 12 * 3600_000;
+/** How many of the following stamps decide about a jump. */
+export const witnesses = 8;
+
+export interface LogClock {
+  readonly elapsed: number;
+  /** Whether `advance` needs the following stamps to judge this one. */
+  isInDoubt(stamp: number): boolean;
+  /** @param following up to `witnesses` stamps; fewer only at the end of the log */
+  advance(stamp: number, following: readonly number[]): void;
+}
+
+export function createLogClock(): LogClock {
+  let latest: number | undefined;
+  let [elapsed, lastStep] = [0, 0];
+  const isInDoubt = (stamp: number): boolean => latest === undefined || Math.abs(stamp - latest) > ordinaryStep;
+
+  function isStray(stamp: number, following: readonly number[]): boolean {
+    const [next = stamp, afterNext = next] = following;
+    if (latest === undefined) return isOutOfStep(next - stamp, afterNext - next);
+    if (following.length === 0) return isOutOfStep(stamp - latest, lastStep);
+    const middle = (latest + stamp) / 2;
+    const returning = following.filter((one) => one < middle !== stamp < middle);
+    return returning.length >= following.length / 2;
+  }
+
+  return {
+    get elapsed() {
+      return elapsed;
+    },
+    isInDoubt,
+    advance(stamp, following) {
+      const isJump = isInDoubt(stamp);
+      if (isJump && isStray(stamp, following)) return;
+      const step = stamp - (latest ?? stamp);
+      if (step > 0 && step <= longestPause) [elapsed, lastStep] = [elapsed + step, step];
+      // Packets of several senders may be slightly out of order. That must not be counted twice.
+      if (step > 0 || isJump) latest = stamp;
+    },
+  };
+}
+
+function isOutOfStep(step: number, usual: number): boolean {
+  return Math.abs(step) > Math.max(unconfirmedStep, 10 * Math.abs(usual));
+}
