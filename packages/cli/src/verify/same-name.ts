@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
 import type { Reached } from "@attestry/core/client/judge";
-import { encodeFileSubject, parseFileSubject } from "@attestry/core/file-subject";
+import { namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
 import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
 
@@ -21,14 +21,13 @@ export async function withSameName(
   { reach }: Pick<VerifyContext, "reach">,
 ): Promise<FileReport> {
   const { statement, segments } = report;
-  const own = segments && statement && parseFileSubject(statement.subject);
-  if (statement === undefined || own === undefined) return report;
-  const subjectOf = (version: number): string => encodeFileSubject({ ...own, version });
-  const next = { subject: subjectOf(own.version + 1), issuer: statement.issuer };
+  const names = segments && statement && namesakesOf(statement.subject);
+  if (statement === undefined || names === undefined) return report;
+  const next = { subject: names.later, issuer: statement.issuer };
   const isBeside = first !== undefined && laterVersions(first).some((one) => one.statement.subject === next.subject);
   const later = isBeside ? { isFound: true } : await search(await reach?.(), next);
   const others = [
-    ...(own.version > 1 ? [`earlier, as ${subjectOf(own.version - 1)}`] : []),
+    ...(names.earlier === undefined ? [] : [`earlier, as ${names.earlier}`]),
     ...(later.isFound ? [`later, as ${next.subject}`] : []),
   ];
   const notes = [

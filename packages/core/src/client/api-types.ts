@@ -572,6 +572,7 @@ export interface ObjectLabel {
     /** A JPEG picture, base64 */
     readonly thumbnail?: string | undefined;
   } | undefined;
+  readonly cases?: readonly string[];
 }
 
 /** An entry in the import and export format */

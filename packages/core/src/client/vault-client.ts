@@ -27,6 +27,16 @@ export interface ObjectQuery {
   readonly subject?: string;
   readonly recordClass?: string;
   readonly state?: VaultObject["state"];
+  /** The name of the recorder's source that the record number begins with, like `unit-12`. */
+  readonly device?: string;
+  /** Recorded on this day, like `2026-12-18`: by the time in its name or its file's date, or else by when it was stored. */
+  readonly day?: string;
+  /** Of `day`, like `America/Denver`. Default: UTC. */
+  readonly timeZone?: string;
+  /** Filed under this case. Capitals, punctuation and leading zeros are ignored. */
+  readonly case?: string;
+  /** Leaves out the proofs that are stored beside recordings. */
+  readonly withoutProofs?: boolean;
   readonly limit?: number;
   /** The value of `next` in the previous page. */
   readonly cursor?: string;
@@ -50,6 +60,9 @@ export interface VaultClient {
   label(ref: string): Promise<ObjectLabel>;
   /** Adds a preview to a label that has none (role custodian). */
   addPreview(ref: string, preview: NonNullable<ObjectLabel["preview"]>): Promise<ObjectLabel>;
+  /** Files an object under a case, in its label (role custodian). Safe to repeat. */
+  addCase(ref: string, number: string): Promise<ObjectLabel>;
+  removeCase(ref: string, number: string): Promise<ObjectLabel>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
@@ -118,15 +131,30 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     },
     label: (ref) => getJson(send, at(ref, "/label"), []),
     addPreview: (ref, preview) => postJson(send, at(ref, "/preview"), preview),
+    addCase: (ref, number) => postJson(send, at(ref, "/cases"), { number }),
+    removeCase: (ref, number) => postJson(send, at(ref, "/cases"), { number, remove: true }),
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const answer = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
       return JSON.parse(new TextDecoder().decode(answer)) as VaultObject;
     },
-    find({ hash, subject, recordClass, state, limit = 50, cursor }) {
+    find({
+      hash,
+      subject,
+      recordClass,
+      state,
+      device,
+      day,
+      timeZone,
+      case: number,
+      withoutProofs,
+      limit = 50,
+      cursor,
+    }) {
       const query = new URLSearchParams({ limit: String(limit) });
       const members = { subject, recordClass, state, cursor, hash: hash && encodeHex(hash) };
-      for (const [name, value] of Object.entries(members)) if (value !== undefined) query.set(name, value);
+      for (const [name, value] of Object.entries({ ...members, device, day, timeZone, case: number, withoutProofs }))
+        if (value !== undefined) query.set(name, String(value));
       return getJson(send, `/v1/objects?${query}`, ["objects"]);
     },
     object: (ref) => getJson(send, at(ref), ["id", "hash"]),

@@ -25,3 +25,23 @@ export function parseFileSubject(subject: string): FileSubject | undefined {
   const [, device, version = "1", file] = /^([^/#]+)(?:#([1-9]\d{0,8}))?\/(.+)$/s.exec(subject) ?? [];
   return device === undefined || file === undefined ? undefined : { device, file, version: Number(version) };
 }
+
+/**
+ * What a recording's subject says about its origin. Both are the signer's claims.
+ * @returns `began`, for a stream like `cam-7-20261218T164400Z.mp4`: milliseconds of Unix time
+ */
+export function parseRecordingName(subject: string): { readonly device: string; readonly began?: number } | undefined {
+  const file = parseFileSubject(subject);
+  if (file !== undefined) return { device: file.device };
+  const [, device, time = ""] = /^(.+)-(\d{8}T\d{6}Z)(?:-\d+)?(?:\.\w+)*$/.exec(subject) ?? [];
+  const began = Date.parse(time.replace(/(....)(..)(.....)(..)/, "$1-$2-$3:$4:"));
+  return device === undefined || Number.isNaN(began) ? undefined : { device, began };
+}
+
+/** The subjects that the device gives the previous and the next content under the same file name. */
+export function namesakesOf(subject: string): { readonly earlier?: string; readonly later: string } | undefined {
+  const own = parseFileSubject(subject);
+  if (own === undefined) return undefined;
+  const at = (step: number): string => encodeFileSubject({ ...own, version: own.version + step });
+  return { ...(own.version > 1 && { earlier: at(-1) }), later: at(1) };
+}

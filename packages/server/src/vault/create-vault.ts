@@ -9,6 +9,7 @@ import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
 import { defaultRecordClasses } from "./retention.ts";
 import { createRotation } from "./rotation.ts";
+import { createSearch } from "./search.ts";
 import { guardObjects } from "./state/guarded-objects.ts";
 import { createReader } from "./state/reader.ts";
 import { createUploadReader } from "./state/uploads.ts";
@@ -48,6 +49,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
   const { abandon, wipe, ...uploads } = createUploads(parts);
   const { recover, ...housekeeping } = createHousekeeping({ ...parts, abandon });
   const rotation = createRotation({ ...parts, rewrap: housekeeping.rewrap });
+  const { searchTerms, ...labels } = createLabels(parts);
   await recover();
   return {
     recordClasses,
@@ -61,13 +63,13 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
     ...uploads,
     ...createReading(parts),
     ...createActs(parts),
-    ...createLabels(parts),
+    ...labels,
     ...housekeeping,
     custodyIssuer: issuer.name,
     rotate: rotation.rotate,
     keyState: rotation.keyState,
     object: lookUp.object,
-    find: lookUp.find,
+    find: createSearch(reader, { searchTerms }),
     custodyOf: lookUp.custodyOf,
     keysInUse: async () => new Set(await catalogue.listWrappers()),
     check: async () => [...(await catalogue.check()), ...(await objects.check())],

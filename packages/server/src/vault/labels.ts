@@ -1,6 +1,6 @@
 /**
- * Labels help people to recognize objects in a list: the file's name and time, a recording's length and thumbnail. They
- * are private and prove nothing, so they are encrypted and never reach the log. The log only says that an object was
+ * Labels help people to recognize objects in a list: the file's name and time, a recording's length and thumbnail, its
+ * cases. They are private and prove nothing, so they are encrypted and never reach the log. The log only says that an object was
  * stored with a file name, so that its deletion is noticed. A preview can be made again from the content.
  */
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
@@ -8,17 +8,29 @@ import type { ObjectLabel } from "@attestry/core/client";
 import type { WrappedKey } from "./catalogue/catalogue.ts";
 import { openLabel, sealLabel } from "./format/label.ts";
 import type { KeyWrapper } from "./keys/key-wrapper.ts";
+import { casePart, dayPart, foldCase, valuesOf } from "./label-parts.ts";
 import { unlessDamaged } from "./state/history.ts";
-import type { CatalogueWriter, Reader } from "./state/reader.ts";
+import type { CatalogueWriter, ProvedObject, Reader } from "./state/reader.ts";
 import { isLabelStated } from "./state/stated.ts";
 import type { UploadReader } from "./state/uploads.ts";
 
 export interface Labels {
   /** Labels an upload or object. Its file and its preview are each set once: repeating changes nothing. */
-  addLabel(id: string, label: ObjectLabel): Promise<void>;
+  addLabel(id: string, label: Pick<ObjectLabel, "file" | "preview">): Promise<void>;
   /** Empty for an object without one. @throws NOT_FOUND, POLICY_ERASED */
   label(id: string): Promise<ObjectLabel>;
+  /** Files an object under a case. Safe to repeat. @throws as `label`; MALFORMED_REQUEST */
+  addCase(id: string, number: string): Promise<void>;
+  /** No error if it is not filed under that case. */
+  removeCase(id: string, number: string): Promise<void>;
 }
+
+export interface LabelSearch {
+  /** The dates (ISO 8601) and cases by which the catalogue may find the object. @throws UNAVAILABLE_MISMATCH */
+  searchTerms(object: ProvedObject): Promise<Record<"dates" | "cases", readonly string[]>>;
+}
+
+const maxCases = 50;
 
 export interface LabelParts {
   readonly catalogue: CatalogueWriter;
@@ -27,7 +39,7 @@ export interface LabelParts {
   readonly keys: KeyWrapper;
 }
 
-export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels {
+export function createLabels({ catalogue, reader, uploadReader, keys }: LabelParts): Labels & LabelSearch {
   async function keyOf(id: string): Promise<WrappedKey> {
     const key = (await reader.object(id)) ?? (await uploadReader.find(id)) ?? (await reader.object(id));
     if (key === undefined) throw new AttestryError("NOT_FOUND", "The vault has no such object.");
@@ -51,31 +63,58 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
     }
   }
 
+  async function addPart(key: WrappedKey, part: string, value: unknown): Promise<void> {
+    const plaintext = encodeUtf8(JSON.stringify({ [part]: value }));
+    const sealed = await withKey(key, (dataKey) => sealLabel(dataKey, key.id, plaintext));
+    await catalogue.addLabel(key.id, part, sealed).catch((error: unknown) => {
+      if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+    });
+  }
+
+  async function open(key: WrappedKey): Promise<StoredLabel> {
+    const parts = await catalogue.readLabel(key.id);
+    const label = parts.length === 0 ? {} : await withKey(key, (dataKey) => openParts(dataKey, key.id, parts));
+    if (label === "damaged") throw reader.mismatch(key.id, "label");
+    return label;
+  }
+
   return {
-    async addLabel(id, label) {
+    async addLabel(id, { file, preview }) {
       const key = await keyOf(id);
-      for (const part of ["file", "preview"] as const) {
-        if (label[part] === undefined) continue;
-        const plaintext = encodeUtf8(JSON.stringify({ [part]: label[part] }));
-        const sealed = await withKey(key, (dataKey) => sealLabel(dataKey, id, plaintext));
-        await catalogue.addLabel(id, part, sealed).catch((error: unknown) => {
-          if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-        });
-      }
+      if (file !== undefined) await addPart(key, "file", file);
+      if (preview !== undefined) await addPart(key, "preview", preview);
+      // The date that counts is that of the first `file`.
+      const dated = file?.modifiedAt && (await open(key)).file?.modifiedAt;
+      if (dated) await addPart(key, dayPart(dated), dated);
     },
     async label(id) {
+      const label = await open(await keyOf(id));
+      if (!("file" in label) && (await hadFileName(id))) throw reader.mismatch(id, "label");
+      const { file, preview } = label;
+      const cases = valuesOf(label, "case").sort();
+      return { ...(file && { file }), ...(preview && { preview }), ...(cases.length > 0 && { cases }) };
+    },
+    async addCase(id, number) {
+      if (foldCase(number) === "")
+        throw new AttestryError("MALFORMED_REQUEST", "A case number has a letter or a digit.");
       const key = await keyOf(id);
-      const parts = await catalogue.readLabel(id);
-      const label = parts.length === 0 ? {} : await withKey(key, (dataKey) => openParts(dataKey, id, parts));
-      if (label === "damaged" || (!("file" in label) && (await hadFileName(id)))) throw reader.mismatch(id, "label");
-      const { file, ...rest } = label;
-      return file ? { file, ...rest } : rest;
+      const [label, part] = [await open(key), await withKey(key, (dataKey) => casePart(dataKey, number))];
+      if (!(part in label) && valuesOf(label, "case").length >= maxCases)
+        throw new AttestryError("MALFORMED_REQUEST", `An object has at most ${maxCases} cases. Remove one first.`);
+      await addPart(key, part, number);
+    },
+    async removeCase(id, number) {
+      await catalogue.removeLabel(id, await withKey(await keyOf(id), (dataKey) => casePart(dataKey, number)));
+    },
+    async searchTerms(object) {
+      const label = object.state === "whole" ? await open(object) : {};
+      return { dates: valuesOf(label, "day"), cases: valuesOf(label, "case") };
     },
   };
 }
 
 /** `file` is null if it was lost, and a repair found it in no backup. */
-type StoredLabel = Omit<ObjectLabel, "file"> & { readonly file?: NonNullable<ObjectLabel["file"]> | null };
+type StoredLabel = Pick<ObjectLabel, "preview"> & { readonly file?: NonNullable<ObjectLabel["file"]> | null };
 
 function openParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]): StoredLabel | "damaged" {
   try {

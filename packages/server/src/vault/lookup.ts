@@ -1,17 +1,15 @@
 /** Finds objects and their custody events by id, or by the hash of the content. */
 
 import { AttestryError, decodeHex, equalBytes } from "@attestry/core";
-import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import { isObjectId } from "./objects/object-store.ts";
 import type { ProvedObject, Reader } from "./state/reader.ts";
-import type { FoundObjects, Vault, VaultObject, VaultOptions } from "./vault.ts";
+import type { Vault, VaultObject, VaultOptions } from "./vault.ts";
 
 /** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxSame = 1000;
-const maxPage = 1000;
 
-export interface LookUp extends Pick<Vault, "object" | "find" | "custodyOf"> {
+export interface LookUp extends Pick<Vault, "object" | "custodyOf"> {
   /**
    * The object with its key: if several have that hash, the latest that is not erased.
    * @throws NOT_FOUND, MALFORMED_REQUEST
@@ -77,11 +75,6 @@ export function createLookUp(reader: Reader, notary: VaultOptions["notary"]): Lo
     },
 
     object: async (ref) => toVaultObject(await latest(ref)),
-
-    async find(query: ObjectQuery): Promise<FoundObjects> {
-      const { objects, next } = await reader.find({ ...query, limit: Math.min(query.limit, maxPage) });
-      return { objects: objects.map(toVaultObject), next };
-    },
 
     async custodyOf(ref: string): Promise<CustodyRecord[]> {
       const objects = await named(ref);

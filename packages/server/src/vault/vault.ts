@@ -69,6 +69,14 @@ export interface Reading {
   readonly content: AsyncIterable<Uint8Array>;
 }
 
+export interface VaultQuery extends Omit<ObjectQuery, "around" | "labelPart"> {
+  /** Like 2026-12-18: the time in a recording's name or its file's date; without either, when it was stored. */
+  readonly day?: string | undefined;
+  /** Of `day`, by its IANA name. Default: UTC. */
+  readonly timeZone?: string | undefined;
+  readonly case?: string | undefined;
+}
+
 export interface FoundObjects {
   readonly objects: readonly VaultObject[];
   /** `below` for the next page, if there may be one. */
@@ -171,7 +179,7 @@ export interface Vault extends Labels {
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 
   object(ref: string): Promise<VaultObject>;
-  find(query: ObjectQuery): Promise<FoundObjects>;
+  find(query: VaultQuery): Promise<FoundObjects>;
   /** All custody events of the objects that have the id or hash, in the order of the log. */
   custodyOf(ref: string): Promise<CustodyRecord[]>;
 

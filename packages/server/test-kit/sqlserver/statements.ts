@@ -119,6 +119,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
     subject: "s",
     recordClass: "r",
     state: "whole",
+    ...{ withoutProofs: true, device: "d", labelPart: "p", around: { from: 1, to: 2, days: ["d"], labelParts: ["p"] } },
     below: 9,
     limit: 5,
   } as const;

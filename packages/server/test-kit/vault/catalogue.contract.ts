@@ -313,6 +313,31 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     assert.deepEqual(await catalogue.listIds(undefined, 50), [...ids, id].sort());
   });
 
+  test(name("recordings are found by device, time and a part of their label"), async (t) => {
+    const catalogue = await openNew(t);
+    const all: Partial<ObjectFacts>[] = [
+      { subject: "Cam-7-20261218T164400Z.mp4" },
+      { subject: "cam-7-20261218T164400Z.mp4.proof", contentType: "application/cose" },
+      { subject: "cam-7#2/A.proof", contentType: undefined },
+      { subject: "cam-7-front/A.MP4", storedAt: 500 },
+    ];
+    const ids: string[] = [];
+    for (const [at, facts] of all.entries())
+      ids.push((await addObject(catalogue, { storedIndex: at, storedAt: 100, ...facts })).id);
+    for (const part of ["case abc 1", "day 2026-12-18"]) await catalogue.addLabel(ids[2] as string, part, bytes(40));
+    const indexes = async (query: object): Promise<number[]> =>
+      (await catalogue.findObjects({ limit: 50, ...query })).map(({ storedIndex }) => storedIndex);
+    assert.deepEqual(await indexes({ device: "CAM-7" }), [2, 1, 0]);
+    assert.deepEqual(await indexes({ withoutProofs: true }), [3, 2, 0]);
+    assert.deepEqual(await indexes({ labelPart: "case abc " }), [2]);
+    const never = { from: 0, to: 1, days: ["2020-01-01"], labelParts: ["day 2020-01-01"] };
+    assert.deepEqual(await indexes({ around: { ...never, from: 400, to: 600 } }), [3]);
+    assert.deepEqual(await indexes({ around: { ...never, days: ["2026-12-18"] } }), [1, 0]);
+    await catalogue.removeLabel(ids[2] as string, "case abc 1");
+    assert.deepEqual(await indexes({ labelPart: "case abc " }), []);
+    assert.deepEqual(await indexes({ around: { ...never, labelParts: ["day 2026-12-18"] } }), [2]);
+  });
+
   test(name("settled events are scanned in the order of the log, across objects"), async (t) => {
     const catalogue = await openNew(t);
     const [one, two] = [await addObject(catalogue, { storedIndex: 2 }), await addObject(catalogue, { storedIndex: 5 })];

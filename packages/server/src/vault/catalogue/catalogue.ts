@@ -116,6 +116,17 @@ export interface ObjectQuery {
   readonly subject?: string | undefined;
   readonly recordClass?: string | undefined;
   readonly state?: ObjectFacts["state"] | undefined;
+  /** Leaves out the proofs that are stored beside recordings. */
+  readonly withoutProofs?: boolean | undefined;
+  /** At least the objects whose subject names this device, in any capitals. Letters, digits, dots, dashes, underscores. */
+  readonly device?: string | undefined;
+  /** Only objects with a part of their label whose name begins so. Letters, digits and spaces. */
+  readonly labelPart?: string | undefined;
+  /**
+   * Only objects that were stored in these seconds of Unix time, or whose subject has a time on one of the `days`
+   * (2026-12-18), or whose label has one of these parts.
+   */
+  readonly around?: (Record<"from" | "to", number> & Record<"days" | "labelParts", readonly string[]>) | undefined;
   /** Only objects with a smaller `storedIndex`. */
   readonly below?: number | undefined;
   readonly limit: number;
@@ -187,7 +198,8 @@ export interface Catalogue {
   readLabel(id: string, part?: string): Promise<Uint8Array[]>;
   /** Ids that have a label, in order, after the given one. */
   listLabelled(after: string | undefined, limit: number): Promise<string[]>;
-  removeLabel(id: string): Promise<void>;
+  /** @param part only the part of that name */
+  removeLabel(id: string, part?: string): Promise<void>;
 
   /** Keys of objects and uploads that are wrapped with another key-encryption key than this one, ordered by id. */
   listKeys(otherThan: string, after: string | undefined, limit: number): Promise<WrappedKey[]>;

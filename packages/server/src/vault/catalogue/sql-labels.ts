@@ -9,7 +9,7 @@ import type { Catalogue } from "./catalogue.ts";
 import { fromBytes, toBytes } from "./rows.ts";
 import { type CatalogueDatabase, catalogueSchema, labelTable } from "./schema.ts";
 
-async function hasLabelTable({ db, dialect }: CatalogueDatabase): Promise<boolean> {
+export async function hasLabelTable({ db, dialect }: CatalogueDatabase): Promise<boolean> {
   return (await dialect.findTable("vault_label").execute(db)).rows.length > 0;
 }
 
@@ -54,8 +54,10 @@ export function sqlLabels(
       const query = db.selectFrom("vault_label").select("object_id").distinct().where("object_id", ">", after);
       return (await take(database.dialect, query.orderBy("object_id"), limit).execute()).map((row) => row.object_id);
     },
-    async removeLabel(id) {
-      if (await hasTable()) await db.deleteFrom("vault_label").where("object_id", "=", id).execute();
+    async removeLabel(id, part) {
+      if (!(await hasTable())) return;
+      const query = db.deleteFrom("vault_label").where("object_id", "=", id);
+      await (part === undefined ? query : query.where("part", "=", part)).execute();
     },
   };
 }

@@ -1,11 +1,12 @@
 /** The catalogue's objects in SQL: reading and searching their rows. */
 import { encodeHex } from "@attestry/core";
-import { type RawBuilder, sql } from "kysely";
+import { type Expression, expressionBuilder, type RawBuilder, type SqlBool, sql } from "kysely";
 import { take } from "../../db/sql/dialect.ts";
 import type { Catalogue, ObjectQuery, StoredObject } from "./catalogue.ts";
 import { missingIndexes } from "./listing-indexes.ts";
 import { toObject } from "./rows.ts";
-import type { CatalogueDatabase } from "./schema.ts";
+import type { CatalogueDatabase, CatalogueTables } from "./schema.ts";
+import { hasLabelTable } from "./sql-labels.ts";
 
 export function sqlObjects({
   db,
@@ -39,14 +40,8 @@ export function sqlObjects({
       return [...new Set(lists.flat().map(({ id }) => id))].sort().slice(0, limit);
     },
 
-    async findObjects({
-      contentHash,
-      subject,
-      recordClass,
-      state,
-      below,
-      limit,
-    }: ObjectQuery): Promise<StoredObject[]> {
+    async findObjects(wanted: ObjectQuery): Promise<StoredObject[]> {
+      const { contentHash, subject, recordClass, state, below, limit } = wanted;
       let query = db.selectFrom("vault_object").selectAll().orderBy("stored_index", "desc");
       if (contentHash !== undefined) query = query.where("content_hash", "=", encodeHex(contentHash));
       if (subject !== undefined) query = query.where("subject", "=", subject);
@@ -57,9 +52,36 @@ export function sqlObjects({
       if (recordClass !== undefined) query = query.where(column("record_class"), "=", recordClass);
       if (state !== undefined) query = query.where(column("state"), "=", state);
       if (below !== undefined) query = query.where("stored_index", "<", below);
+      for (const condition of await recordingConditions({ db, dialect }, wanted)) query = query.where(condition);
       return (await take(dialect, query, limit).execute()).map(toObject);
     },
   };
+}
+
+/** No index serves these: the rows are read from the newest on until the page is full. */
+async function recordingConditions(
+  database: CatalogueDatabase,
+  { withoutProofs, device, labelPart, around }: ObjectQuery,
+): Promise<Expression<SqlBool>[]> {
+  const eb = expressionBuilder<CatalogueTables, "vault_object">();
+  const isNamed = (pattern: string) => eb(eb.fn<string>("lower", ["subject"]), "like", pattern.toLowerCase());
+  const labels = eb.selectFrom("vault_label").select("object_id");
+  const hasLabels = (labelPart ?? around) !== undefined && (await hasLabelTable(database));
+  const isAmong = (ids: typeof labels) => (hasLabels ? [eb("id", "in", ids)] : []);
+  const conditions: Expression<SqlBool>[] = [];
+  if (withoutProofs) {
+    const type = eb.fn.coalesce("content_type", "id"); // a comparison with null is never true
+    conditions.push(eb.or([eb("subject", "not like", "%.proof"), eb(type, "<>", "application/cose")]));
+  }
+  if (device !== undefined)
+    conditions.push(eb.or(["/%", "#%", "-________T______Z%"].map((rest) => isNamed(device + rest))));
+  if (labelPart !== undefined) conditions.push(eb.or(isAmong(labels.where("part", "like", `${labelPart}%`))));
+  if (around !== undefined) {
+    const named = around.days.map((day) => eb("subject", "like", `%-${day.replaceAll("-", "")}T______Z%`));
+    const dated = isAmong(labels.where("part", "in", around.labelParts));
+    conditions.push(eb.or([eb.between("stored_at", around.from, around.to), ...named, ...dated]));
+  }
+  return conditions;
 }
 
 /** A text column's length on SQL Server, in UTF-16 code units as JavaScript counts them. */

@@ -1,5 +1,5 @@
 /** The private labels of the vault's objects. */
-import { AttestryError } from "@attestry/core";
+import { AttestryError, checkCustodyText } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
@@ -29,10 +29,12 @@ const preview = Type.Object(
   },
   strict,
 );
+const caseNumber = Type.String({ minLength: 1, maxLength: 512 });
+const parts = { file: Type.Optional(file), preview: Type.Optional(preview) };
 const label = resource(
   "ObjectLabel",
   "What tells objects apart in a list; it is private, and nothing of it is signed",
-  { file: Type.Optional(file), preview: Type.Optional(preview) },
+  { ...parts, cases: Type.Optional(Type.Array(caseNumber)) },
   strict,
 );
 const common = { tags: ["vault"], security: [{ administrator: [] }], response: { 200: label, ...failures } };
@@ -49,7 +51,7 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
       summary: "Set an upload's file name, time and preview",
       description: "The label is encrypted and never reaches the log. `file` and `preview` are each set once.",
       params: uploadParams,
-      body: label,
+      body: Type.Object(parts, strict),
     },
     async handler(request) {
       const { id } = request.params;
@@ -78,6 +80,24 @@ export async function labelRoutes(app: FastifyInstance, { vault }: VaultRouteCon
     async handler({ params, body }) {
       const { id } = await vault.object(params.ref);
       await vault.addLabel(id, { preview: body });
+      return vault.label(id);
+    },
+  });
+
+  app.post<{ Params: RefParams; Body: { number: string; remove?: boolean } }>("/v1/objects/:ref/cases", {
+    config: { permission: "object:classify" },
+    schema: {
+      ...common,
+      operationId: "changeCases",
+      summary: "File an object under a case, or remove it from one",
+      description: "The case number becomes a part of the encrypted label, and never reaches the log.",
+      params: refParams,
+      body: Type.Object({ number: caseNumber, remove: Type.Optional(Type.Boolean()) }, strict),
+    },
+    async handler({ params, body: { number, remove } }) {
+      checkCustodyText(number, "case number");
+      const { id } = await vault.object(params.ref);
+      await (remove ? vault.removeCase(id, number) : vault.addCase(id, number));
       return vault.label(id);
     },
   });

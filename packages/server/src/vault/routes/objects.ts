@@ -74,14 +74,11 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       response: { 200: objectPage, ...failures },
     },
     async handler({ query }) {
-      const { hash, cursor, limit, subject, recordClass, state } = query;
+      const { hash, cursor, ...terms } = query;
       const { objects, next } = await vault.find({
+        ...terms,
         contentHash: hash === undefined ? undefined : decodeHex(hash),
-        subject,
-        recordClass,
-        state,
         below: cursor === undefined ? undefined : Number(cursor),
-        limit,
       });
       return { objects: objects.map(toObjectJson), ...(next === undefined ? {} : { next: String(next) }) };
     },

@@ -69,6 +69,11 @@ export interface ObjectQueryParams {
   readonly subject?: string;
   readonly recordClass?: string;
   readonly state?: VaultObject["state"];
+  readonly device?: string;
+  readonly day?: string;
+  readonly timeZone?: string;
+  readonly case?: string;
+  readonly withoutProofs?: boolean;
   readonly cursor?: string;
   readonly limit: number;
 }
@@ -78,6 +83,20 @@ export const objectQuery: TSchema = Type.Object(
     subject: Type.Optional(text),
     recordClass: Type.Optional(text),
     state: Type.Optional(Type.Union([Type.Literal("whole"), Type.Literal("erased")])),
+    device: Type.Optional(
+      Type.String({ pattern: "^[A-Za-z0-9._-]{1,64}$", description: "The recorder's name in the record number" }),
+    ),
+    day: Type.Optional(
+      Type.String({
+        pattern: "^[1-9]\\d{3}-\\d\\d-\\d\\d$",
+        description: "By the time in a recording's name or its file's date; without either, when it was stored",
+      }),
+    ),
+    timeZone: Type.Optional(Type.String({ maxLength: 64, description: "Of `day`, like America/Denver. Default: UTC" })),
+    case: Type.Optional(text),
+    withoutProofs: Type.Optional(
+      Type.Boolean({ description: "Leaves out the proofs that are stored beside recordings" }),
+    ),
     cursor: Type.Optional(Type.String({ pattern: "^[0-9]{1,16}$", description: "`next` of the previous page" })),
     limit: Type.Integer({ minimum: 1, maximum: 200, default: 50 }),
   },
