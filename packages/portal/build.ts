@@ -137,7 +137,7 @@ async function bundle(outDir: string): Promise<void> {
     plugins: [styleSheets()],
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== "index.html" && !/^import-|^sql-wasm/.test(entry.name))
+    .filter((entry) => entry.isFile() && entry.name !== "index.html" && !/^import-|^remux-|^sql-wasm/.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name).slice(outDir.length).replaceAll("\\", "/"))
     .sort();
   const version = createHash("sha256")

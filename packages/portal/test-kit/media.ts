@@ -163,3 +163,37 @@ export function encodeFragments(
   const parts = starts.map((start, at) => new Uint8Array(stdout.subarray(start, starts[at + 1])));
   return { header: new Uint8Array(stdout.subarray(0, starts[0])), seconds: parts };
 }
+
+/**
+ * Uses ffmpeg to make what a drone sends: an MPEG transport stream with B-frames, sound and a key frame every two
+ * seconds. Undefined if there is no ffmpeg.
+ * @returns its parts, each from one key frame to the next
+ */
+export function encodeTransportStream(seconds: number): Uint8Array[] | undefined {
+  const sources = ["-f", "lavfi", "-i", "testsrc=size=320x180:rate=5", "-f", "lavfi", "-i", "sine=r=8000"];
+  const codecs = [
+    "-c:v",
+    "libx264",
+    "-preset",
+    "ultrafast",
+    "-g",
+    "10",
+    "-bf",
+    "2",
+    "-pix_fmt",
+    "yuv420p",
+    "-c:a",
+    "aac",
+  ];
+  const format = ["-t", String(seconds), "-pat_period", "100", "-f", "mpegts", "pipe:1"];
+  const { stdout, status } = spawnSync("ffmpeg", ["-nostdin", ...sources, ...codecs, ...format], {
+    maxBuffer: 256 * 1024 * 1024,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
+  if (status !== 0) return undefined;
+  const starts = [0];
+  // ffmpeg repeats the table of programmes (packet identifier 0) before each key frame.
+  for (let at = 2 * 188; at < stdout.length; at += 188)
+    if ((stdout.readUInt16BE(at + 1) & 0x1fff) === 0) starts.push(at);
+  return starts.map((start, at) => new Uint8Array(stdout.subarray(start, starts[at + 1])));
+}

@@ -43,6 +43,27 @@ export function cameraPosition(time: number, latitude: number, longitude: number
   return Uint8Array.of(...Buffer.from("060e2b34020b01010e01030101000000", "hex"), 0x81, items.length, ...items);
 }
 
+/** `cameraPosition` as two packets of a transport stream (MISB ST 1402). @param count how many came before it */
+export function cameraPackets(count: number, position: Uint8Array): Buffer {
+  const data = Buffer.of(0, 0, 1, 0xbd, 0, position.length + 3, 0x80, 0, 0, ...position);
+  const rest = data.subarray(184);
+  const stuffing = [183 - rest.length, 0, ...Buffer.alloc(182 - rest.length, 0xff)];
+  const counter = (2 * count) % 16;
+  return Buffer.of(
+    0x47,
+    0x41,
+    0x40,
+    0x10 + counter,
+    ...data.subarray(0, 184),
+    0x47,
+    1,
+    0x40,
+    0x31 + counter,
+    ...stuffing,
+    ...rest,
+  );
+}
+
 function mavlinkPacket(time: number, kind: { id: number; checksumSeed: number }, payload: Buffer): Buffer {
   const head = Buffer.of(payload.length, 0, 0, 7, 1, 1, kind.id, 0, 0);
   const sum = Buffer.alloc(2);

@@ -11,6 +11,11 @@ const position = new RegExp(
 
 export function* readGeoJson(content: Uint8Array): Generator<Sighting> {
   const text = new TextDecoder("latin1").decode(content);
-  for (const match of text.matchAll(position))
-    yield { name: "", longitude: Number(match[1]), latitude: Number(match[2]), offset: match.index };
+  for (const { 1: longitude, 2: latitude, index: offset } of text.matchAll(position)) {
+    const beginsLine = text
+      .slice(Math.max(0, offset - 40), offset)
+      .trimEnd()
+      .endsWith("[");
+    yield { name: "", longitude: Number(longitude), latitude: Number(latitude), offset, beginsLine };
+  }
 }

@@ -5,7 +5,7 @@ export function* readGpx(content: Uint8Array): Generator<Sighting> {
   // One character per byte, so that offsets in the text are those of the content.
   const text = new TextDecoder("latin1").decode(content);
   for (const name of ["trkpt", "rtept", "wpt"]) {
-    let count = 0;
+    let [count, beginsLine] = [0, true];
     for (let at = text.indexOf(`<${name}`); at >= 0; ) {
       const next = text.indexOf(`<${name}`, at + 1);
       const point = text.slice(at, Math.min(next < 0 ? text.length : next, at + 4096));
@@ -19,7 +19,10 @@ export function* readGpx(content: Uint8Array): Generator<Sighting> {
         longitude: value("lon"),
         offset: at,
         time: Number.isNaN(time) ? undefined : time,
+        beginsLine,
       };
+      // §trksegType: a new segment begins where reception was lost, or the receiver was off.
+      beginsLine = name === "wpt" || /<(?:trkseg|rte)[\s>]/.test(text.slice(at, next));
       count += 1;
       at = next;
     }

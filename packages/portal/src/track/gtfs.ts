@@ -16,11 +16,23 @@ interface Field {
 
 const [header, entity] = [1, 2]; // field numbers in a feed message
 
+/** How a message begins: its header, whose first field is the version. */
+const messageStart = /\x0a.\x0a\x03[12]\.0/s;
+
+/** Messages are found by how they begin, so that an error page or a cut between them hides none. */
 export function* readGtfs(content: Uint8Array): Generator<Sighting> {
-  let [offset, published]: [number, number | undefined] = [0, undefined];
+  const text = new TextDecoder("latin1").decode(content);
+  const starts = Array.from(text.matchAll(new RegExp(messageStart, "gs")), ({ index }) => index);
+  // Some feeds give no version, or another.
+  if (starts[0] !== 0) starts.unshift(0);
+  for (const [at, start] of starts.entries()) yield* readFrom(content.subarray(start, starts[at + 1]), start);
+}
+
+function* readFrom(content: Uint8Array, start: number): Generator<Sighting> {
+  let [offset, published]: [number, number | undefined] = [start, undefined];
   for (const field of fieldsOf(new DataView(content.buffer, content.byteOffset, content.byteLength))) {
     if (field.number === header && field.bytes !== undefined) {
-      offset = field.at;
+      offset = start + field.at;
       published = numberIn(field.bytes, 3);
     }
     if (field.number !== entity || field.bytes === undefined) continue;

@@ -2,7 +2,7 @@
 import { readKlv } from "./klv.ts";
 import type { Sighting } from "./position.ts";
 
-const packetLength = 188;
+const [packetLength, syncByte] = [188, 0x47];
 /** Kinds of stream that hold KLV: private data, and metadata (§2.4.3.7). */
 const dataStreams: readonly number[] = [0xbd, 0xfc];
 
@@ -14,10 +14,13 @@ interface Unit {
 
 export function* readMpegTs(content: Uint8Array): Generator<Sighting> {
   const open = new Map<number, Unit>();
-  for (let at = 0; at + packetLength <= content.length; at += packetLength) {
+  for (
+    let at = findPacket(content, 0);
+    at + packetLength <= content.length;
+    at = findPacket(content, at + packetLength)
+  ) {
     const packet = content.subarray(at, at + packetLength);
-    const [sync = 0, high = 0, low = 0, flags = 0, adaptation = 0] = packet;
-    if (sync !== 0x47) return; // synchronization is lost
+    const [, high = 0, low = 0, flags = 0, adaptation = 0] = packet;
     if ((flags & 0x10) === 0) continue; // no payload
     const payload = packet.subarray((flags & 0x20) === 0 ? 4 : 5 + adaptation);
     const stream = (high & 0x1f) * 256 + low;
@@ -31,6 +34,14 @@ export function* readMpegTs(content: Uint8Array): Generator<Sighting> {
     if (isData) open.set(stream, { offset: at, parts: [payload.subarray(9 + (payload[8] ?? 0))] });
   }
   for (const unit of open.values()) yield* sightingsIn(unit);
+}
+
+/** The offset of the first packet from `from` on; the content's length if there is none. A cut may split a packet. */
+export function findPacket(content: Uint8Array, from: number): number {
+  const isSync = (at: number): boolean => (content[at] ?? syncByte) === syncByte;
+  let at = from;
+  while (at < content.length && !(isSync(at) && isSync(at + packetLength) && isSync(at + 2 * packetLength))) at += 1;
+  return at;
 }
 
 function* sightingsIn(unit: Unit | undefined): Generator<Sighting> {

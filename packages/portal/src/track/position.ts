@@ -8,6 +8,10 @@ export interface Position {
   readonly offset: number;
   /** Milliseconds of Unix time by the device's clock. */
   readonly time?: number | undefined;
+  /** For a subtitle: milliseconds since the start of its video. */
+  readonly shownAt?: number | undefined;
+  /** Whether the format says that a new line begins here. */
+  readonly beginsLine?: boolean;
 }
 
 /** A position and its source: a vehicle in a feed, or a system on a drone; "" if there is only one. */

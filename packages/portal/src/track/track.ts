@@ -1,4 +1,5 @@
 /** Extracts the tracks from telemetry in any known format. */
+import type { Content } from "@attestry/core";
 import { readGeoJson } from "./geojson.ts";
 import { readGpx } from "./gpx.ts";
 import { readGtfs } from "./gtfs.ts";
@@ -7,15 +8,17 @@ import { readMavlink } from "./mavlink.ts";
 import { readMessages } from "./messages.ts";
 import { readMpegTs } from "./mpegts.ts";
 import type { Position, Sighting, Track } from "./position.ts";
+import { readSubtitles } from "./subtitles.ts";
 
 const readers: readonly (readonly [RegExp, (content: Uint8Array) => Iterable<Sighting>])[] = [
   [/^.{8}(?:\xfd|\xfe)/s, readMavlink], // a time stamp is before each packet
   [/^\x06\x0e\x2b\x34/, readKlv],
-  [/^\x47.{187}\x47/s, readMpegTs],
+  [/^.{0,187}\x47.{187}\x47.{187}\x47/s, readMpegTs],
+  [/^(?:\xef\xbb\xbf)?\s*\d+\s+[\d:,]{12} -->/, readSubtitles],
   [/^(?:\xef\xbb\xbf)?\s*<(?:\?xml|gpx)/, readGpx],
   [/^\{"time":"[^"]{1,40}","topic":/, readMessages],
   [/^(?:\xef\xbb\xbf)?\s*\{/, readGeoJson],
-  [/^\x0a/, readGtfs],
+  [/^\x0a|^\s*<(?:!doctype|html)/i, readGtfs], // a feed's first answer may have been an error page
 ];
 
 /** Maximum bytes searched for positions: days of telemetry. */
@@ -28,7 +31,7 @@ export async function findTracks(file: Blob): Promise<Track[]> {
   return readers.some(([form]) => form.test(head)) ? readTracks(await read(mostBytes)) : [];
 }
 
-const headLength = 256;
+const headLength = 1024;
 
 function headOf(content: Uint8Array): string {
   return new TextDecoder("latin1").decode(content.subarray(0, headLength));
@@ -37,16 +40,37 @@ function headOf(content: Uint8Array): string {
 /** Empty if the content has no positions or an unknown format. Damaged parts are skipped. */
 export function readTracks(content: Uint8Array): Track[] {
   const head = headOf(content);
-  const tracks = new Map<string, Position[]>();
   for (const [form, read] of readers) {
-    if (!form.test(head)) continue;
-    for (const { name, ...position } of read(content)) {
-      if (!isOnEarth(position)) continue;
-      const known = tracks.get(name);
-      if (known === undefined) tracks.set(name, [position]);
-      else known.push(position);
-    }
-    if (tracks.size > 0) break;
+    const tracks = form.test(head) ? tracksOf(read(content)) : [];
+    if (tracks.length > 0) return tracks;
+  }
+  return [];
+}
+
+/** A long video is sampled in this many windows, evenly spread, so that its track covers the whole flight. */
+const [windows, windowLength] = [128, 512 * 1024];
+
+/** The tracks in a drone's video (MPEG-TS). One without positions in its first 4 MiB is not read further. */
+export async function readVideoTracks({ size, read }: Content): Promise<Track[]> {
+  const start = await read(0, Math.min(size, 8 * windowLength));
+  if (readMpegTs(start).next().done) return [];
+  if (size <= mostBytes) return tracksOf(readMpegTs(size === start.length ? start : await read(0, size)));
+  const sightings: Sighting[] = [];
+  for (let window = 0; window < windows; window++) {
+    const from = Math.floor((window * (size - windowLength)) / (windows - 1));
+    const [first] = readMpegTs(await read(from, from + windowLength));
+    if (first !== undefined) sightings.push({ ...first, offset: from + first.offset });
+  }
+  return tracksOf(sightings);
+}
+
+function tracksOf(sightings: Iterable<Sighting>): Track[] {
+  const tracks = new Map<string, Position[]>();
+  for (const { name, ...position } of sightings) {
+    if (!isOnEarth(position)) continue;
+    const known = tracks.get(name);
+    if (known === undefined) tracks.set(name, [position]);
+    else known.push(position);
   }
   return [...tracks].map(([name, positions]) => ({ name, positions }));
 }

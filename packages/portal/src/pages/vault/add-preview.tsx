@@ -9,7 +9,7 @@ import { readPreview } from "../../label.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { useAction } from "../../use-action.ts";
 import type { VaultContext } from "./context.ts";
-import { addressOf } from "./receive.ts";
+import { addressOf, essenceOf, transportStream } from "./receive.ts";
 import { kindOf } from "./viewer.tsx";
 
 export interface AddPreviewProps {
@@ -21,7 +21,8 @@ export interface AddPreviewProps {
 export function AddPreview({ context: { words, vault, may }, object, onAdded }: AddPreviewProps): VNode | null {
   const { busy, error, run } = useAction();
   const [isUnplayable, setUnplayable] = useState(false);
-  if (!may("object:classify") || !["video", "audio"].includes(kindOf(object))) return null;
+  const isPlayedByAddress = ["video", "audio"].includes(kindOf(object)) && essenceOf(object) !== transportStream;
+  if (!may("object:classify") || !isPlayedByAddress) return null;
   const add = async (): Promise<void> => {
     const preview = await readPreview(addressOf(object, words.results.previewPurpose));
     if (preview === undefined) setUnplayable(true);

@@ -1,4 +1,4 @@
-/** Finds a record: by record number, by hash or the file itself, or in the list. */
+/** Finds a record: by device, day and case, by record number, by hash or the file itself, or in the list. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
@@ -7,7 +7,7 @@ import { hashDropped } from "../../parts/hash-dropped.ts";
 import { useShell } from "../../shell.ts";
 import { isHash, tidyHash } from "../search/query.ts";
 import type { VaultContext } from "./context.ts";
-import { readFields, type VaultFields, vaultHref } from "./query.ts";
+import { isDeviceName, readFields, type VaultFields, vaultHref } from "./query.ts";
 import { Results } from "./results.tsx";
 
 interface FinderProps {
@@ -40,13 +40,16 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
   const words = context.words.find;
   const [typed, setTyped] = useState(fields);
   const [wrong, setWrong] = useState<string>();
+  const [isDeviceWrong, setDeviceWrong] = useState(false);
   const change = (part: Partial<VaultFields>): void => setTyped((last) => ({ ...last, ...part }));
   const submit = (event: Event): void => {
     event.preventDefault();
     const hash = tidyHash(typed.hash);
     const isWrong = !isHash(hash) && (hash !== "" || !mayRead);
     setWrong(isWrong ? words.hashWrong : undefined);
-    if (isWrong) document.querySelector<HTMLElement>("#hash")?.focus();
+    const isNoDevice = typed.device.trim() !== "" && !isDeviceName(typed.device.trim());
+    setDeviceWrong(isNoDevice);
+    if (isWrong || isNoDevice) document.querySelector<HTMLElement>(isNoDevice ? "#device" : "#hash")?.focus();
     // Users who may only see custody cannot list objects, only name one.
     else navigate(mayRead ? vaultHref({ ...typed, hash }) : `/vault/${hash}`);
   };
@@ -57,6 +60,33 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: no browser reads out <search> yet
     <form class="finder" role="search" onSubmit={submit}>
+      {mayRead && (
+        <div class="finder__recording">
+          <TextField
+            id="device"
+            label={words.device}
+            hint={words.deviceHint}
+            error={isDeviceWrong ? words.deviceWrong : undefined}
+            value={typed.device}
+            onInput={(device) => change({ device })}
+          />
+          <TextField
+            id="day"
+            label={words.day}
+            hint={words.dayHint}
+            isDay
+            value={typed.day}
+            onInput={(day) => change({ day })}
+          />
+          <TextField
+            id="case"
+            label={words.case}
+            hint={words.caseHint}
+            value={typed.case}
+            onInput={(number) => change({ case: number })}
+          />
+        </div>
+      )}
       {mayRead && (
         <TextField
           id="subject"

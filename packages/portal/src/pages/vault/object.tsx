@@ -1,6 +1,6 @@
 /** One record: its state, its facts, viewing and export, its custody, and the actions on it. */
 import { decodeHex, encodeHex, readCustody } from "@attestry/core";
-import type { Custody, VaultObject } from "@attestry/core/client";
+import type { Custody, ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Failure } from "../../parts/failure.tsx";
@@ -10,7 +10,10 @@ import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { type Remote, useRemote } from "../../remote.ts";
 import { Acts } from "./acts.tsx";
+import { Cases } from "./cases.tsx";
 import type { VaultContext } from "./context.ts";
+import { typeOf } from "./receive.ts";
+import { Sidecars } from "./sidecars.tsx";
 import { RetentionBanner, recordName } from "./state.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Use } from "./use.tsx";
@@ -29,6 +32,7 @@ export function Recording({ context, reference }: RecordingProps): VNode {
   const [changed, setChanged] = useState<VaultObject>();
   const [acts, setActs] = useState(0); // incremented after each new custody event, to reload the events
   const object = changed ?? (value === "unseen" ? undefined : value);
+  const label = useLabel(context, object);
   const ref = mayRead ? object?.id : reference;
   const custody = useLasting(
     useRemote(
@@ -48,7 +52,8 @@ export function Recording({ context, reference }: RecordingProps): VNode {
         <>
           <RetentionBanner words={words.state} object={object} erasure={erasure} />
           {object.state === "whole" && <Use context={context} object={object} onUsed={added} />}
-          <Facts context={context} object={object} />
+          <Facts context={context} object={object} label={label} />
+          {label && <Cases context={context} object={object} label={label} />}
         </>
       )}
       <History context={context} reference={ref} custody={custody} />
@@ -99,19 +104,20 @@ function useLasting<T>(remote: Remote<T>): Remote<T> {
 interface FactsProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
+  readonly label: ObjectLabel | undefined;
 }
 
-function Facts({ context, object }: FactsProps): VNode {
-  const { file, preview } = useLabel(context, object) ?? {};
+function Facts({ context, object, label }: FactsProps): VNode {
+  const { file, preview } = label ?? {};
   const words = context.words.facts;
-  const { hash, size, contentType, recordClass, storedAt, entryIndex, id } = object;
+  const { hash, size, recordClass, storedAt, entryIndex, id } = object;
   return (
     <section aria-labelledby="facts">
       <h2 id="facts">{words.heading}</h2>
       <Rows
         rows={[
           file && { label: words.name, value: file.name },
-          { label: words.kind, value: contentType ?? context.words.unknownKind },
+          { label: words.kind, value: typeOf(object) ?? context.words.unknownKind },
           preview?.seconds === undefined ? undefined : { label: words.length, value: formatLength(preview.seconds) },
           file?.modifiedAt === undefined
             ? undefined
@@ -125,6 +131,7 @@ function Facts({ context, object }: FactsProps): VNode {
         ]}
       />
       <Same context={context} object={object} />
+      <Sidecars context={context} object={object} />
     </section>
   );
 }

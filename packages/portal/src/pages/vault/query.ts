@@ -10,29 +10,48 @@ export interface VaultFields {
   readonly hash: string;
   /** Empty: any. */
   readonly state: string;
+  readonly device: string;
+  /** Like 2026-12-18, in the user's time zone. */
+  readonly day: string;
+  readonly case: string;
 }
 
-const names = ["subject", "hash", "state"] as const;
+const names = ["subject", "hash", "state", "device", "day", "case"] as const;
 const pageLength = 20;
 
 export function readFields(query: URLSearchParams): VaultFields {
-  const [subject = "", hash = "", state = ""] = names.map((name) => query.get(name) ?? "");
-  return { subject, hash, state };
+  const [subject = "", hash = "", state = "", device = "", day = "", number = ""] = names.map(
+    (name) => query.get(name) ?? "",
+  );
+  return { subject, hash, state, device, day, case: number };
+}
+
+/** Whether a recorder's source can have this name. */
+export function isDeviceName(text: string): boolean {
+  return /^[\w.-]{1,64}$/.test(text);
 }
 
 /** The address; `cursor` is the start of an older page. */
-export function vaultHref(fields: VaultFields, cursor?: string): string {
+export function vaultHref(fields: Partial<VaultFields>, cursor?: string): string {
   const query = new URLSearchParams();
-  for (const name of names) if (fields[name].trim() !== "") query.set(name, fields[name].trim());
+  for (const name of names) {
+    const value = fields[name]?.trim();
+    if (value) query.set(name, value);
+  }
   if (cursor !== undefined) query.set("cursor", cursor);
   return query.size === 0 ? "/vault" : `/vault?${query}`;
 }
 
-/** The query for the notary. Invalid values are left out. */
-export function toQuery({ subject, hash, state }: VaultFields, cursor: string | null): ObjectQuery {
+/** The query for the notary. An invalid hash, state or cursor is left out. */
+export function toQuery(fields: VaultFields, cursor: string | null): ObjectQuery {
+  const { subject, hash, state, device, day, case: number } = fields;
   return {
     limit: pageLength,
     ...(subject !== "" && { subject }),
+    ...(subject === "" && !isHash(hash) && { withoutProofs: true }),
+    ...(device !== "" && { device }),
+    ...(day !== "" && { day, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone }),
+    ...(number !== "" && { case: number }),
     ...(isHash(hash) && { hash: decodeHex(tidyHash(hash)) }),
     ...((state === "whole" || state === "erased") && { state }),
     ...(cursor !== null && /^\d{1,16}$/.test(cursor) && { cursor }),

@@ -6,6 +6,18 @@ export function addressOf({ id }: VaultObject, purpose: string): string {
   return `/v1/objects/${id}/content?${new URLSearchParams({ purpose })}`;
 }
 
+export const transportStream = "video/mp2t";
+
+/** The object's media type. Recorders store a transport stream without one. */
+export function typeOf({ contentType, subject }: VaultObject): string | undefined {
+  return contentType ?? (/\.(ts|m2ts|mts)$/i.test(subject) ? transportStream : undefined);
+}
+
+/** The media type in small letters, without parameters; empty if it is not known. */
+export function essenceOf(object: VaultObject): string {
+  return typeOf(object)?.toLowerCase().split(";")[0]?.trim() ?? "";
+}
+
 /** The chunk size for the browser's blob storage: large files are moved to its disk, not kept in the page's memory. */
 const pieceLength = 8 * 1024 * 1024;
 
@@ -57,23 +69,28 @@ const endings: ReadonlyMap<string, string> = new Map(
     "image/webp": "webp",
     "text/csv": "csv",
     "text/plain": "txt",
+    "video/mp2t": "ts",
     "video/mp4": "mp4",
     "video/quicktime": "mov",
     "video/webm": "webm",
   }),
 );
 
+/** Formats that have no media type, and that other programs know by their extension. */
+const telemetryEnding = /\.(tlog|klv|srt|pb|jsonl)$/i;
+
 /**
  * The file name: the record number's characters that every system allows, or the start of the hash; with an extension
  * for harmless types.
  */
-export function fileName({ subject, hash, contentType = "" }: VaultObject): string {
+export function fileName(object: VaultObject): string {
+  const { subject, hash } = object;
   const safe = subject
     .normalize("NFC")
     .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
     .replaceAll(/^-|-$/g, "")
     .slice(0, 80);
   const name = safe === "" || subject.startsWith("ni:///") ? hash.slice(0, 16) : safe;
-  const ending = endings.get(contentType.toLowerCase().split(";")[0]?.trim() ?? "") ?? "bin";
+  const ending = endings.get(essenceOf(object)) ?? telemetryEnding.exec(subject)?.[1]?.toLowerCase() ?? "bin";
   return `${name}.${ending}`;
 }

@@ -12,6 +12,7 @@ import { AddPreview } from "./add-preview.tsx";
 import type { VaultContext } from "./context.ts";
 import { findObjects } from "./find.ts";
 import { toQuery, type VaultFields, vaultHref } from "./query.ts";
+import { typeOf } from "./receive.ts";
 import { recordName, StateTag } from "./state.tsx";
 import { formatLength, useLabel } from "./use-label.ts";
 
@@ -38,7 +39,9 @@ export function Results({ context, fields, cursor }: ResultsProps): VNode {
       {!value && !problem && <p role="status">{words.searching}</p>}
       {value && (
         <>
-          <p role="status">{value.objects.length === 0 ? none : words.found(value.objects.length)}</p>
+          <p role="status">
+            {value.objects.length === 0 && value.next === undefined ? none : words.found(value.objects.length)}
+          </p>
           <ul class="found">
             {value.objects.map((object) => (
               <Result key={object.id} context={context} object={object} />
@@ -66,8 +69,8 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
   const { words } = context;
   const label = useLabel(context, object);
   const [added, setAdded] = useState<ObjectLabel>();
-  const { file, preview } = added ?? label ?? {};
-  const { id, contentType = words.unknownKind, size, recordClass, storedAt } = object;
+  const { file, preview, cases } = added ?? label ?? {};
+  const { id, size, recordClass, storedAt } = object;
   return (
     <li class="found__one">
       <span class="found__thumbnail">
@@ -91,7 +94,7 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
         </h3>
         <p>
           {preview?.seconds !== undefined && `${words.facts.length} ${formatLength(preview.seconds)} · `}
-          {contentType} · {formatBytes(size)} · {recordClass}
+          {typeOf(object) ?? words.unknownKind} · {formatBytes(size)} · {recordClass}
         </p>
         <p class="found__when">
           {file?.modifiedAt && (
@@ -101,6 +104,11 @@ function Result({ context, object }: { readonly context: VaultContext; readonly 
           )}
           {words.results.stored} <Time at={storedAt} />
         </p>
+        {cases && (
+          <p class="found__when">
+            {words.cases.heading}: <bdi>{cases.join(", ")}</bdi>
+          </p>
+        )}
         {label && !preview && <AddPreview context={context} object={object} onAdded={setAdded} />}
       </div>
       <StateTag words={words.state} object={object} />

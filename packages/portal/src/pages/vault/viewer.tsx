@@ -11,7 +11,7 @@ import { Failure } from "../../parts/failure.tsx";
 import type { VaultContext } from "./context.ts";
 import { Played } from "./player/played.tsx";
 import { Telemetry } from "./player/telemetry.tsx";
-import { addressOf } from "./receive.ts";
+import { addressOf, essenceOf } from "./receive.ts";
 import { recordName } from "./state.tsx";
 
 export type Kind = "video" | "audio" | "image" | "file";
@@ -22,12 +22,11 @@ const pictures: readonly string[] = ["image/png", "image/jpeg", "image/gif", "im
  * The browser element that can display the object; `file` if there is none, including telemetry that the page draws
  * itself.
  */
-export function kindOf({ contentType = "" }: VaultObject): Kind {
-  const [type = ""] = contentType.toLowerCase().split(";");
-  if (type.trim() === "video/mp2t") return "file"; // no browser plays it
+export function kindOf(object: VaultObject): Kind {
+  const type = essenceOf(object);
   if (type.startsWith("video/")) return "video";
   if (type.startsWith("audio/")) return "audio";
-  return pictures.includes(type.trim()) ? "image" : "file";
+  return pictures.includes(type) ? "image" : "file";
 }
 
 export interface ViewerProps {
@@ -47,22 +46,23 @@ export function Viewer({ context, object, purpose, onUsed }: ViewerProps): VNode
     if (reason === "unplayable") onUsed();
   };
   if (error !== undefined && error !== "unplayable") return <Failure words={context.words} error={error} />;
-  if (error === "unplayable") {
-    return (
-      <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
-        <div class="usa-alert__body">
-          <p class="usa-alert__text">{words.playFailed}</p>
-        </div>
-      </div>
-    );
-  }
   const kind = kindOf(object);
+  const isUnplayable = error === "unplayable";
   const shown = { context, object, purpose, onUsed } as const;
   return (
     <div class="viewer">
-      {(kind === "video" || kind === "audio") && <Played {...shown} kind={kind} onError={fail} />}
+      {isUnplayable && (
+        <div class="usa-alert usa-alert--warning usa-alert--slim" role="alert">
+          <div class="usa-alert__body">
+            <p class="usa-alert__text">{words.playFailed}</p>
+          </div>
+        </div>
+      )}
+      {(kind === "video" || kind === "audio") && (
+        <Played {...shown} kind={kind} isUnplayable={isUnplayable} onError={fail} />
+      )}
       {kind === "file" && <Telemetry {...shown} />}
-      {kind === "image" && (
+      {kind === "image" && !isUnplayable && (
         <img
           src={addressOf(object, purpose)}
           alt={words.picture(recordName(object, context.words))}

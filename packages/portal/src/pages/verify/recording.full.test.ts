@@ -108,6 +108,33 @@ test("changes to a recording are shown with their time ranges, and distinguished
   await screenshot(page, "verify-recording-es-phone");
 });
 
+test("the verdict on a recording names the other one that had its file name, to a stranger too", async (t) => {
+  const server = await startPortal(t);
+  const page = await openPage(t, server.url);
+  if (page === undefined) return;
+  const record = (name: string) => registerRecording(server, [{ bytes: randomBytes(500), seconds: 1 }], { name });
+  const [first, second] = [await record("unit-12/DCIM/1.MP4"), await record("unit-12#2/DCIM/1.MP4")];
+  const verdict = page.locator(".verdict");
+  const again = () => page.getByRole("button", { name: "Start over" }).click();
+  await drop(page, second.file, second.proof);
+  await verdict
+    .getByText("Earlier, the device signed other")
+    .getByRole("link", { name: "unit-12/DCIM/1.MP4" })
+    .waitFor();
+  assert.equal(await verdict.getByText("Later,").count(), 0);
+  await again();
+  await drop(page, first.file, first.proof);
+  await verdict
+    .getByText("Later, the device signed other")
+    .getByRole("link", { name: "unit-12#2/DCIM/1.MP4" })
+    .waitFor();
+  await screenshot(page, "verify-same-name-desktop");
+  await again();
+  await page.route(/subject=unit-12%232/, (route) => route.abort());
+  await drop(page, first.file, first.proof);
+  await verdict.getByText("It is not known whether the device used this file name again").waitFor();
+});
+
 test("of a redacted recording the page says what is original, and who changed the rest", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);

@@ -3,6 +3,7 @@
  * are rarely needed, so they are loaded on demand.
  */
 import type { VNode } from "preact";
+import type { SameNameProps } from "../../parts/recording/same-name.tsx";
 import { Unloaded } from "../../parts/unloaded.tsx";
 import { useRemote } from "../../remote.ts";
 import { useShell } from "../../shell.ts";
@@ -17,6 +18,18 @@ const dictionaries = {
   en: () => import("../../words/en/recording.ts"),
   es: () => import("../../words/es/recording.ts"),
 };
+
+/** For the verdict: the other recordings under the same file name. */
+export function Namesakes({ statement }: Pick<SameNameProps, "statement">): VNode | null {
+  const { language } = useShell();
+  const { value } = useRemote(
+    () => Promise.all([import("../../parts/recording/same-name.tsx"), dictionaries[language]()]),
+    language,
+  );
+  if (value === undefined) return null;
+  const [{ SameName }, { recording: words }] = value;
+  return <SameName words={words.sameName} statement={statement} />;
+}
 
 export function FileRecording({ recording, content }: FileRecordingProps): VNode | null {
   const { language } = useShell();

@@ -16,7 +16,7 @@ import { useShell } from "../../shell.ts";
 import type { Answer } from "../../verify/question.ts";
 import type { VerifyWords } from "./context.ts";
 import { headlineOf } from "./headline.ts";
-import { FileRecording } from "./recording.tsx";
+import { FileRecording, Namesakes } from "./recording.tsx";
 import type { Subject } from "./use-verification.ts";
 
 export interface ResultProps {
@@ -44,6 +44,7 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         heading={heading}
       >
         <Beside words={words} answer={answer} />
+        {answer.recording && report?.statement && <Namesakes statement={report.statement} />}
         {file !== undefined && answer.revisionLength !== undefined && (
           <Revision words={words} file={file.content} length={answer.revisionLength} />
         )}

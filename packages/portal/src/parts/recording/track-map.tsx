@@ -1,5 +1,7 @@
 /** Where a recording was made: its tracks, drawn in the page with a scale and north up, and the position that is played. No map server is asked. */
 import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+import { type Breaks, linesOf } from "../../track/lines.ts";
 import type { Position, Track } from "../../track/position.ts";
 import { projectionOf, thinned } from "../../track/projection.ts";
 import { MapMarks } from "../map/marks.tsx";
@@ -8,25 +10,21 @@ import type { RecordingWords } from "./positions.ts";
 export interface TrackMapProps {
   readonly words: RecordingWords["map"];
   readonly tracks: readonly Track[];
+  readonly breaks: Breaks;
   /** Whether playback has reached that position. */
   isPast(position: Position): boolean;
 }
 
-export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
-  const all = tracks.flatMap(({ positions }) => positions);
-  const { project, width, height, scale } = projectionOf(all);
+export function TrackMap({ words, tracks, breaks, isPast }: TrackMapProps): VNode {
+  const { project, width, height, scale, ways, isBroken } = useMemo(() => draw(tracks, breaks), [tracks, breaks]);
   // Marks and lines scale with the drawing, so that they have the same size for a field as for a country.
   const unit = Math.max(width, height) / 100;
-  const line = (positions: readonly Position[]): string =>
-    `M${thinned(positions, 2000)
-      .map((position) => project(position).join(" "))
-      .join("L")}`;
   const box = [-8 * unit, -8 * unit, width + 16 * unit, height + 30 * unit];
   return (
     <figure class="track-map">
       <svg viewBox={box.map((one) => one.toFixed(3)).join(" ")} role="img" aria-label={words.label}>
-        {tracks.map(({ name, positions }) => (
-          <path key={name} class="track-map__way" d={line(positions)} stroke-width={unit} />
+        {ways.map(({ name, path }) => (
+          <path key={name} class="track-map__way" d={path} stroke-width={unit} />
         ))}
         {tracks.map(({ name, positions }) => (
           <Here
@@ -38,9 +36,27 @@ export function TrackMap({ words, tracks, isPast }: TrackMapProps): VNode {
         ))}
         <MapMarks width={width} height={height} scale={scale} unit={unit} north={words.north} />
       </svg>
-      <figcaption>{words.note}</figcaption>
+      <figcaption>
+        {words.note} {isBroken && words.broken}
+      </figcaption>
     </figure>
   );
+}
+
+/** About the most points that are drawn of one track. */
+const mostPoints = 2000;
+
+function draw(tracks: readonly Track[], breaks: Breaks) {
+  const projection = projectionOf(tracks.flatMap(({ positions }) => positions));
+  const ways = tracks.map(({ name, positions }) => {
+    const lines = thinned(linesOf(positions, breaks), mostPoints).map((line) => {
+      const points = thinned(line, Math.max(2, Math.ceil((mostPoints * line.length) / positions.length)));
+      // A step of no length shows a single position as a dot.
+      return `M${points.map((position) => projection.project(position).join(" ")).join("L")}h0`;
+    });
+    return { name, path: lines.join(""), isBroken: lines.length > 1 };
+  });
+  return { ...projection, ways, isBroken: ways.some(({ isBroken }) => isBroken) };
 }
 
 interface HereProps {

@@ -4,7 +4,7 @@ import { useShell } from "../../shell.ts";
 import type { Track } from "../../track/position.ts";
 import { thinned } from "../../track/projection.ts";
 import { Time } from "../time.tsx";
-import type { RecordingWords } from "./positions.ts";
+import { type RecordingWords, timeText } from "./positions.ts";
 
 /** The most rows in the table. A longer track is shown with some positions left out. */
 const most = 300;
@@ -37,9 +37,17 @@ export function TrackTable({
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ name, offset, time, latitude, longitude }, at) => (
+            {rows.map(({ name, offset, time, shownAt, latitude, longitude }, at) => (
               <tr key={`${at}-${offset}`}>
-                <td>{time === undefined ? "–" : <Time at={time / 1000} />}</td>
+                <td>
+                  {time !== undefined ? (
+                    <Time at={time / 1000} />
+                  ) : shownAt === undefined ? (
+                    "–"
+                  ) : (
+                    timeText(shownAt / 1000, language)
+                  )}
+                </td>
                 {isNamed && <td>{name}</td>}
                 <td>{degrees(latitude)}</td>
                 <td>{degrees(longitude)}</td>

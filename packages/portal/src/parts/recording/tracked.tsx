@@ -1,6 +1,7 @@
 /** A recording with geographic positions. Seeking on its strip moves the current position on the map. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
+import { breaksOf } from "../../track/lines.ts";
 import type { Position, Track } from "../../track/position.ts";
 import type { RecordingFound } from "../../verify/recording.ts";
 import { RecordingPieces } from "./pieces.tsx";
@@ -17,24 +18,45 @@ export interface TrackedRecordingProps {
 
 export function TrackedRecording({ words, recording, tracks }: TrackedRecordingProps): VNode {
   const [at, setAt] = useState(recording.extent.from);
-  const { isIntact } = recording;
-  // In a changed file, positions cannot be mapped to seconds.
-  const isPast = ({ offset }: Position): boolean => !isIntact || positionOf(recording, offset) <= at;
   return (
     <>
       <RecordingPieces
         words={words}
         recording={recording}
-        player={isIntact ? { label: words.position, at, onSeek: setAt } : undefined}
+        player={recording.isIntact ? { label: words.position, at, onSeek: setAt } : undefined}
       />
-      <TrackMap words={words.map} tracks={tracks} isPast={isPast} />
-      <TrackTable words={words.map} tracks={tracks} />
+      <Tracks words={words} recording={recording} tracks={tracks} at={at} />
     </>
   );
 }
 
-/** Where a byte of the file is, in the recording's unit. */
-function positionOf({ pieces }: RecordingFound, offset: number): number {
+interface TracksProps extends Omit<TrackedRecordingProps, "recording"> {
+  /** Undefined without the list of its segments. */
+  readonly recording?: RecordingFound | undefined;
+  /** Where the player is, in the recording's unit. */
+  readonly at?: number;
+}
+
+/** The map and the table of positions. */
+export function Tracks({ words, recording, tracks, at = 0 }: TracksProps): VNode {
+  const breaks = useMemo(() => (recording === undefined ? [] : breaksOf(recording)), [recording]);
+  const table = useMemo(() => <TrackTable words={words.map} tracks={tracks} />, [words, tracks]);
+  const began = tracks[0]?.positions[0]?.time;
+  // In a changed file, positions cannot be mapped to seconds.
+  const isPast = (position: Position): boolean => !recording?.isIntact || positionOf(recording, position, began) <= at;
+  return (
+    <>
+      <TrackMap words={words.map} tracks={tracks} breaks={breaks} isPast={isPast} />
+      {table}
+    </>
+  );
+}
+
+/** Where a position is in the recording, in its unit. @param began the time of the first position */
+function positionOf({ pieces, unit, extent }: RecordingFound, { offset, time }: Position, began?: number): number {
+  // A video that was signed by its frames has no segments to go by.
+  if (pieces.length < 2 && unit === "seconds" && time !== undefined && began !== undefined)
+    return extent.from + (time - began) / 1000;
   const piece = pieces.findLast(({ start }) => start <= offset);
   if (piece === undefined) return 0;
   return piece.from + ((piece.to - piece.from) * (offset - piece.start)) / piece.length;

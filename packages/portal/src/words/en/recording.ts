@@ -50,7 +50,13 @@ export const recording = {
       "The recorder did not run: its power was cut, or its program ended. It may have run for the first seconds: what it had not signed by then comes after this gap.",
     "disk-full": "The recorder’s disk was full.",
   },
+  sameName: {
+    earlier: "Earlier, the device signed other content under this file name:",
+    later: "Later, the device signed other content under this file name:",
+    unknown: "It is not known whether the device used this file name again: the notary could not say.",
+  },
   map: {
+    broken: "No line is drawn where positions are missing.",
     label: "Track of the recording, with the position selected in the strip",
     note: "Drawn from the positions in the recording itself.",
     none: "There are no positions in it that this page can read. Export it to open it with another program.",

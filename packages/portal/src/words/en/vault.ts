@@ -12,6 +12,13 @@ export const words = {
     text: "It requires the role reader, custodian or auditor. Ask the person who manages access at your agency.",
   },
   find: {
+    device: "Device",
+    deviceHint: "Its name, like unit-12",
+    deviceWrong: "A device’s name has only letters, digits, dots, dashes and underscores.",
+    day: "Day",
+    dayHint: "When it was recorded, in your time zone",
+    case: "Case",
+    caseHint: "A case that it was filed under",
     subject: "Record number",
     subjectHint: "Leading zeros may be left out: 2026-4711 finds 2026-004711",
     hash: "SHA-256 hash of the file",
@@ -79,6 +86,16 @@ export const words = {
     entry: (index: number): string => `Registration ${index}`,
     id: "Object",
     same: "The same content is stored more than once:",
+    sidecars: "From the same folder, with the same name:",
+  },
+  cases: {
+    heading: "Cases",
+    number: "Case number",
+    hint: "Only staff who may read the vault see it. It is encrypted, and never in the log.",
+    wrong: "Enter the case number, with at least one letter or digit.",
+    add: "File under this case",
+    remove: "Remove",
+    removeFrom: (number: string): string => `Remove from case ${number}`,
   },
   use: {
     heading: "View or export",
@@ -117,6 +134,7 @@ export const words = {
       "The copy is incomplete. Nothing was saved. If it happens again, have the vault audited: the stored data may be damaged.",
     tooLarge: "This browser has no room for a copy of this size. Use the command",
     again: "Save it again",
+    noSound: "This browser cannot play its sound. An export has the sound.",
     playFailed: "This browser cannot play or show it. Export a copy, and open it with another program.",
   },
   report: {

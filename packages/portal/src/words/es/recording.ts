@@ -50,7 +50,13 @@ export const recording: typeof en = {
       "El grabador no funcionaba: se cortó su corriente, o su programa terminó. Puede que funcionara los primeros segundos: lo que aún no había firmado viene después de este hueco.",
     "disk-full": "El disco del grabador estaba lleno.",
   },
+  sameName: {
+    earlier: "Antes, el dispositivo firmó otro contenido con este nombre de archivo:",
+    later: "Después, el dispositivo firmó otro contenido con este nombre de archivo:",
+    unknown: "No se sabe si el dispositivo volvió a usar este nombre de archivo: el servicio no pudo decirlo.",
+  },
   map: {
+    broken: "No se traza ninguna línea donde faltan posiciones.",
     label: "Recorrido de la grabación, con el lugar elegido en la franja",
     note: "Dibujado con las posiciones que hay en la propia grabación.",
     none: "No hay en ella posiciones que esta página sepa leer. Expórtela para abrirla con otro programa.",

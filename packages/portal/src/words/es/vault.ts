@@ -13,6 +13,13 @@ export const words: typeof en = {
     text: "Hace falta el rol reader, custodian o auditor. Pídalo a quien administra los accesos en su agencia.",
   },
   find: {
+    device: "Dispositivo",
+    deviceHint: "Su nombre, como unit-12",
+    deviceWrong: "El nombre de un dispositivo solo tiene letras, cifras, puntos, guiones y guiones bajos.",
+    day: "Día",
+    dayHint: "Cuándo se grabó, en su zona horaria",
+    case: "Caso",
+    caseHint: "Un caso al que se asignó",
     subject: "Número del documento",
     subjectHint: "Puede omitir los ceros iniciales: 2026-4711 encuentra 2026-004711",
     hash: "Hash SHA-256 del archivo",
@@ -81,6 +88,16 @@ export const words: typeof en = {
     entry: (index) => `Asiento ${index}`,
     id: "Objeto",
     same: "El mismo contenido se guarda más de una vez:",
+    sidecars: "De la misma carpeta, con el mismo nombre:",
+  },
+  cases: {
+    heading: "Casos",
+    number: "Número del caso",
+    hint: "Solo lo ve el personal que puede leer la bóveda. Se cifra y nunca figura en la bitácora.",
+    wrong: "Escriba el número del caso, con al menos una letra o una cifra.",
+    add: "Asignar a este caso",
+    remove: "Quitar",
+    removeFrom: (number: string): string => `Quitar del caso ${number}`,
   },
   use: {
     heading: "Verlo o sacar una copia",
@@ -119,6 +136,7 @@ export const words: typeof en = {
       "La copia se cortó antes del final. No se guardó nada. Si vuelve a ocurrir, pida una auditoría de la bóveda: lo guardado puede estar dañado.",
     tooLarge: "Este navegador no tiene sitio para una copia de este tamaño. Use la orden",
     again: "Guardarla otra vez",
+    noSound: "Este navegador no puede reproducir su sonido. La exportación sí lo incluye.",
     playFailed: "Este navegador no puede reproducirlo ni mostrarlo. Exporte una copia y ábrala con otro programa.",
   },
   report: {

@@ -5,8 +5,8 @@
  */
 
 import type { SegmentMark } from "@attestry/core";
-import { retry } from "@attestry/core/retry";
 import { beginOf, type FragmentedHeader } from "./fragments.ts";
+import { attach, event, patiently, roomFor } from "./media-source.ts";
 
 export interface FeedSource {
   readonly header: Uint8Array;
@@ -17,24 +17,16 @@ export interface FeedSource {
   read(from: number, to: number, signal?: AbortSignal): Promise<Uint8Array>;
 }
 
-/** Seconds buffered ahead of and behind the playback position; less if they exceed the browser's buffer. */
-const readySeconds = 30;
-const readyBytes = 32 * 1024 * 1024;
-
 /** Plays in `video` until `stop` is aborted. @throws the error that ends playback */
 export async function feed(video: HTMLMediaElement, source: FeedSource, stop: AbortSignal): Promise<void> {
   const { header, described, segments, read } = source;
-  const media = new MediaSource();
-  const address = URL.createObjectURL(media);
-  video.src = address;
-  await event(media, ["sourceopen"], stop);
-  URL.revokeObjectURL(address);
+  const media = await attach(video, stop);
   if (stop.aborted) return;
   const buffer = media.addSourceBuffer(described.type);
   const last = segments.at(-1);
   media.duration = last === undefined ? 0 : endOf(last);
   const bytes = segments.reduce((sum, { length }) => sum + length, 0);
-  const room = Math.min(readySeconds, (readyBytes * media.duration) / (bytes || 1));
+  const room = roomFor(media.duration, bytes);
   const loaded = new Set<number>();
   let before = -1;
 
@@ -137,25 +129,4 @@ function passGap(video: HTMLMediaElement, segments: readonly SegmentMark[], load
     (segment, index) => endOf(segment) > at && segment.from / 1000 < start - 0.5 && !loaded.has(index),
   );
   if (!isOpen) video.currentTime = start + 0.01;
-}
-
-/** Milliseconds to wait after each failure, so that a brief outage does not end playback. */
-const waits = [1000, 2000, 4000, 8000] as const;
-
-function patiently<T>(run: () => Promise<T>, stop: AbortSignal): Promise<T> {
-  return retry(run, (_, failures) => waits[failures - 1], { signal: stop });
-}
-
-/** Resolves with the first of these events, or when `stop` is aborted. */
-function event(target: EventTarget, names: readonly string[], stop: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const over = new AbortController();
-    const end = (): void => {
-      over.abort();
-      resolve();
-    };
-    if (stop.aborted) return end();
-    for (const name of names) target.addEventListener(name, end, { signal: over.signal });
-    stop.addEventListener("abort", end, { signal: over.signal });
-  });
 }

@@ -6,13 +6,14 @@ import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { RecordingPieces } from "../../../parts/recording/pieces.tsx";
+import { useRemote } from "../../../remote.ts";
+import { readVideoTracks } from "../../../track/track.ts";
+import { readRange } from "../../../verify/recording.ts";
 import type { VaultContext } from "../context.ts";
-import { addressOf } from "../receive.ts";
+import { addressOf, essenceOf, transportStream } from "../receive.ts";
 import { recordName } from "../state.tsx";
-import { type FeedSource, feed } from "./feed.ts";
-import { Pieces } from "./pieces.tsx";
-import { findSource } from "./source.ts";
+import { Seconds } from "./seconds.tsx";
+import { type Feeder, findFeeder } from "./source.ts";
 import { useList } from "./use-list.ts";
 
 export interface PlayedProps {
@@ -20,6 +21,8 @@ export interface PlayedProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly kind: "video" | "audio";
+  /** Whether this browser cannot play it. Its strip is shown all the same, and clips can be exported. */
+  readonly isUnplayable: boolean;
   /** Called when the access is recorded. */
   onUsed(): void;
   onError(error?: AttestryError): void;
@@ -28,11 +31,13 @@ export interface PlayedProps {
 export function Played(props: PlayedProps): VNode {
   const { context, object, purpose } = props;
   const list = useList(context, object, purpose);
-  const [source, setSource] = useState<FeedSource | "address">();
+  const [source, setSource] = useState<Feeder | "address">();
+  const leaving = useRef(new AbortController());
+  useEffect(() => () => leaving.current.abort(), []);
   useEffect(() => {
     if (!list.isKnown || source !== undefined) return; // a segment list that arrives later must not restart the player
-    const finding = list.value?.isSame ? findSource(list.value.recording, addressOf(object, purpose)) : undefined;
-    Promise.resolve(finding).then(
+    const recording = list.value?.isSame ? list.value.recording : undefined;
+    findFeeder(object, addressOf(object, purpose), recording, leaving.current.signal).then(
       (found) => setSource(found ?? "address"),
       () => setSource("address"),
     );
@@ -47,11 +52,12 @@ export function Played(props: PlayedProps): VNode {
 }
 
 interface PlayerProps extends PlayedProps {
-  readonly source: FeedSource | "address";
+  readonly source: Feeder | "address";
   readonly list: ReturnType<typeof useList>;
 }
 
-function Player({ context, object, purpose, kind, source, list, onUsed, onError }: PlayerProps): VNode {
+function Player(props: PlayerProps): VNode {
+  const { context, object, purpose, kind, source, list, isUnplayable, onUsed, onError } = props;
   const words = context.words.use;
   const element = useRef<HTMLMediaElement>(null);
   const [time, setTime] = useState({ at: 0, length: 0 });
@@ -63,11 +69,15 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
     player.focus(); // so that the keyboard controls the player at once
     if (source === "address") return;
     const stop = new AbortController();
-    feed(player, source, stop.signal).catch((error: unknown) => {
+    source.play(player, stop.signal).catch((error: unknown) => {
       if (!stop.signal.aborted) onError(isAttestryError(error) ? error : undefined);
     });
     return () => stop.abort();
   }, []);
+  const { value: tracks = [] } = useRemote(async () => {
+    const read = (from: number, to: number) => readRange(addressOf(object, purpose), from, to);
+    return essenceOf(object) === transportStream ? readVideoTracks({ size: object.size, read }) : [];
+  }, object.id);
   const playing = {
     ...(source === "address" && { src: addressOf(object, purpose) }),
     "aria-label": words.player(recordName(object, context.words)),
@@ -82,30 +92,28 @@ function Player({ context, object, purpose, kind, source, list, onUsed, onError 
   // Evidence is shown as it is: it has no captions.
   return (
     <>
-      {kind === "video" ? (
+      {isUnplayable ? null : kind === "video" ? (
         <video {...playing} ref={element as { current: HTMLVideoElement | null }} playsInline />
       ) : (
         <audio {...playing} ref={element as { current: HTMLAudioElement | null }} />
       )}
-      <Pieces {...{ context, object, purpose, list }}>
-        {(recording) => {
-          const { from, to } = recording.extent;
-          // If the player's time is not the recording's, the two are assumed to be proportional.
-          const scale = source === "address" && time.length > 0 ? (to - from) / time.length : 1;
-          const onSeek = (position: number): void => {
-            if (element.current !== null) element.current.currentTime = (position - from) / scale;
-          };
-          const player = { label: context.words.recording.position, at: Math.min(to, from + time.at * scale), onSeek };
-          return (
-            <RecordingPieces
-              words={context.words.recording}
-              recording={recording}
-              // In a changed file, player time cannot be mapped to the recording's seconds.
-              player={recording.isIntact ? player : undefined}
-            />
-          );
-        }}
-      </Pieces>
+      {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
+      <Seconds
+        {...{ context, object, purpose, list, tracks, onUsed }}
+        follow={
+          isUnplayable
+            ? undefined
+            : ({ from, to }) => {
+                // If the player's time is not the recording's, the two are assumed to be proportional.
+                const scale =
+                  (source === "address" || !source.isInStep) && time.length > 0 ? (to - from) / time.length : 1;
+                const onSeek = (position: number): void => {
+                  if (element.current !== null) element.current.currentTime = (position - from) / scale;
+                };
+                return { at: Math.min(to, from + time.at * scale), onSeek };
+              }
+        }
+      />
     </>
   );
 }

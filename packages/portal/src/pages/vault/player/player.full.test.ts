@@ -18,10 +18,10 @@ import {
   tabTo,
   widths,
 } from "../../../../test-kit/browser.ts";
-import { encodeFragments } from "../../../../test-kit/media.ts";
+import { encodeFragments, encodeTransportStream } from "../../../../test-kit/media.ts";
 import { registerRecording, type Taken, type TestRecording } from "../../../../test-kit/recordings.ts";
 import { sessionOf } from "../../../../test-kit/staff.ts";
-import { globalPosition } from "../../../../test-kit/telemetry.ts";
+import { cameraPackets, cameraPosition, globalPosition } from "../../../../test-kit/telemetry.ts";
 
 async function startVault(t: TestContext): Promise<VaultServer | undefined> {
   if ((await openBrowser(t)) === undefined) return undefined;
@@ -30,7 +30,7 @@ async function startVault(t: TestContext): Promise<VaultServer | undefined> {
 
 interface Stored {
   readonly name: string;
-  readonly type: string;
+  readonly type?: string;
   /** The content that is stored instead of the recording. */
   readonly content?: Uint8Array;
 }
@@ -42,7 +42,7 @@ async function keep(
   { name, type, content }: Stored,
 ): Promise<readonly [string, TestRecording]> {
   const recorded = await registerRecording(server, taken, { name });
-  const { id } = await server.store(content ?? recorded.file.buffer, { subject: name, type });
+  const { id } = await server.store(content ?? recorded.file.buffer, { subject: name, ...(type && { type }) });
   await server.store(recorded.proof.buffer, { subject: `${name}.proof`, type: "application/cose" });
   return [id, recorded];
 }
@@ -105,6 +105,57 @@ test("a recording plays as a whole, over a gap, from the position clicked on its
   await screenshot(page, "vault-recording-phone");
 });
 
+test("a reader finds a drone's stream by device, day and case, and it plays above its track", async (t) => {
+  const parts = encodeTransportStream(80);
+  if (parts === undefined) return t.skip("needs ffmpeg: install Debian's package `ffmpeg`");
+  const server = await startVault(t);
+  if (server === undefined) return;
+  const begin = Date.UTC(2026, 11, 18, 12);
+  const taken = parts.map((part, at) => {
+    const place = cameraPosition(begin + at * 2000, 40.4 + 0.002 * Math.sin(at / 6), -3.7 + 0.0003 * at);
+    return { bytes: new Uint8Array(Buffer.concat([part, cameraPackets(at, place)])), seconds: 2 };
+  });
+  const [id] = await keep(server, taken, { name: "drone-2-20261218T120000Z.ts" });
+  for (const subject of ["drone-2-20261220T120000Z.ts", "drone-21-20261218T120000Z.ts"])
+    await server.store(randomBytes(10), { subject });
+  await server.ask("POST", `/v1/objects/${id}/cases`, { body: { number: "26-1147" } });
+
+  const page = await openPage(t, `${server.url}/vault`, await sessionOf(server, "A. Okafor", "reader"));
+  assert.ok(page);
+  await page.getByText("3 on this page").waitFor(); // the proof is not listed
+  await page.getByLabel("Device").fill("drone-2");
+  await page.getByLabel("Day").fill("2026-12-18");
+  await page.getByRole("button", { name: "Find" }).click();
+  await page.getByText("1 on this page").waitFor();
+  await page.getByText("Cases: 26-1147").waitFor();
+  await checkAccessibility(page);
+  await screenshot(page, "vault-find-desktop");
+  await page.goto(`${server.url}/vault?case=26/1147`);
+  await page.getByText("1 on this page").waitFor();
+  await page.getByRole("link", { name: "drone-2-" }).click();
+  await page.getByLabel("What do you need it for?").fill("request 88");
+  await page.getByRole("button", { name: "Play here" }).click();
+  const playsBetween = (from: number, to: number) =>
+    page.waitForFunction(
+      (span) => {
+        const { currentTime = 0, readyState = 0, videoWidth } = document.querySelector("video") ?? {};
+        return currentTime > span.from && currentTime < span.to && readyState > 2 && videoWidth === 320;
+      },
+      { from, to },
+    );
+  await playsBetween(0.2, 30);
+  const here = page.locator(".track-map__here");
+  const first = await here.getAttribute("transform");
+  const strip = page.getByRole("slider", { name: "Position in the recording" });
+  await strip.fill("70");
+  await playsBetween(70.2, 80);
+  assert.notEqual(await here.getAttribute("transform"), first);
+  await strip.fill("11");
+  await playsBetween(11.2, 60);
+  assert.equal(await page.getByRole("button", { name: /Export|File under|Remove/ }).count(), 0);
+  await screenshot(page, "vault-drone-desktop");
+});
+
 test("a flight log shows its strip, its track with the second that is chosen, and its positions", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
@@ -133,6 +184,11 @@ test("a flight log shows its strip, its track with the second that is chosen, an
     first,
   );
   await page.getByRole("button", { name: "0:30 to 0:35" }).click();
+  assert.equal(
+    (await page.locator(".track-map__way").getAttribute("d"))?.match(/M/g)?.length,
+    2,
+    "no line across the gap",
+  );
   const rows = page.locator(".track-table tbody tr");
   assert.equal(await rows.count(), 60);
   assert.match(await rows.first().innerText(), /December 18, 2026 at 4:44:00.*40\.41680\s+-3\.70180/s);

@@ -1,17 +1,52 @@
-/** Decides whether a recording can be fed to the player segment by segment, and prepares the source for that. */
+/** Decides whether a recording is fed to the player in parts, and prepares that. */
 import { type Recording, type SegmentMark, segmentsOf, startOf } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
 import { readRange } from "../../../verify/recording.ts";
-import type { FeedSource } from "./feed.ts";
+import { essenceOf, transportStream } from "../receive.ts";
+import { type FeedSource, feed } from "./feed.ts";
 import { beginsOf, readHeader } from "./fragments.ts";
+import { patiently } from "./media-source.ts";
+
+export interface Feeder {
+  /** Plays in `video` until it is stopped. @throws the error that ends playback */
+  play(video: HTMLMediaElement, stop: AbortSignal): Promise<void>;
+  /** Whether the player's time is the recording's. */
+  readonly isInStep: boolean;
+  /** Whether it has sound that this browser cannot play. */
+  readonly lacksSound?: boolean;
+}
 
 /**
- * Undefined if the recording cannot be fed in segments; the browser then plays it from its URL.
- * @throws UNAVAILABLE_SERVER
+ * Undefined if the recording cannot be fed; the browser then plays it from its URL.
+ * @param recording its list of segments, if there is one
+ * @throws UNAVAILABLE_SERVER; an Error for a damaged transport stream
  */
-export async function findSource(recording: Recording, address: string): Promise<FeedSource | undefined> {
+export async function findFeeder(
+  object: VaultObject,
+  address: string,
+  recording: Recording | undefined,
+  leaving: AbortSignal,
+): Promise<Feeder | undefined> {
+  if (typeof MediaSource === "undefined") return undefined;
+  if (essenceOf(object) === transportStream) {
+    const [{ openRemuxed }, { feedRemuxed }] = await Promise.all([import("./remux.ts"), import("./feed-remuxed.ts")]);
+    const { size } = object;
+    const read = (from: number, to: number) => patiently(() => readRange(address, from, to, leaving), leaving);
+    const stream = await openRemuxed({ size, read });
+    if (stream === undefined) return undefined;
+    return {
+      play: (video, stop) => feedRemuxed(video, stream, size, stop),
+      isInStep: false,
+      lacksSound: stream.lacksSound,
+    };
+  }
+  const source = recording && (await findSource(recording, address));
+  return source && { play: (video, stop) => feed(video, source, stop), isInStep: true };
+}
+
+async function findSource(recording: Recording, address: string): Promise<FeedSource | undefined> {
   const [first, ...segments] = segmentsOf(recording);
-  if (startOf(recording).unit !== "seconds" || first?.duration !== 0 || typeof MediaSource === "undefined")
-    return undefined;
+  if (startOf(recording).unit !== "seconds" || first?.duration !== 0) return undefined;
   const header = await readRange(address, 0, first.length);
   const described = readHeader(header);
   if (described === undefined || !MediaSource.isTypeSupported(described.type)) return undefined;

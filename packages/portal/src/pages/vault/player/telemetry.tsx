@@ -2,16 +2,12 @@
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { Failure } from "../../../parts/failure.tsx";
-import { RecordingPieces } from "../../../parts/recording/pieces.tsx";
-import { TrackMap } from "../../../parts/recording/track-map.tsx";
-import { TrackTable } from "../../../parts/recording/track-table.tsx";
-import { TrackedRecording } from "../../../parts/recording/tracked.tsx";
 import { useRemote } from "../../../remote.ts";
 import { mostBytes, readTracks } from "../../../track/track.ts";
 import { readRange } from "../../../verify/recording.ts";
 import type { VaultContext } from "../context.ts";
 import { addressOf } from "../receive.ts";
-import { Pieces } from "./pieces.tsx";
+import { Seconds } from "./seconds.tsx";
 import { useList } from "./use-list.ts";
 
 export interface TelemetryProps {
@@ -32,25 +28,10 @@ export function Telemetry({ context, object, purpose, onUsed }: TelemetryProps):
   }, object.id);
   if (problem !== undefined) return <Failure words={context.words} error={problem} />;
   if (tracks === undefined) return <p role="status">{context.words.loading}</p>;
-  const hasTracks = tracks.length > 0;
   return (
     <>
-      {!hasTracks && <p>{words.map.none}</p>}
-      <Pieces {...{ context, object, purpose, list }}>
-        {(recording) =>
-          hasTracks ? (
-            <TrackedRecording words={words} recording={recording} tracks={tracks} />
-          ) : (
-            <RecordingPieces words={words} recording={recording} />
-          )
-        }
-      </Pieces>
-      {hasTracks && list.isKnown && list.value === undefined && (
-        <>
-          <TrackMap words={words.map} tracks={tracks} isPast={() => true} />
-          <TrackTable words={words.map} tracks={tracks} />
-        </>
-      )}
+      {tracks.length === 0 && <p>{words.map.none}</p>}
+      <Seconds {...{ context, object, purpose, list, tracks, onUsed }} />
     </>
   );
 }

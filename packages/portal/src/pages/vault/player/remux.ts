@@ -1,0 +1,109 @@
+/**
+ * Repacks a drone's MPEG transport stream, which browsers do not play, as fragmented MP4. Nothing is re-encoded, and only
+ * what is asked for is read. It is for viewing alone: proofs and clips are made from the stream itself.
+ */
+import type { Content } from "@attestry/core";
+import {
+  CustomSource,
+  EncodedAudioPacketSource,
+  type EncodedPacket,
+  EncodedPacketSink,
+  EncodedVideoPacketSource,
+  Input,
+  MPEG_TS,
+  Mp4OutputFormat,
+  NullTarget,
+  Output,
+} from "mediabunny";
+import { findPacket } from "../../../track/mpegts.ts";
+
+export interface Fragment {
+  readonly bytes: Uint8Array;
+  /** Seconds at which it begins; undefined for a part of the header, and for the samples of the previous one. */
+  readonly at?: number;
+}
+
+export interface Remuxed {
+  /** "video/mp4; codecs=…" */
+  readonly type: string;
+  /** Seconds. */
+  readonly duration: number;
+  /** Whether it has sound that this browser cannot play. */
+  readonly lacksSound: boolean;
+  /** A header, and then the fragments from the key frame before that second on. */
+  fragmentsFrom(second: number): AsyncGenerator<Fragment>;
+}
+
+/** Undefined if it has no picture that this browser can play. @throws the read error; an Error for a damaged stream */
+export async function openRemuxed(content: Content): Promise<Remuxed | undefined> {
+  const input = new Input({ formats: [MPEG_TS], source: await sourceOf(content) });
+  const [video, audio] = [await input.getPrimaryVideoTrack(), await input.getPrimaryAudioTrack()];
+  const [videoCodec, picture] = [await video?.getCodec(), await video?.getDecoderConfig()];
+  if (!video || !videoCodec || !picture || !MediaSource.isTypeSupported(typeOf([picture]))) return undefined;
+  const [audioCodec, config] = [await audio?.getCodec(), await audio?.getDecoderConfig()];
+  const isHeard = audio && audioCodec && config && MediaSource.isTypeSupported(typeOf([picture, config]));
+  const sound = isHeard ? { codec: audioCodec, config, packets: new EncodedPacketSink(audio) } : undefined;
+  const pictures = new EncodedPacketSink(video);
+  const origin = await video.getFirstTimestamp();
+  const shifted = (packet: EncodedPacket): EncodedPacket => packet.clone({ timestamp: packet.timestamp - origin });
+
+  return {
+    type: typeOf(sound ? [picture, sound.config] : [picture]),
+    duration: (await video.computeDuration()) - origin,
+    lacksSound: audio !== null && sound === undefined,
+    async *fragmentsFrom(second) {
+      const checked = { verifyKeyPackets: true };
+      const key =
+        (await pictures.getKeyPacket(origin + second, checked)) ?? (await pictures.getFirstKeyPacket(checked));
+      if (key === null) throw new Error("The stream has no key frame.");
+      const ready: Fragment[] = [];
+      const output = outputTo(ready);
+      const pictureTrack = new EncodedVideoPacketSource(videoCodec);
+      const soundTrack = sound && new EncodedAudioPacketSource(sound.codec);
+      output.addVideoTrack(pictureTrack);
+      if (soundTrack) output.addAudioTrack(soundTrack);
+      await output.start();
+      let heard = sound && ((await sound.packets.getPacket(key.timestamp)) ?? (await sound.packets.getFirstPacket()));
+      const addSoundUntil = async (end: number): Promise<void> => {
+        if (!sound || !soundTrack) return;
+        for (; heard && heard.timestamp < end; heard = await sound.packets.getNextPacket(heard))
+          if (heard.timestamp >= origin) await soundTrack.add(shifted(heard), { decoderConfig: sound.config });
+        if (heard === null) soundTrack.close(); // otherwise the pictures would wait for more
+        heard ??= undefined;
+      };
+      for await (const packet of pictures.packets(key, undefined, checked)) {
+        if (packet.timestamp < key.timestamp) continue; // it refers to frames before the key frame
+        await addSoundUntil(packet.timestamp);
+        await pictureTrack.add(shifted(packet), { decoderConfig: picture });
+        yield* ready.splice(0);
+      }
+      await addSoundUntil(Number.POSITIVE_INFINITY);
+      await output.finalize();
+      yield* ready;
+    },
+  };
+}
+
+function typeOf(configs: readonly { readonly codec: string }[]): string {
+  return `video/mp4; codecs="${configs.map(({ codec }) => codec).join(", ")}"`;
+}
+
+/** A recording that continues another may begin in the middle of a packet. */
+async function sourceOf({ size, read }: Content): Promise<CustomSource> {
+  const head = await read(0, Math.min(size, 1024));
+  const first = findPacket(head, 0);
+  const skipped = first < 188 ? first : 0;
+  return new CustomSource({
+    getSize: () => size - skipped,
+    read: (from, to) => read(from + skipped, to + skipped),
+    prefetchProfile: "network",
+    handleUnhandledError: () => {}, // a read ahead failed; it is repeated when it is needed
+  });
+}
+
+function outputTo(ready: Fragment[]): Output {
+  const add = (bytes: Uint8Array): unknown => ready.push({ bytes });
+  const onMoof = (bytes: Uint8Array, _offset: number, at: number): unknown => ready.push({ bytes, at });
+  const format = new Mp4OutputFormat({ fastStart: "fragmented", onFtyp: add, onMoov: add, onMoof, onMdat: add });
+  return new Output({ format, target: new NullTarget() });
+}

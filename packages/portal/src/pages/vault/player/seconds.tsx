@@ -1,0 +1,57 @@
+/** What is under a player: the recording's strip, and its track if it has positions. */
+import type { Span } from "@attestry/core";
+import type { VaultObject } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { RecordingPieces } from "../../../parts/recording/pieces.tsx";
+import type { StripPlayer } from "../../../parts/recording/strip.tsx";
+import { Tracks } from "../../../parts/recording/tracked.tsx";
+import type { Track } from "../../../track/position.ts";
+import type { RecordingFound } from "../../../verify/recording.ts";
+import type { VaultContext } from "../context.ts";
+import { Pieces } from "./pieces.tsx";
+import type { KnownList } from "./use-list.ts";
+
+export interface SecondsProps {
+  readonly context: VaultContext;
+  readonly object: VaultObject;
+  readonly purpose: string;
+  readonly list: KnownList;
+  readonly tracks: readonly Track[];
+  /** Ties the strip to a player, given the recording's span. */
+  readonly follow?: ((extent: Span) => Pick<StripPlayer, "at" | "onSeek">) | undefined;
+  /** Called when something was recorded. */
+  onUsed(): void;
+}
+
+export function Seconds(props: SecondsProps): VNode {
+  const { context, object, purpose, list, tracks } = props;
+  return (
+    <>
+      <Pieces {...{ context, object, purpose, list }}>
+        {(recording) => <Verified {...props} recording={recording} />}
+      </Pieces>
+      {tracks.length > 0 && list.isKnown && list.value === undefined && (
+        <Tracks words={context.words.recording} tracks={tracks} />
+      )}
+    </>
+  );
+}
+
+function Verified(props: SecondsProps & { readonly recording: RecordingFound }): VNode {
+  const { context, recording, tracks, follow } = props;
+  const words = context.words.recording;
+  const [chosen, setChosen] = useState(recording.extent.from);
+  const { at, onSeek } = follow?.(recording.extent) ?? { at: chosen, onSeek: setChosen };
+  return (
+    <>
+      <RecordingPieces
+        words={words}
+        recording={recording}
+        // In a changed file, player time cannot be mapped to the recording's seconds.
+        player={recording.isIntact ? { label: words.position, at, onSeek } : undefined}
+      />
+      {tracks.length > 0 && <Tracks words={words} recording={recording} tracks={tracks} at={at} />}
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+/** Names the other recordings that a device signed under the same file name, as after a card was formatted. */
+import { namesakesOf } from "@attestry/core/file-subject";
+import type { VNode } from "preact";
+import { notary } from "../../api.ts";
+import { useRemote } from "../../remote.ts";
+import type { RecordingWords } from "./positions.ts";
+
+export interface SameNameProps {
+  readonly words: RecordingWords["sameName"];
+  readonly statement: { readonly subject: string; readonly issuer: string };
+}
+
+export function SameName({ words, statement: { subject, issuer } }: SameNameProps): VNode | null {
+  const names = namesakesOf(subject);
+  const { value, problem } = useRemote(async () => {
+    if (names === undefined) return undefined;
+    const find = async (name: string | undefined): Promise<number | undefined> =>
+      name === undefined ? undefined : (await notary.find({ subject: name, issuer, limit: 1 })).entries[0]?.index;
+    const [earlier, later, { behind }] = await Promise.all([find(names.earlier), find(names.later), notary.status()]);
+    return { earlier, later, isBehind: behind !== undefined };
+  }, `${issuer} ${subject}`);
+  if (names === undefined) return null;
+  const other = (when: string, name: string, index: number | undefined): VNode => (
+    <p class="verdict__caution">
+      {when} {index === undefined ? <bdi>{name}</bdi> : <a href={`/entry/${index}`}>{name}</a>}.
+    </p>
+  );
+  return (
+    <>
+      {names.earlier !== undefined && other(words.earlier, names.earlier, value?.earlier)}
+      {value?.later !== undefined && other(words.later, names.later, value.later)}
+      {value?.later === undefined && (problem !== undefined || value?.isBehind) && <p>{words.unknown}</p>}
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+/** Splits a track into the lines that may be drawn. A line across a gap would show a way that nobody recorded. */
+import type { RecordingFound } from "../verify/recording.ts";
+import type { Position } from "./position.ts";
+
+/** Offsets in the file that follow a gap or a cut; `unknown` if the file has cuts whose offsets are not known. */
+export type Breaks = readonly number[] | "unknown";
+
+/** Seconds by which consecutive segments may differ without a gap. */
+const apart = 0.002;
+/** Milliseconds without a position that are no gap in a file without unknown cuts. */
+const shortPause = 3000;
+
+export function breaksOf(recording: Pick<RecordingFound, "isIntact" | "pieces" | "gaps" | "parts">): Breaks {
+  const { isIntact, pieces, gaps, parts = [] } = recording;
+  if (!isIntact || (pieces.length < 2 && parts.length > 1)) return "unknown";
+  // Where positions are bytes, a gap has no length.
+  const afterGaps = new Set(gaps.map(({ at }) => at));
+  return pieces
+    .filter(({ from }, at) => from > (pieces[at - 1]?.to ?? from) + apart || afterGaps.has(from))
+    .map(({ start }) => start);
+}
+
+/** @returns lines of at least one position each */
+export function linesOf(positions: readonly Position[], breaks: Breaks): Position[][] {
+  const times = positions.map(({ time, shownAt }) => time ?? shownAt ?? Number.NaN);
+  const stepAt = (at: number, over = 1): number => (times[at] ?? Number.NaN) - (times[at - over] ?? Number.NaN);
+  const steps = times.map((_, at) => stepAt(at)).filter((step) => step > 0);
+  const usual = steps.sort((a, b) => a - b)[(steps.length - 1) >> 1] ?? 0;
+
+  function isPause(at: number): boolean {
+    // In a file that was cut, one missing position is enough, and a step without a time is not known to be whole.
+    if (breaks === "unknown") return !(stepAt(at) >= 0 && stepAt(at) <= 1.5 * usual);
+    const longest = Math.max(shortPause, 5 * usual);
+    // One wrong time stamp is no pause: the positions on either side of it fit together.
+    const isBridged = [stepAt(at, 2), stepAt(at + 1, 2)].some((step) => step >= 0 && step <= longest);
+    return Math.abs(stepAt(at)) > longest && !isBridged;
+  }
+
+  const offsets = breaks === "unknown" ? [] : breaks;
+  const lines: Position[][] = [];
+  let passed = 0;
+  for (const [at, position] of positions.entries()) {
+    const before = passed;
+    while ((offsets[passed] ?? Number.POSITIVE_INFINITY) <= position.offset) passed += 1;
+    if (at === 0 || passed > before || position.beginsLine || isPause(at)) lines.push([]);
+    lines.at(-1)?.push(position);
+  }
+  return lines;
+}
