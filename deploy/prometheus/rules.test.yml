@@ -52,6 +52,14 @@ tests:
         exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
   - interval: 5m
     input_series:
+      - { series: 'attestry_guard_alarm{instance="bad"}', values: "1x36" }
+      - { series: 'attestry_guard_alarm{instance="good"}', values: "0x36" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="AttestryGuardAlarm",alertstate="firing"})
+        eval_time: 3h
+        exp_samples: [{ labels: '{instance="bad"}', value: 1 }]
+  - interval: 5m
+    input_series:
       - { series: 'attestry_notices_failing{instance="bad"}', values: "1x36" }
       - { series: 'attestry_notices_failing{instance="good"}', values: "0x36" }
     promql_expr_test:

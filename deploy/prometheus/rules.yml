@@ -35,6 +35,10 @@ groups:
         expr: attestry_repair_needed == 1
         labels: { severity: critical }
         annotations: { summary: "Stored data differs from the log. See attestry status, and run attestry repair." }
+      - alert: AttestryGuardAlarm
+        expr: attestry_guard_alarm == 1
+        labels: { severity: critical }
+        annotations: { summary: "A guard has an alarm that nobody has acknowledged. See attestry guard status." }
       - alert: AttestryNoticesFailing
         expr: attestry_notices_failing == 1
         for: 10m

@@ -13,7 +13,7 @@ import { guardFolder, hasState, openState, withLock } from "./state/state.ts";
 import { checkStream, dropSlot } from "./stream/slot.ts";
 
 export interface AddOptions
-  extends Pick<Settings, "name" | "source" | "passwordFile" | "encoding" | "publication" | "keep" | "rate"> {
+  extends Pick<Settings, "name" | "source" | "passwordFile" | "encoding" | "publication" | "keep" | "vault" | "rate"> {
   /** The data folder. */
   readonly data: string;
   readonly tables: readonly string[];
@@ -60,7 +60,7 @@ export async function addGuard(
   const passwordFile = options.passwordFile && resolve(options.passwordFile);
   const reading = { source, passwordFile, encoding: options.encoding };
   const { tables, layouts } = await examineTables(options, reading, drivers, dirname(folder));
-  const { keep, rate } = options;
+  const { keep, vault, rate } = options;
   const fresh: Settings = {
     name,
     secret: randomBytes(32).toString("hex"),
@@ -68,6 +68,7 @@ export async function addGuard(
     tables,
     publication,
     keep,
+    vault,
     rate,
     follows,
   };

@@ -1,5 +1,6 @@
 /** Opens a guard, and scans with it. */
 import type { Finding, RowCounts } from "@attestry/core/row";
+import { deliverReports } from "./deliver.ts";
 import { type Issuer, registerScans, signScan } from "./log.ts";
 import { type StepOptions, takeStep } from "./scan/step.ts";
 import { usage } from "./settings.ts";
@@ -7,6 +8,7 @@ import type { Drivers } from "./sources/open.ts";
 import { type Change, readChanges } from "./state/changes.ts";
 import { lastNumber, readScan, type StoredScan } from "./state/scans.ts";
 import { clearScratch, guardFolder, hasState, openState, type State, withLock } from "./state/state.ts";
+import { moveToVault } from "./vault.ts";
 
 export interface Guard {
   readonly state: State;
@@ -61,9 +63,19 @@ export function scanGuard(
     const newest = lastNumber(state);
     if (newest !== last?.number) await registerScans(state, issuer);
     const from = Math.min(state.read<number>("told") ?? 0, last?.number ?? 0) + 1;
-    if (from > newest) return;
-    tell(summarise(state, from, newest));
-    state.write("told", newest);
+    const undelivered: Finding[] = [];
+    await deliverReports(state, issuer.notary, newest).catch((error: unknown) => {
+      issuer.warn("The notary did not take the scan's report.", error);
+      undelivered.push({ reason: "undelivered", table: null, columns: [], rows: 0 });
+    });
+    if (from <= newest) {
+      const result = summarise(state, from, newest);
+      tell({ ...result, notices: [...result.notices, ...undelivered] });
+      state.write("told", newest);
+    }
+    await moveToVault(state, issuer, options.signal).catch((error: unknown) =>
+      issuer.warn("Earlier values could not be moved to the vault. They stay here until the next scan.", error),
+    );
   });
 }
 

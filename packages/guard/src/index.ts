@@ -2,7 +2,7 @@
 export { type AddOptions, addGuard, listGuards, releaseGuard } from "./add.ts";
 export { type Alarm, type Guard, openGuard, type ScanResult, scanGuard, summarise } from "./guard.ts";
 export { type Issuer, loggedScan } from "./log.ts";
-export { proveRow } from "./prove.ts";
+export { eraseRow, proveRow } from "./prove.ts";
 export { runGuard } from "./service.ts";
 export type { Drivers } from "./sources/open.ts";
 export type { PostgresConnection } from "./sources/postgres-session.ts";

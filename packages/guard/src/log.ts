@@ -1,6 +1,6 @@
 /** The guard's statements in the log: each names the one before, and the newest must be the one that the state has. */
 import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
-import type { NotaryClient } from "@attestry/core/client";
+import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { guardSubject, scanContentType } from "@attestry/core/row";
 import { usage } from "./settings.ts";
 import { readLastScan, readScan, type StoredScan, storeEntry } from "./state/scans.ts";
@@ -13,6 +13,10 @@ export interface Issuer {
   /** CWT `iss`. */
   readonly issuer: string;
   readonly chain?: readonly Uint8Array[] | undefined;
+  /** The notary's vault. It is called only when values are to be stored, since it needs a token. */
+  vault(): VaultClient;
+  /** Tells the user of a failure that does not undo the scan, and that the next one makes good. */
+  warn(what: string, error: unknown): void;
   /** Adds advice for the user to a refusal. */
   explainRefusal?(error: AttestryError): AttestryError;
 }

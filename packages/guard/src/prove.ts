@@ -1,6 +1,6 @@
 /** Makes the proof of a row. Its values come from the source, or from the guard if it keeps them. */
 import { AttestryError } from "@attestry/core";
-import type { NotaryClient } from "@attestry/core/client";
+import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { encodeRowProof, type ShownRow, type TableDescription } from "@attestry/core/row";
 import type { Guard } from "./guard.ts";
 import { loggedScan } from "./log.ts";
@@ -10,6 +10,8 @@ import { openSnapshot } from "./sources/open.ts";
 import type { Layout, Row } from "./sources/source.ts";
 import { hashOf, hasValue, keyText, saltOf } from "./state/cells.ts";
 import { readRow, type Version } from "./state/rows.ts";
+import { lastNumber, readScan } from "./state/scans.ts";
+import { type Erased, type Erasure, eraseEarlier, readKept } from "./vault.ts";
 
 export interface RowQuestion {
   readonly table: string;
@@ -19,6 +21,9 @@ export interface RowQuestion {
   readonly columns?: readonly string[] | undefined;
   /** Default: the newest. */
   readonly scan?: number | undefined;
+  /** For values that the vault keeps: the vault, and the purpose that it records. */
+  vault(): VaultClient;
+  readonly purpose: string;
 }
 
 type Values = Map<string, string | null>;
@@ -43,7 +48,9 @@ export async function proveRow(
   if (found === undefined)
     throw new AttestryError("NOT_FOUND", `At scan ${scan.number} the table ${table.name} had no row ${question.key}.`);
   const { cells } = found.version;
-  const values = await findValues(guard, table, found.version, key, shown);
+  const text = found.version.kept;
+  const kept = text === null ? undefined : await readKept(text, question.vault, question.purpose);
+  const values = await findValues(guard, table, { ...found.version, kept }, key, shown);
   const lost = [...shown].filter((name) => !values.has(name));
   if (lost.length > 0) {
     const cure = "Choose other columns with --columns, or a later scan. A guard with --keep can prove earlier values.";
@@ -67,6 +74,20 @@ export async function proveRow(
     proof: await notary.proofFile(scan.entry),
   };
   return { row, text: encodeRowProof(row, evidence) };
+}
+
+/** Erases a row's earlier values, also of a table that is guarded no more. @throws as `eraseEarlier` */
+export function eraseRow(
+  { state }: Guard,
+  vault: () => VaultClient,
+  question: Omit<Erasure, "table"> & { readonly table: string },
+): Promise<Erased> {
+  for (let number = Math.min(question.scan ?? Infinity, lastNumber(state)); number > 0; number--) {
+    const table = readScan(state, number).tables.find(({ name }) => name === question.table);
+    if (table !== undefined)
+      return eraseEarlier(state, vault, { ...question, table, key: keyText(parseKey(question.key, table)) });
+  }
+  throw usage(`No scan has a table ${question.table}.`);
 }
 
 /** A column's name, or several with commas between them. @throws USAGE */
@@ -94,7 +115,7 @@ function parseKey(text: string, { name, key }: TableDescription): string[] {
 async function findValues(
   { state, drivers }: Guard,
   table: TableDescription,
-  { cells, kept, text }: Version,
+  { cells, kept, text }: Omit<Version, "kept"> & { readonly kept: Row | undefined },
   key: readonly string[],
   wanted: ReadonlySet<string>,
 ): Promise<Values> {
@@ -105,7 +126,7 @@ async function findValues(
       if (column >= 0 && hasValue(cells, column, value)) values.set(name, value);
     }
   };
-  if (kept !== null) take(table, JSON.parse(kept));
+  if (kept !== undefined) take(table, kept);
   if ([...wanted].every((name) => values.has(name))) return values;
   const tables = [{ name: table.name, key: table.key, rules: [] }];
   const snapshot = await openSnapshot({ ...state.settings(), tables }, drivers, state.scratch);

@@ -30,6 +30,8 @@ export interface Settings {
   readonly vouchToken?: string | undefined;
   /** Whether the rows' values are kept, so that earlier ones can be proved. */
   readonly keep?: boolean | undefined;
+  /** The record class in which the vault keeps the values that are no longer current. */
+  readonly vault?: string | undefined;
   /** The most rows to read in a second. */
   readonly rate?: number | undefined;
   /** The hash of the last scan of an earlier guard of this name, whose state is lost. */

@@ -1,8 +1,10 @@
 /** `attestry guard`: guards a database that an agency already has. */
 import type { Command } from "commander";
 import { configureAdd } from "../guard/add.ts";
+import { configureErase } from "../guard/erase.ts";
 import { configureLists, configureProve } from "../guard/read.ts";
 import { configureScan } from "../guard/scan.ts";
+import { configureWatch } from "../guard/watch.ts";
 import { examples } from "../help.ts";
 
 export function configure(command: Command): void {
@@ -23,4 +25,6 @@ export function configure(command: Command): void {
   configureScan(command);
   configureProve(command);
   configureLists(command);
+  configureWatch(command);
+  configureErase(command);
 }

@@ -3,12 +3,15 @@ import { isAttestryError } from "@attestry/core";
 import {
   type Alarm,
   type AnchorTargetSummary,
+  createGuardClient,
   createNotaryClient,
+  type GuardState,
   type NotaryStatus,
   type WitnessSummary,
 } from "@attestry/core/client";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
+import { guardLines } from "../guard/state-lines.ts";
 import { examples } from "../help.ts";
 import { type AdministratorOptions, addAdministratorOptions, administratorToken } from "../settings/administrator.ts";
 import { isLoopback, serverUrl } from "../settings/settings.ts";
@@ -24,7 +27,10 @@ export function configure(command: Command): void {
   addAdministratorOptions(command)
     .description("Shows a notary's log, its queue, its witnesses, where its log is anchored, and what needs repair.")
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
-    .option("--check", "exit with 1 when stored data needs repair, or registration is unavailable")
+    .option(
+      "--check",
+      "exit with 1 when stored data needs repair, a guard has an open alarm, or registration is unavailable",
+    )
     .option("--json", "print the notary's status as one JSON object")
     .addHelpText("after", examples(["attestry status", "of the notary on this machine"]));
   action<Options>(command, showStatus);
@@ -34,15 +40,35 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   const url = serverUrl(options.server);
   const notary = createNotaryClient({ url });
   const open = await notary.status();
-  const token = open.repairNeeded ? tokenFor(url, options) : undefined;
+  const token = open.repairNeeded || open.guardAlarm ? tokenFor(url, options) : undefined;
   const status = token === undefined ? open : await createNotaryClient({ url, token }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
-  output.value({ ...status, problem });
+  const guards = status.guardAlarm && token !== undefined ? await alarmedGuards(url, token) : undefined;
+  output.value({ ...status, guards, problem });
   for (const [name, text] of linesOf(status, output)) output.line(`${name.padEnd(10)}${text}`);
   if (problem !== undefined)
     output.line(`${output.style(["red", "bold"], "Registration is unavailable.")} ${plain(problem)}`);
   if (status.repairNeeded) showAlarms(status, output);
-  return options.check === true && (status.repairNeeded === true || problem !== undefined) ? 1 : 0;
+  if (status.guardAlarm) showGuards(guards, output);
+  return options.check === true && (status.repairNeeded || status.guardAlarm || problem !== undefined) ? 1 : 0;
+}
+
+/** Undefined if the token may not see them. */
+async function alarmedGuards(url: string, token: string): Promise<GuardState[] | undefined> {
+  try {
+    return (await createGuardClient({ url, token }).list()).filter(({ openAlarms }) => openAlarms > 0);
+  } catch (error) {
+    if (isAttestryError(error) && ["POLICY_UNAUTHORISED", "POLICY_FORBIDDEN"].includes(error.code)) return undefined;
+    throw error;
+  }
+}
+
+function showGuards(guards: readonly GuardState[] | undefined, output: Output): void {
+  const heading = output.style(["red", "bold"], "A guard has raised an alarm.");
+  output.line(`${heading} An officer looks into it, and runs attestry guard acknowledge.`);
+  if (guards === undefined)
+    output.line("  Registrars, auditors and administrators see what it concerns: --token-file FILE.");
+  for (const line of guards?.flatMap(guardLines) ?? []) output.line(`  ${line}`);
 }
 
 /** The address may be a stranger's notary, so a token goes to another machine only with --token-file or --data. */

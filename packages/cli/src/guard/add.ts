@@ -8,7 +8,7 @@ import { addIdentityOptions, type IdentityOptions } from "../settings/identity.t
 import { dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain } from "../terminal/output.ts";
 import { drivers } from "./drivers.ts";
-import { addGuardOptions, type GuardOptions, issuerOf, withGuard } from "./open.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, vaultOf, withGuard } from "./open.ts";
 import { count } from "./words.ts";
 
 interface Options extends GuardOptions, IdentityOptions {
@@ -21,6 +21,7 @@ interface Options extends GuardOptions, IdentityOptions {
   readonly stream?: string;
   readonly vouch?: boolean;
   readonly keep?: boolean;
+  readonly vault?: string;
   readonly rate?: string;
   readonly replace?: boolean;
   readonly restart?: boolean;
@@ -54,10 +55,14 @@ export function configureAdd(guard: Command): void {
     .option("--stream <publication>", "PostgreSQL: follow this publication's changes between scans")
     .option("--vouch", "raise an alarm for each change that the application did not vouch for; prints its token")
     .option("--keep", "keep the rows' values, so that earlier ones can be proved")
+    .option("--vault <class>", "as --keep, but move earlier values to the notary's vault, in this record class")
     .option("--rate <rows>", "read at most so many rows a second")
     .option("--replace", "give an existing guard these settings; its next scan raises an alarm")
     .option("--restart", "begin anew, if the guard's state is lost or damaged; its next scan raises an alarm");
-  addGuardOptions(addIdentityOptions(add), "print one JSON object with guard, tables and token").addHelpText(
+  addGuardOptions(
+    addIdentityOptions(addTokenOption(add, "creator", "with --vault: ")),
+    "print one JSON object with guard, tables and token",
+  ).addHelpText(
     "after",
     examples(
       ["attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only", "a SQLite file"],
@@ -85,11 +90,13 @@ export function configureAdd(guard: Command): void {
 }
 
 async function addOne({ output }: Context, options: Options, name: string): Promise<ExitCode> {
-  const { source, passwordFile, encoding, vouch, keep, replace, restart } = options;
+  const { source, passwordFile, encoding, vouch, vault, replace, restart } = options;
+  const keep = vault === undefined ? options.keep : true;
   if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
+  if (vault !== undefined) await checkClass(options, vault);
   const { layouts, token } = await addGuard(
     {
-      ...{ name, source, passwordFile, encoding, vouch, keep, data: dataFolder(options.data) },
+      ...{ name, source, passwordFile, encoding, vouch, keep, vault, data: dataFolder(options.data) },
       tables: options.table,
       keys: options.rowKey,
       rules: options.rule,
@@ -106,4 +113,11 @@ async function addOne({ output }: Context, options: Options, name: string): Prom
   if (token !== undefined) output.line(`The application's token, which is shown only now: ${token}`);
   output.line(`The guard ${name} is ready. Next: attestry guard scan ${name}`);
   return 0;
+}
+
+/** @throws USAGE, and the vault's refusal of the token */
+async function checkClass(options: Options, wanted: string): Promise<void> {
+  const names = (await vaultOf(options, "creator")().recordClasses()).map(({ name }) => name);
+  if (!names.includes(wanted))
+    throw new AttestryError("USAGE", `--vault takes a record class of the vault. It has: ${names.join(", ")}.`);
 }

@@ -1,16 +1,20 @@
 /** What the guard's commands share: their options, the guard, and its signer. */
+import type { VaultClient } from "@attestry/core/client";
 import { type Guard, type Issuer, openGuard } from "@attestry/guard";
 import type { Command } from "commander";
+import { asAttestryError } from "../errors.ts";
 import { explainRefusal } from "../notarize/registration.ts";
 import { contactNotary } from "../settings/contact.ts";
 import { type IdentityOptions, openIdentity } from "../settings/identity.ts";
 import { dataFolder, serverUrl } from "../settings/settings.ts";
-import type { Output } from "../terminal/output.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { openVault } from "../vault/vault-options.ts";
 import { drivers } from "./drivers.ts";
 
 export interface GuardOptions {
   readonly server?: string;
   readonly data?: string;
+  readonly tokenFile?: string;
 }
 
 export function addGuardOptions(command: Command, json: string): Command {
@@ -18,6 +22,16 @@ export function addGuardOptions(command: Command, json: string): Command {
     .option("--server <url>", "the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "folder with the guard's state and key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", json);
+}
+
+export function addTokenOption(command: Command, role: string, when = ""): Command {
+  const fallback = "default: $ATTESTRY_TOKEN, or admin.token in the data folder";
+  return command.option("--token-file <file>", `${when}file with a token of the role ${role} (${fallback})`);
+}
+
+/** Only a guard with `--vault` needs the token, so it is read when it is used. */
+export function vaultOf(options: GuardOptions, role: string): () => VaultClient {
+  return () => openVault(options, `a token with the role ${role}`);
 }
 
 export async function withGuard<T>(
@@ -40,5 +54,11 @@ export async function notaryOf(options: GuardOptions): Promise<Issuer["notary"]>
 export async function issuerOf(options: GuardOptions & IdentityOptions, output: Output): Promise<Issuer> {
   const target = { server: serverUrl(options.server), data: dataFolder(options.data), notary: await notaryOf(options) };
   const identity = await openIdentity(options, target, output);
-  return { ...identity, notary: target.notary, explainRefusal: (error) => explainRefusal(identity, error) };
+  return {
+    ...identity,
+    notary: target.notary,
+    explainRefusal: (error) => explainRefusal(identity, error),
+    vault: vaultOf(options, "creator"),
+    warn: (what, error) => void process.stderr.write(`attestry: ${what} ${plain(asAttestryError(error).message)}\n`),
+  };
 }

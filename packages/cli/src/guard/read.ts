@@ -4,9 +4,9 @@ import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import { dataFolder, wholeNumber } from "../settings/settings.ts";
+import { checkText, dataFolder, wholeNumber } from "../settings/settings.ts";
 import { plain, quoted } from "../terminal/output.ts";
-import { addGuardOptions, type GuardOptions, notaryOf, withGuard } from "./open.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions, notaryOf, vaultOf, withGuard } from "./open.ts";
 import { alarmLine, changeLine, summaryLine } from "./words.ts";
 
 function scanNumber(text: string | undefined, option: string): number | undefined {
@@ -27,17 +27,31 @@ export function configureProve(guard: Command): void {
       (names: string, before: readonly string[] = []) => [...before, names],
     )
     .option("--scan <number>", "as of this scan (default: the newest)")
+    .option("--purpose <text>", "for values in the vault: why they are read, which it records", "proof of a row")
     .requiredOption("--out <file>", "the file to write; its name ends in .json");
-  addGuardOptions(prove, "print one JSON object with the row and the file").addHelpText(
+  addGuardOptions(
+    addTokenOption(prove, "reader", "for values in the vault: "),
+    "print one JSON object with the row and the file",
+  ).addHelpText(
     "after",
     examples(["attestry guard prove county deeds 42 --columns owner --out row.json", "the owner, without the price"]),
   );
-  type Options = GuardOptions & { readonly columns?: readonly string[]; readonly scan?: string; readonly out: string };
+  type Options = GuardOptions & {
+    readonly columns?: readonly string[];
+    readonly scan?: string;
+    readonly out: string;
+    readonly purpose: string;
+  };
   action<Options>(prove, ({ output }, options, name, table, key) =>
     withGuard<ExitCode>(options, name, async (opened) => {
-      const { columns, out } = options;
+      const { columns, out, purpose } = options;
+      checkText("--purpose", purpose);
       const question = { table: String(table), key: String(key), columns, scan: scanNumber(options.scan, "--scan") };
-      const { row, text } = await proveRow(opened, await notaryOf(options), question);
+      const { row, text } = await proveRow(opened, await notaryOf(options), {
+        ...question,
+        purpose,
+        vault: vaultOf(options, "reader"),
+      });
       writeFileWhole(out, Buffer.from(text));
       output.value({ file: out, ...row });
       const shown = Object.keys(row.values).join(", ");

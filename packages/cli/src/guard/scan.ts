@@ -8,7 +8,7 @@ import { examples } from "../help.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 import { isLoopback, readPem, wholeNumber } from "../settings/settings.ts";
 import { printError } from "../terminal/output.ts";
-import { addGuardOptions, type GuardOptions, issuerOf, withGuard } from "./open.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions, issuerOf, withGuard } from "./open.ts";
 import { showResult } from "./words.ts";
 
 interface RunOptions extends GuardOptions, IdentityOptions {
@@ -25,19 +25,21 @@ export function configureScan(guard: Command): void {
     .command("scan")
     .summary("read the tables, name what changed, and register their state")
     .description("Reads the tables in one snapshot, names what changed since the last scan, and registers their state.")
-    .argument("<name>", "the guard's name");
+    .argument("<name>", "the guard's name")
+    .option("--every <seconds>", "for a job: the time until its next run, so that the notary notices if none comes");
   addGuardOptions(
-    addIdentityOptions(scan),
+    addIdentityOptions(addTokenOption(scan, "creator", "with --vault: ")),
     "print one JSON object with rows, added, changed, removed, alarms, …",
   ).addHelpText(
     "after",
     `${examples(["attestry guard scan county", "once, or from a nightly job"])}
 Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log · 2 wrong usage · 3 nothing could be read or registered\n`,
   );
-  action<GuardOptions & IdentityOptions>(scan, ({ output }, options, name) =>
+  action<GuardOptions & IdentityOptions & { readonly every?: string }>(scan, ({ output }, options, name) =>
     withGuard(options, name, async (opened) => {
       let exit: ExitCode = 0;
-      await scanGuard(opened, await issuerOf(options, output), { kind: "scan" }, (result) => {
+      const every = options.every === undefined ? undefined : wholeNumber(options.every, "--every", 1, 400 * 86_400);
+      await scanGuard(opened, await issuerOf(options, output), { kind: "scan", every }, (result) => {
         showResult(result, output);
         exit = result.alarmCount > 0 ? 1 : 0;
       });
@@ -57,7 +59,7 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
     .option("--tls-cert <file>", "certificate (PEM); needed unless the address is this machine's alone")
     .option("--tls-key <file>", "its private key (PEM)");
   addGuardOptions(
-    addIdentityOptions(run),
+    addIdentityOptions(addTokenOption(run, "creator", "with --vault: ")),
     "print one JSON object for the start, and for each scan or failure",
   ).addHelpText("after", examples(["attestry guard run land --every 900", "scans four times an hour"]));
   action<RunOptions>(run, (context, options, name) =>

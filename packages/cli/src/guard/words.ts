@@ -1,32 +1,10 @@
 /** What a scan found, in words. */
-import type { Finding } from "@attestry/core/row";
+import { describeReason, type Finding } from "@attestry/core/row";
 import type { Alarm, Change, ScanResult } from "@attestry/guard";
 import { type Output, plain } from "../terminal/output.ts";
 
-const unseen = "so a change that was undone may have gone unseen";
-
-const meanings: Readonly<Record<string, string>> = {
-  "append-only": "the table may only grow",
-  fixed: "the column may never change",
-  closed: "the row was closed",
-  unvouched: "the application did not vouch for it",
-  unstreamed: "the stream did not show it",
-  "column-added": "new column; it is guarded from now on",
-  "column-removed": "the column was dropped or renamed",
-  "column-retyped": "the column has another type",
-  "key-changed": "the table has another key, so its rows were not compared with the previous scan",
-  "rule-idle": "a rule names this column, which the table does not have",
-  "settings-changed": "the guard's settings were changed",
-  restarted: "the guard began anew, so nothing was compared with its earlier scans",
-  "gap-slot-lost": `gap in the stream: its slot was dropped or fell too far behind, ${unseen}`,
-  "gap-slot-moved": `gap in the stream: its slot was moved or the server restored, ${unseen}`,
-  "gap-publication": `gap in the stream: the publication was changed, or leaves something out, ${unseen}`,
-  "gap-late": `gap in the stream: a commit reached the disk too late, ${unseen}`,
-  "slot-unbounded": "the slot could fill the server's disk: set max_slot_wal_keep_size again",
-};
-
 function meaningOf(reasons: readonly string[]): string {
-  return reasons.map((reason) => meanings[reason] ?? reason).join("; ");
+  return reasons.map(describeReason).join("; ");
 }
 
 export function changeLine({ table, key, kind, columns, reasons }: Change): string {

@@ -20,6 +20,9 @@ export interface VaultOptions extends AdministratorOptions {
 }
 
 /** @param role the required token, for the error when there is none */
-export function openVault(options: VaultOptions, role = "a token with the role custodian"): VaultClient {
+export function openVault(
+  options: Pick<VaultOptions, "server" | keyof AdministratorOptions>,
+  role = "a token with the role custodian",
+): VaultClient {
   return createVaultClient({ ...notaryAt(options.server), token: bearerToken(options, role), timeout: 120_000 });
 }

@@ -506,6 +506,96 @@ export interface FoundRecord {
   readonly about?: readonly string[];
 }
 
+/** What one scan found, or that a guard has stopped reporting */
+export interface GuardAlarm {
+  /** The index of the alarm's own entry in the log */
+  readonly id: number;
+  /** ISO 8601, by the notary's clock */
+  readonly time: string;
+  /** The index of the scan's statement in the log */
+  readonly entry: number;
+  /** The scan's number, if it was reported */
+  readonly scan?: number;
+  readonly findings: readonly GuardFinding[];
+  readonly acknowledged?: {
+    readonly who: string;
+    readonly reason: string;
+    /** ISO 8601, by the notary's clock */
+    readonly time: string;
+    readonly entry: number;
+  };
+}
+
+/** The changes that one day's scans found */
+export interface GuardDay {
+  /** In UTC, e.g. 2026-11-22 */
+  readonly day: string;
+  readonly added: number;
+  readonly changed: number;
+  readonly removed: number;
+}
+
+/** Findings of one kind in one table */
+export interface GuardFinding {
+  /** A code of docs/format/guard.md, or the notary's own: silent, unreported */
+  readonly reason: string;
+  /** Absent if it concerns the whole guard */
+  readonly table?: string;
+  readonly columns: readonly string[];
+  /** How many changes of rows it concerns */
+  readonly rows: number;
+}
+
+/** The documents of a registered scan, exactly as they were hashed. They have no key and no value of a row */
+export interface GuardReport {
+  /** The index of the scan's statement in the log */
+  readonly entry: number;
+  readonly scan: string;
+  readonly report: string;
+}
+
+/** A reported scan. A first scan counts no row as added */
+export interface GuardScan {
+  readonly number: number;
+  readonly kind: "scan" | "stream";
+  /** The index of the scan's statement in the log */
+  readonly entry: number;
+  /** ISO 8601, by the notary's clock */
+  readonly time: string;
+  readonly rows: number;
+  readonly added: number;
+  readonly changed: number;
+  readonly removed: number;
+}
+
+/** A guard that has reported to this notary */
+export interface GuardState {
+  readonly name: string;
+  /** Who signs its scans */
+  readonly issuer: string;
+  /** Seconds between its scans; without them no silence is noticed */
+  readonly every?: number;
+  /** Whether a scan should have come by now */
+  readonly isOverdue: boolean;
+  /** Its newest scans in the log whose reports the notary lacks */
+  readonly unreported: number;
+  /** As of the last report */
+  readonly tables: readonly {
+    readonly name: string;
+    readonly rows: number;
+  }[];
+  /** What the last report notes, which is no alarm */
+  readonly notices: readonly GuardFinding[];
+  /** The last 100, oldest first */
+  readonly scans: readonly GuardScan[];
+  /** The last 90 with a scan, oldest first */
+  readonly days: readonly GuardDay[];
+  /** How many alarms nobody has acknowledged */
+  readonly openAlarms: number;
+  /** The oldest 1,000 open ones, then the newest 50 acknowledged ones */
+  readonly alarms: readonly GuardAlarm[];
+}
+
 /** What became of imported records */
 export interface ImportAnswer {
   readonly imported: number;
@@ -850,6 +940,8 @@ export interface StatusAnswer {
     readonly problem?: string;
     readonly places: readonly AnchorTargetSummary[];
   };
+  /** Present while a guard has an alarm that nobody has acknowledged */
+  readonly guardAlarm?: boolean;
   /** Present while stored data differs from the log, or the last audit has failed */
   readonly repairNeeded?: boolean;
   /** What needs repair; only for administrators and auditors */

@@ -1,7 +1,29 @@
-/** A guard's HTTP API, with which an application vouches for its own changes (docs/guard-vouch.md). */
+/** Guards over HTTP: a guard's own API, with which an application vouches, and the notary's API for reports and alarms. */
 import { encodeHex } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
+import type { GuardAlarm, GuardState } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
+import { getJson, postJson } from "./notary-client.ts";
+
+export interface GuardClient {
+  /** The guards that report to the notary (role registrar, auditor or administrator). */
+  list(): Promise<readonly GuardState[]>;
+  /**
+   * Acknowledges alarms of one guard, with a reason that is logged (role registrar).
+   * @throws NOT_FOUND, CONFLICT_EXISTS when one is acknowledged already
+   */
+  acknowledge(alarms: readonly number[], reason: string): Promise<readonly GuardAlarm[]>;
+}
+
+/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
+export function createGuardClient(options: HttpOptions): GuardClient {
+  const send = createSend(options);
+  return {
+    list: async () => (await getJson<{ guards: GuardState[] }>(send, "/v1/guards", ["guards"])).guards,
+    acknowledge: async (alarms, reason) =>
+      (await postJson<{ alarms: GuardAlarm[] }>(send, "/v1/guards/acknowledgements", { alarms, reason })).alarms,
+  };
+}
 
 /**
  * Tells the guard at `url` of changes. Bytes are sent as a database writes them, and a bigint as text.

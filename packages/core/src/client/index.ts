@@ -15,7 +15,7 @@ export {
   tokenId,
   tokenName,
 } from "./forms.ts";
-export { submitVouchers } from "./guard-client.ts";
+export { createGuardClient, type GuardClient, submitVouchers } from "./guard-client.ts";
 export type { HttpOptions } from "./http.ts";
 export { judgePaper, type PaperAnswer, type PaperQuestion } from "./judge-paper.ts";
 export * from "./judging.ts";

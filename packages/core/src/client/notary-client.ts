@@ -13,7 +13,14 @@ import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
 import type { QuotedCheckpoint } from "../statement/statement.ts";
 import { type Registration, readAnswer, readCheckpoint, type ShownCheckpoint } from "./answer.ts";
-import type { AnchorSummary, EnrolledIssuer, EntryPage, EntrySummary, StatusHistory } from "./api-types.ts";
+import type {
+  AnchorSummary,
+  EnrolledIssuer,
+  EntryPage,
+  EntrySummary,
+  GuardReport,
+  StatusHistory,
+} from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
 import { createKeyring, type ShownKeys } from "./keyring.ts";
 import type { HistorySpan, NotaryStatus } from "./resources.ts";
@@ -92,6 +99,11 @@ export interface NotaryClient {
   anchors(limit?: number): Promise<readonly AnchorSummary[]>;
   /** The notary's figures over time. */
   history(span: HistorySpan): Promise<StatusHistory>;
+  /**
+   * Tells the notary what a guard's registered scans found, oldest first.
+   * @returns the entry of the newest scan whose report the notary has; it awaits those after it
+   */
+  reportScans(reports: readonly GuardReport[]): Promise<number | undefined>;
   listIssuers(): Promise<readonly EnrolledIssuer[]>;
   addIssuer(
     issuer:
@@ -161,6 +173,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
     anchors: async (limit = 100) =>
       (await getJson<{ anchors: AnchorSummary[] }>(send, `/v1/anchors?limit=${limit}`, ["anchors"])).anchors,
     history: (span) => getJson<StatusHistory>(send, `/v1/history?span=${span}`, ["sizes", "latency", "anchors"]),
+    reportScans: async (reports) => (await postJson<{ entry?: number }>(send, "/v1/guards/reports", { reports })).entry,
     listIssuers: () => fetchIssuers(send),
     addIssuer: (issuer) =>
       postJson<EnrolledIssuer>(

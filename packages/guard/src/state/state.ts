@@ -31,6 +31,7 @@ const schema = `
     PRIMARY KEY (tbl, key)) STRICT, WITHOUT ROWID;
   CREATE TABLE earlier (tbl INTEGER, key TEXT, text TEXT NOT NULL, since INTEGER, cells BLOB NOT NULL, kept TEXT,
     until INTEGER NOT NULL, PRIMARY KEY (tbl, key, since)) STRICT, WITHOUT ROWID;
+  CREATE INDEX earlier_with_values ON earlier (tbl) WHERE kept GLOB '[[]*';
   CREATE TABLE buckets (tbl INTEGER, until INTEGER, prefix TEXT, since INTEGER NOT NULL, hash BLOB NOT NULL,
     PRIMARY KEY (tbl, until, prefix)) STRICT, WITHOUT ROWID;
   CREATE TABLE changes (scan INTEGER, seq INTEGER, tbl TEXT NOT NULL, key TEXT NOT NULL, kind TEXT NOT NULL,

@@ -23,6 +23,8 @@ const expected: Readonly<Record<Permission, string>> = {
   "register:appoint": "nnnynnn",
   "device:read": "nnnyynn",
   "device:report": "nnnnnny",
+  "guard:read": "nnnyyyn",
+  "guard:acknowledge": "nnnnnyn",
 };
 
 test("each role has exactly the permissions of the table", () => {

@@ -25,6 +25,8 @@ export const permissions = [
   "register:appoint",
   "device:read",
   "device:report",
+  "guard:read",
+  "guard:acknowledge",
 ] as const;
 export type Permission = (typeof permissions)[number];
 
@@ -54,9 +56,18 @@ const allowed: Readonly<Record<Role, ReadonlySet<Permission>>> = {
     "audit:run",
     "register:appoint",
     "device:read",
+    "guard:read",
   ]),
-  auditor: new Set(["class:read", "custody:read", "action:read", "audit:run", "register:read", "device:read"]),
-  registrar: new Set(["register:read", "register:decide"]),
+  auditor: new Set([
+    "class:read",
+    "custody:read",
+    "action:read",
+    "audit:run",
+    "register:read",
+    "device:read",
+    "guard:read",
+  ]),
+  registrar: new Set(["register:read", "register:decide", "guard:read", "guard:acknowledge"]),
   device: new Set(["object:store", "class:read", "device:report"]),
 };
 

@@ -7,6 +7,8 @@ import { issuerRoutes } from "../access/routes/issuers.ts";
 import { sessionRoutes } from "../access/routes/sessions.ts";
 import { accessRoutes } from "../access/routes/tokens.ts";
 import { deviceRoutes } from "../devices/routes.ts";
+import type { Guards } from "../guards/guards.ts";
+import { guardRoutes } from "../guards/routes.ts";
 import { createIntake } from "../http/body.ts";
 import { createHttp, type HttpOptions } from "../http/fastify.ts";
 import { createRateLimiter, type RateLimit } from "../http/rate-limit.ts";
@@ -65,6 +67,8 @@ export interface AppOptions extends HttpOptions {
   readonly auditing?: Auditing;
   /** What is wrong with the stored data; the status shows it. */
   readonly alarms?: Alarms;
+  /** The guards that report to this notary; without it their routes do not exist. */
+  readonly guards?: Guards;
   /** Mail and webhook; without it the test notice's route does not exist. */
   readonly notices?: Notices;
   /** A token that allows everything; for an application without `access`. */
@@ -101,6 +105,7 @@ const groups = [
   issuerRoutes,
   accessRoutes,
   deviceRoutes,
+  guardRoutes,
   sessionRoutes,
   objectRoutes,
   uploadRoutes,
@@ -143,7 +148,11 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     noRegisters: options.noRegisters,
     auditing: options.auditing,
     notices: options.notices,
-    alarmsFor: ({ principal }) => options.alarms?.show(principal) ?? {},
+    guards: options.guards,
+    alarmsFor: ({ principal }) => ({
+      ...options.alarms?.show(principal),
+      ...(options.guards?.hasOpenAlarm() && { guardAlarm: true }),
+    }),
     networks: options.networks,
   };
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));

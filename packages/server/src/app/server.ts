@@ -8,6 +8,7 @@ import { openAccess } from "../access/access.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
 import { checkRestored } from "../folder/folder-state.ts";
 import { adjustReserve } from "../folder/reserve.ts";
+import { openGuards } from "../guards/guards.ts";
 import { listen, passphraseWanted, stop } from "../http/listen.ts";
 import { openSecurityLog } from "../http/security-log.ts";
 import { replaceTls, type Tls } from "../http/tls.ts";
@@ -47,6 +48,7 @@ export interface ServerOptions
       | "noRegisters"
       | "auditing"
       | "alarms"
+      | "guards"
       | "notices"
       | "securityLog"
     > {
@@ -149,6 +151,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const isShared = options.database !== undefined;
   const access = await openAccess({ folder, notary, adminToken, passphrase, isShared, now, publicUrl, logger });
   opening.defer(access.close);
+  const { serveOnly } = options;
+  const guards = await openGuards({ path: folder.guardReports, notary, access, notices, serveOnly, now, logger });
+  opening.defer(guards.close);
   if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
   const { clock, database } = options;
   const vault = await openVault({
@@ -216,6 +221,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     noRegisters,
     auditing,
     alarms,
+    guards,
     notices,
     logger,
     ...(rateLimits && { rateLimits }),

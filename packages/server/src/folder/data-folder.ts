@@ -47,6 +47,8 @@ export interface DataFolder {
   readonly failedAudit: string;
   /** The mismatches that are not repaired yet. */
   readonly alarms: string;
+  /** What guards have reported: a cache, which they fill again. */
+  readonly guardReports: string;
   /** How the people on duty are reached; written by the operator. */
   readonly notices: string;
   /** Notices that are not delivered yet. */
@@ -89,6 +91,7 @@ export function dataFolder(folder: string): DataFolder {
     lastAudit: join(folder, "audit.json"),
     failedAudit: join(folder, "audit.failed"),
     alarms: join(folder, "alarms.json"),
+    guardReports: join(folder, "guard-reports.json"),
     notices: join(folder, "notices.json"),
     outbox: join(folder, "outbox.json"),
     vaultConfig: join(folder, "vault.json"),

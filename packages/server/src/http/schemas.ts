@@ -261,6 +261,9 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
     ),
     places: Type.Array(anchorTargetSchema),
   }),
+  guardAlarm: Type.Optional(
+    Type.Boolean({ description: "Present while a guard has an alarm that nobody has acknowledged" }),
+  ),
   repairNeeded: Type.Optional(
     Type.Boolean({ description: "Present while stored data differs from the log, or the last audit has failed" }),
   ),

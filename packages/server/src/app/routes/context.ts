@@ -1,4 +1,5 @@
 /** The combined context of all groups of routes. */
+import type { GuardRouteContext } from "../../guards/routes.ts";
 import type { StatusRouteContext } from "../../notary/routes/status.ts";
 import type { NoticeRouteContext } from "../../notices/routes.ts";
 import type { RegisterRouteContext } from "../../registers/routes/context.ts";
@@ -7,7 +8,12 @@ import type { VaultRouteContext } from "../../vault/routes/context.ts";
 import type { Auditing } from "../audit/schedule.ts";
 import type { Networks } from "../networks.ts";
 
-export interface RouteContext extends VaultRouteContext, RegisterRouteContext, StatusRouteContext, NoticeRouteContext {
+export interface RouteContext
+  extends VaultRouteContext,
+    RegisterRouteContext,
+    StatusRouteContext,
+    NoticeRouteContext,
+    GuardRouteContext {
   /** The notary's own time stamp authority. */
   readonly authority: OpenedAuthority | undefined;
   /** Audits of the notary's own data. */

@@ -25,7 +25,17 @@ const get = (...paths: readonly string[]): string[] => paths.map((path) => `GET 
 const post = (...paths: readonly string[]): string[] => paths.map((path) => `POST ${path}`);
 
 type Group = "read" | "lookUp" | "search" | "certificate" | "signIn" | "health" | "pages" | "batch" | "statement";
-type PostGroup = "stamp" | "compare" | "small" | "apply" | "sign" | "object" | "follow" | "document" | "attach";
+type PostGroup =
+  | "stamp"
+  | "compare"
+  | "report"
+  | "small"
+  | "apply"
+  | "sign"
+  | "object"
+  | "follow"
+  | "document"
+  | "attach";
 
 export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
   read: {
@@ -121,6 +131,14 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
     body: 128 * KiB,
     requests: rate(100, 1000),
     bytes: rate(512 * KiB, 8 * MiB),
+    underWay: 16 * MiB,
+  },
+  report: {
+    what: "guards' reports",
+    routes: post("/v1/guards/reports"),
+    body: 4 * MiB,
+    requests: rate(20, 200),
+    bytes: rate(MiB, 16 * MiB),
     underWay: 16 * MiB,
   },
   small: {

@@ -9,8 +9,8 @@ import { toLedgerJson } from "./anchors.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 export interface StatusRouteContext extends NotaryRouteContext {
-  /** What the sender of this request may know about damage to the stored data. */
-  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms">;
+  /** What the sender of this request may know about damage to the stored data, and about guards. */
+  alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms" | "guardAlarm">;
 }
 
 export async function statusRoutes(app: FastifyInstance, context: StatusRouteContext): Promise<void> {

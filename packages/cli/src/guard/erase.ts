@@ -1,0 +1,52 @@
+/** `attestry guard erase`: erases a row's earlier values by order. */
+import { AttestryError } from "@attestry/core";
+import { eraseRow } from "@attestry/guard";
+import type { Command } from "commander";
+import { action, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { checkText, wholeNumber } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions, vaultOf, withGuard } from "./open.ts";
+import { count } from "./words.ts";
+
+interface Options extends GuardOptions {
+  readonly scan?: string;
+  readonly order: string;
+  readonly purpose: string;
+  readonly yes?: boolean;
+}
+
+export function configureErase(guard: Command): void {
+  const erase = guard
+    .command("erase")
+    .summary("erase a row's earlier values, by order")
+    .description("Erases what a row held before it was changed or removed, in the vault and in the guard's state.")
+    .argument("<name>", "the guard's name")
+    .argument("<table>", "the table")
+    .argument("<key>", "the row's key, as for attestry guard prove")
+    .option("--scan <number>", "only the values that this scan saw (default: all that are no longer current)")
+    .requiredOption("--order <text>", "the order's file number")
+    .requiredOption("--purpose <text>", "why; it is in the vault's custody record")
+    .option("--yes", "do it; without this it only says what would be erased");
+  addGuardOptions(addTokenOption(erase, "custodian"), "print one JSON object with versions and objects").addHelpText(
+    "after",
+    examples(["attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes", "for good"]),
+  );
+  action<Options>(erase, ({ output }, options, name, table, key) =>
+    withGuard<ExitCode>(options, name, async (opened) => {
+      const { order, purpose, yes = false } = options;
+      checkText("--order", order);
+      checkText("--purpose", purpose);
+      const scan = options.scan === undefined ? undefined : wholeNumber(options.scan, "--scan", 1, 2 ** 48);
+      const question = { table: String(table), key: String(key), scan, order, purpose, isConfirmed: yes };
+      const erased = await eraseRow(opened, vaultOf(options, "custodian"), question);
+      const scans = erased.versions.map(({ from, to }) => (from === to ? from : `${from} to ${to}`)).join(", ");
+      const what = `${count(erased.versions.length, "version")} of row ${key} (scans ${scans}), with ${count(erased.objects.length, "object")} of the vault`;
+      if (!yes) throw new AttestryError("USAGE", `This would permanently erase ${what}. Add --yes to do it.`);
+      output.value(erased);
+      output.line(plain(`Erased: ${what}.`));
+      output.note("Back up the guard's folder and the notary now: an earlier backup of either still has the values.");
+      return 0;
+    }),
+  );
+}

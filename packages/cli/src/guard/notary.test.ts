@@ -1,0 +1,116 @@
+// A guard and its notary, through the program: alarms and their acknowledgement, and earlier values in the vault.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import { createAccessClient, createVaultClient } from "@attestry/core/client";
+import { guardOf } from "../../test-kit/guard.ts";
+import { run, runJson, startSuite } from "../../test-kit/program.ts";
+
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
+const administrator = { url: notary.url, token: readFileSync(join(notary.data, "admin.token"), "utf8").trim() };
+for (const role of ["creator", "reader", "custodian", "registrar", "auditor"]) {
+  const { token = "" } = await createAccessClient(administrator).addToken({ name: role, roles: [role] });
+  writeFileSync(join(home, role), token);
+}
+const as = (role: string): string[] => ["--token-file", role];
+
+function sql(name: string, text: string): string[] {
+  using db = new DatabaseSync(join(home, `${name}.db`));
+  db.exec(`PRAGMA synchronous = OFF; CREATE TABLE IF NOT EXISTS deeds (id INTEGER PRIMARY KEY, owner TEXT); ${text}`);
+  return ["--source", `sqlite:${name}.db`, "--table", "deeds"];
+}
+
+/** The files below a folder of the data folder that have the text. */
+function filesWith(text: string, below = ""): string[] {
+  const paths = readdirSync(join(notary.data, below), { recursive: true, encoding: "utf8" });
+  return paths.filter((path) => {
+    const file = join(notary.data, below, path);
+    return statSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file).includes(text);
+  });
+}
+
+test("an alarm shows in the status until a registrar acknowledges it", async () => {
+  const guard = guardOf("county", home, notaryArgs);
+  await guard.begin(...sql("county", "INSERT INTO deeds VALUES (987654321, 'Ada')"), "--rule", "deeds:append-only");
+  sql("county", "UPDATE deeds SET owner = 'a thief'");
+  assert.equal((await guard.call("scan", "--every", "86400")).code, 1);
+  const status = (...args: string[]) => run(["status", "--check", "--server", notary.url, ...args], { home });
+  const [told, untold] = [await status(...as("auditor")), await status(...as("reader"))];
+  assert.deepEqual([told.code, untold.code], [1, 1]);
+  assert.match(told.stdout, /scans every 86400 s.*✗ alarm \d+ .*scan 2: table "deeds", 1 row \("owner"\): the table/s);
+  assert.match(untold.stdout, /A guard has raised an alarm/);
+  assert.doesNotMatch(untold.stdout, /county|deeds/);
+  assert.deepEqual(filesWith("a thief"), []);
+  assert.ok(filesWith("987654321").every((path) => path.startsWith("guards")));
+
+  const { code, value } = await guard.call("status", ...as("registrar"));
+  assert.equal(code, 1);
+  const reason = ["--reason", "order 88"];
+  await guard.fails(2, /either the alarms' numbers/, "acknowledge", ...reason);
+  assert.equal(
+    (await guard.call("acknowledge", "--all", ...reason, ...as("auditor"))).value.error.code,
+    "POLICY_FORBIDDEN",
+  );
+  const done = await guard.call("acknowledge", String(value.alarms[0].id), ...reason, ...as("registrar"));
+  assert.deepEqual([done.code, done.value.acknowledged.who], [0, "registrar"]);
+  assert.equal((await status()).code, 0);
+});
+
+test("earlier values move to the vault, are proved as of their scan, and are erased by order", async () => {
+  const guard = guardOf("kept", home, notaryArgs);
+  const source = sql("kept", "INSERT INTO deeds VALUES (1, 'First Owner'), (2, 'Neighbor')");
+  await guard.fails(2, /record class of the vault. It has: general/, "add", ...source, "--vault", "none");
+  await guard.begin(...source, "--vault", "general");
+  sql("kept", "UPDATE deeds SET owner = 'Second Owner' WHERE id = 1; DELETE FROM deeds WHERE id = 2");
+  const refused = await run(["guard", "scan", "kept", ...as("reader"), ...notaryArgs], { home });
+  assert.equal(refused.code, 0);
+  assert.match(refused.stderr, /could not be moved to the vault/);
+  const erase = (...args: string[]) =>
+    guard.call("erase", "deeds", "1", "--order", "CV-9", "--purpose", "sealed", ...args);
+  assert.match((await erase("--yes")).value.error.message, /have not reached the vault/);
+  sql("kept", "UPDATE deeds SET owner = 'Third Owner' WHERE id = 1");
+  assert.equal((await guard.call("scan", ...as("creator"))).code, 0);
+
+  async function proved(key: string, scan: string): Promise<string> {
+    const { value } = await guard.call("prove", "deeds", key, "--scan", scan, "--out", "row.json", ...as("reader"));
+    if (value.error !== undefined) return value.error.code;
+    const [report] = (await runJson(["verify", "row.json", "--offline", "--data", notary.data], { home })).values;
+    return `${report.verdict} ${report.row.values.owner}`;
+  }
+  assert.equal(await proved("1", "1"), "verified First Owner");
+  assert.equal(await proved("1", "2"), "verified Second Owner");
+
+  const vault = createVaultClient(administrator);
+  assert.match((await erase()).value.error.message, /erase 2 versions of row 1 \(scans 1, 2\), with 2 objects/);
+  assert.equal((await erase("--yes", ...as("reader"))).value.error.code, "POLICY_FORBIDDEN");
+  const { objects } = await vault.find({});
+  assert.equal(objects.length, 3);
+  for (const { id } of objects) await vault.hold(id, "case 1", "litigation");
+  assert.equal((await erase("--yes")).value.error.code, "POLICY_RETAINED");
+  for (const { id } of objects) await vault.release(id, "case 1", "closed");
+  const [erased] = (await erase("--scan", "1", "--yes", ...as("custodian"))).value.objects;
+  const actions = (await vault.custody(erased)).events.map(({ action, who }) => `${action} by ${who}`);
+  assert.deepEqual([actions[0], actions.at(-1)], ["stored by creator", "erased by custodian"]);
+  assert.deepEqual([await proved("1", "1"), await proved("1", "2")], ["POLICY_ERASED", "verified Second Owner"]);
+  assert.equal((await erase("--yes", ...as("custodian"))).value.objects.length, 1);
+  assert.deepEqual([...filesWith("First Owner"), ...filesWith("Second Owner")], []);
+  assert.deepEqual([await proved("1", "3"), await proved("2", "1")], ["verified Third Owner", "verified Neighbor"]);
+  assert.deepEqual((await guard.scan()).said, []);
+});
+
+test("a guard that keeps values itself erases them and their salts", async () => {
+  const guard = guardOf("local", home, notaryArgs);
+  await guard.begin(...sql("local", "INSERT INTO deeds VALUES (1, 'Sealed Name')"), "--keep");
+  await guard.call("prove", "deeds", "1", "--out", "row.json");
+  const salt = Buffer.from(JSON.parse(readFileSync(join(home, "row.json"), "utf8")).evidence.cells[1], "base64url");
+  const erase = ["erase", "deeds", "1", "--order", "CV-10", "--purpose", "sealed", "--yes"] as const;
+  assert.match((await guard.call(...erase)).value.error.message, /change or delete them there/);
+  sql("local", "DELETE FROM deeds");
+  await guard.scan();
+  const hasSalt = (): boolean => readFileSync(join(notary.data, "guards/local/state.db")).includes(salt);
+  assert.deepEqual([filesWith("Sealed Name", "guards").length, hasSalt()], [1, true]);
+  assert.equal((await guard.call(...erase)).code, 0);
+  assert.deepEqual([filesWith("Sealed Name", "guards").length, hasSalt()], [0, false]);
+});

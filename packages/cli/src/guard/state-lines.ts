@@ -1,0 +1,30 @@
+/** A guard as its notary knows it, in words. */
+import type { GuardAlarm, GuardState } from "@attestry/core/client";
+import { describeFinding } from "@attestry/core/row";
+import { plain } from "../terminal/output.ts";
+import { count } from "./words.ts";
+
+const mostLines = 20;
+
+function alarmLine({ id, time, scan, entry, findings, acknowledged }: GuardAlarm): string {
+  const which = scan === undefined ? `entry ${entry}` : `scan ${scan}`;
+  const text = `alarm ${id} of ${time}, ${which}: ${findings.map(describeFinding).join(". ")}.`;
+  return acknowledged === undefined
+    ? `  ✗ ${text}`
+    : `  ✓ ${text} Acknowledged by ${acknowledged.who}: ${acknowledged.reason}`;
+}
+
+export function guardLines(guard: GuardState): string[] {
+  const { name, issuer, scans, every, isOverdue, unreported, openAlarms, alarms, notices } = guard;
+  const last = scans.at(-1);
+  const scanned = last === undefined ? "no report" : `scan ${last.number} of ${last.time}, ${count(last.rows, "row")}`;
+  const pace = every === undefined ? "no interval, so silence is not noticed" : `scans every ${every} s`;
+  return [
+    `${name} (${issuer}): ${scanned}; ${pace}; ${openAlarms === 0 ? "no open alarm" : count(openAlarms, "open alarm")}.`,
+    ...(isOverdue ? ["  ! Its next scan is overdue."] : []),
+    ...(unreported > 0 ? [`  ! The notary lacks the reports of ${count(unreported, "scan")}.`] : []),
+    ...notices.map((notice) => `  ! ${describeFinding(notice)}`),
+    ...alarms.slice(0, mostLines).map(alarmLine),
+    ...(alarms.length > mostLines ? ["  … and more: attestry guard status --json"] : []),
+  ].map(plain);
+}

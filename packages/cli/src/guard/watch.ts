@@ -1,0 +1,87 @@
+/** `attestry guard status`, and `acknowledge`: the guards as their notary knows them. */
+import { AttestryError } from "@attestry/core";
+import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
+import type { Command } from "commander";
+import { action } from "../command.ts";
+import { examples } from "../help.ts";
+import { bearerToken } from "../settings/administrator.ts";
+import { notaryAt } from "../settings/behind.ts";
+import { checkText, wholeNumber } from "../settings/settings.ts";
+import { plain } from "../terminal/output.ts";
+import { addGuardOptions, addTokenOption, type GuardOptions } from "./open.ts";
+import { guardLines } from "./state-lines.ts";
+
+function clientOf(options: GuardOptions, roles: string): GuardClient {
+  return createGuardClient({
+    ...notaryAt(options.server),
+    token: bearerToken(options, `a token with the role ${roles}`),
+  });
+}
+
+/** @throws NOT_FOUND */
+function named(guards: readonly GuardState[], name: string): GuardState[] {
+  const found = guards.filter((guard) => guard.name === name);
+  if (found.length > 0) return found;
+  throw new AttestryError(
+    "NOT_FOUND",
+    `No guard ${name} has reported to this notary. List them: attestry guard status`,
+  );
+}
+
+export function configureWatch(guard: Command): void {
+  const readers = "registrar, auditor or administrator";
+  const status = guard
+    .command("status")
+    .summary("show the notary's guards and their alarms")
+    .description("Shows each guard that reports to the notary. Exits with 1 while an alarm is not acknowledged.")
+    .argument("[name]", "only this guard");
+  addGuardOptions(addTokenOption(status, readers), "print one JSON object for each guard").addHelpText(
+    "after",
+    examples(["attestry guard status", "last scans and alarms"]),
+  );
+  action<GuardOptions>(status, async ({ output }, options, name) => {
+    const all = await clientOf(options, readers).list();
+    const guards = typeof name === "string" ? named(all, name) : all;
+    if (guards.length === 0) output.note("No guard has reported to this notary.");
+    for (const one of guards) {
+      output.value(one);
+      for (const line of guardLines(one)) output.line(line);
+    }
+    return guards.some(({ openAlarms }) => openAlarms > 0) ? 1 : 0;
+  });
+
+  const acknowledge = guard
+    .command("acknowledge")
+    .summary("acknowledge alarms, with a reason")
+    .description("Records who has looked into the alarms, and why they need nothing more. This cannot be undone.")
+    .argument("<name>", "the guard's name")
+    .argument("[alarms...]", "their numbers, from attestry guard status")
+    .option("--all", "every open alarm of the guard, up to 1,000")
+    .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
+  addGuardOptions(addTokenOption(acknowledge, "registrar"), "print one JSON object for each alarm").addHelpText(
+    "after",
+    examples(["attestry guard acknowledge county 12 --reason 'corrected under order 2026-88'", "one alarm"]),
+  );
+  type Options = GuardOptions & { readonly all?: boolean; readonly reason: string };
+  action<Options>(acknowledge, async ({ output }, options, name, numbers) => {
+    const given = (numbers as string[]).map((text) => wholeNumber(text, "An alarm", 0, Number.MAX_SAFE_INTEGER));
+    if (given.length > 0 === (options.all === true))
+      throw new AttestryError("USAGE", "Give either the alarms' numbers, from attestry guard status, or --all.");
+    checkText("--reason", options.reason);
+    const client = clientOf(options, "registrar");
+    const guards = named(await client.list(), String(name));
+    const listed = guards.map(({ alarms }) => alarms.filter((alarm) => !options.all || !alarm.acknowledged));
+    const foreign = given.find((number) => !listed.flat().some(({ id }) => id === number));
+    if (foreign !== undefined)
+      throw new AttestryError("NOT_FOUND", `${name} has no open alarm ${foreign}. List them: attestry guard status`);
+    if (listed.flat().length === 0) output.line(`The guard ${name} has no open alarm.`);
+    for (const alarms of listed) {
+      const ids = alarms.map(({ id }) => id).filter((id) => options.all || given.includes(id));
+      for (const alarm of ids.length === 0 ? [] : await client.acknowledge(ids, options.reason)) {
+        output.value(alarm);
+        output.line(plain(`Alarm ${alarm.id} of ${name} is acknowledged (entry ${alarm.acknowledged?.entry}).`));
+      }
+    }
+    return 0;
+  });
+}

@@ -1,0 +1,47 @@
+/** The reasons of a guard's alarms and notices (docs/format/guard.md), in English. */
+
+const unseen = "so a change that was undone may have gone unseen";
+
+const meanings: Readonly<Record<string, string>> = {
+  "append-only": "the table may only grow",
+  fixed: "the column may never change",
+  closed: "the row was closed",
+  unvouched: "the application did not vouch for it",
+  unstreamed: "the stream did not show it",
+  "column-added": "new column; it is guarded from now on",
+  "column-removed": "the column was dropped or renamed",
+  "column-retyped": "the column has another type",
+  "key-changed": "the table has another key, so its rows were not compared with the previous scan",
+  "rule-idle": "a rule names this column, which the table does not have",
+  "settings-changed": "the guard's settings were changed",
+  restarted: "the guard began anew, so nothing was compared with its earlier scans",
+  "gap-slot-lost": `gap in the stream: its slot was dropped or fell too far behind, ${unseen}`,
+  "gap-slot-moved": `gap in the stream: its slot was moved or the server restored, ${unseen}`,
+  "gap-publication": `gap in the stream: the publication was changed, or leaves something out, ${unseen}`,
+  "gap-late": `gap in the stream: a commit reached the disk too late, ${unseen}`,
+  "slot-unbounded": "the slot could fill the server's disk: set max_slot_wal_keep_size again",
+  undelivered: "the notary did not take this scan's report, so nobody on duty was told; the next scan sends it again",
+  silent: "no scan has followed it in time",
+  unreported: "the scan is in the log, but its report has not reached the notary, so its alarms are unknown",
+};
+
+/** A code that this version does not know stays as it is. */
+export function describeReason(reason: string): string {
+  return (Object.hasOwn(meanings, reason) && meanings[reason]) || reason;
+}
+
+interface Described {
+  readonly reason: string;
+  readonly table?: string | null | undefined;
+  readonly columns: readonly string[];
+  readonly rows: number;
+}
+
+/** One line, such as: table "deeds", 1 row ("owner"): the table may only grow. */
+export function describeFinding({ reason, table, columns, rows }: Described): string {
+  const meaning = describeReason(reason).replace(/\p{C}/gu, " ");
+  if (typeof table !== "string") return meaning;
+  const counted = rows === 0 ? "" : `, ${rows} ${rows === 1 ? "row" : "rows"}`;
+  const named = columns.length === 0 ? "" : ` (${columns.map((name) => JSON.stringify(name)).join(", ")})`;
+  return `table ${JSON.stringify(table)}${counted}${named}: ${meaning}`;
+}

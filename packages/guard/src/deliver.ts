@@ -1,0 +1,39 @@
+/** Sends the notary each scan's report, so that it can tell the people on duty. A report has no key and no value. */
+import { AttestryError } from "@attestry/core";
+import type { GuardReport, NotaryClient } from "@attestry/core/client";
+import { readScan } from "./state/scans.ts";
+import type { State } from "./state/state.ts";
+
+/** The most scans of a request, and the characters after which it takes no further one. */
+const [mostScans, enough] = [100, 500_000];
+
+/**
+ * Sends the newest report, and then all that the notary says it lacks. Every scan must be registered.
+ * @throws UNAVAILABLE_*, and the notary's refusal
+ */
+export async function deliverReports(state: State, notary: NotaryClient, newest: number): Promise<void> {
+  const reportOf = (number: number): GuardReport => {
+    const { entry, texts } = readScan(state, number);
+    return { entry: entry as number, scan: texts.document, report: texts.report };
+  };
+  const last = reportOf(newest);
+  if (state.read<string>("delivered") === last.scan) return;
+  const after = state.db.prepare(`SELECT number FROM scans WHERE entry > ? ORDER BY number LIMIT ${mostScans}`);
+  for (let had = (await notary.reportScans([last])) ?? -1; had < last.entry; ) {
+    const reports: GuardReport[] = [];
+    let length = 0;
+    for (const { number } of after.all(had)) {
+      const report = reportOf(number as number);
+      reports.push(report);
+      length += report.scan.length + report.report.length;
+      if (length > enough) break;
+    }
+    const has = (await notary.reportScans(reports)) ?? -1;
+    if (has <= had) {
+      const message = "The notary has the report of a scan that this guard lacks. Is a second copy of it running?";
+      throw new AttestryError("VERIFY_AUDIT", message);
+    }
+    had = has;
+  }
+  state.write("delivered", last.scan);
+}

@@ -1,0 +1,178 @@
+/**
+ * Earlier values in the notary's vault (docs/guard-vault.md). Each version of a row is an object of its own, so that it
+ * can be held or erased alone. The state keeps the object's hash in place of the values.
+ */
+import { createHmac } from "node:crypto";
+import {
+  AttestryError,
+  decodeHex,
+  encodeHex,
+  encodeUtf8,
+  isAttestryError,
+  sha256,
+  signStatement,
+} from "@attestry/core";
+import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { guardSubject, type TableDescription } from "@attestry/core/row";
+import type { Issuer } from "./log.ts";
+import { usage } from "./settings.ts";
+import type { Row } from "./sources/source.ts";
+import { keyHasher, mapValueOf, viewOf } from "./state/cells.ts";
+import { readScan } from "./state/scans.ts";
+import { type State, withLock } from "./state/state.ts";
+
+/** What `kept` has: the values, where they were moved to, or that they were erased. */
+type Kept = Row | { readonly vault: string } | { readonly erased: true };
+
+/** A version that is no longer current. It was that of the scans from `since` up to, but not including, `until`. */
+interface Earlier {
+  readonly tbl: number;
+  readonly name: string;
+  readonly key: string;
+  readonly text: string;
+  readonly since: number;
+  readonly until: number;
+  readonly cells: Uint8Array;
+  readonly kept: string | null;
+}
+
+const earlier = "SELECT earlier.*, name FROM earlier JOIN tables ON id = tbl";
+const ofVersion = "WHERE tbl = ? AND key = ? AND since = ?";
+const contentType = "application/json";
+const storedAtOnce = 16;
+
+/** Moves the values that are no longer current. It can be interrupted at any point. The caller holds the guard's lock. */
+export async function moveToVault(state: State, issuer: Issuer, signal?: AbortSignal): Promise<void> {
+  const { vault: recordClass, name } = state.settings();
+  if (recordClass === undefined) return;
+  const next = state.db.prepare(`${earlier} WHERE kept GLOB '[[]*' LIMIT ${storedAtOnce}`);
+  const update = state.db.prepare(`UPDATE earlier SET kept = ? ${ofVersion}`);
+  async function move(version: Earlier): Promise<void> {
+    const content = contentOf(state, version);
+    const digest = sha256(content);
+    const subject = `${guardSubject(name)}/${encodeHex(digest).slice(0, 16)}`;
+    const claims = { issuer: issuer.issuer, subject, digest, contentType, issuedAt: Math.floor(Date.now() / 1000) };
+    const statement = await signStatement(claims, issuer.signer, { ...(issuer.chain && { chain: issuer.chain }) });
+    const vault = issuer.vault();
+    const upload = await vault.beginUpload({ size: content.length, contentType, recordClass: recordClass as string });
+    await vault.append(upload, 0, content);
+    await vault.commit(upload, statement, `earlier values of the guard ${name}`);
+    update.run(JSON.stringify({ vault: encodeHex(digest) }), version.tbl, version.key, version.since);
+  }
+  for (let versions = next.all(); versions.length > 0 && !signal?.aborted; versions = next.all()) {
+    const outcomes = await Promise.allSettled((versions as unknown as Earlier[]).map(move));
+    for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
+  }
+}
+
+/** The same bytes each time, so that an erasure also finds a copy that a crash left in the vault. */
+function contentOf(state: State, { name: table, text: key, since, until, cells, kept }: Earlier): Uint8Array {
+  const { name: guard, secret } = state.settings();
+  // The content's hash is public, so the values must not be guessable from it.
+  const salt = createHmac("sha256", Buffer.from(secret, "hex")).update("kept ").update(cells).digest("hex");
+  const columns = readScan(state, since).tables.find(({ name }) => name === table)?.columns ?? [];
+  const about = { format: "attestry-kept-row/1", guard, table, key, since, until, salt };
+  const values: unknown = JSON.parse(kept as string);
+  return encodeUtf8(`${JSON.stringify({ ...about, columns: columns.map(({ name }) => name), values })}\n`);
+}
+
+/**
+ * A version's values, from the state or the vault. The caller checks each against its cell.
+ * @throws POLICY_ERASED, and the vault's refusal
+ */
+export async function readKept(text: string, vault: () => VaultClient, purpose: string): Promise<Row> {
+  const kept: Kept = JSON.parse(text);
+  const erased = new AttestryError("POLICY_ERASED", "The values that this row had at that scan were erased by order.");
+  if ("erased" in kept) throw erased;
+  if (!("vault" in kept)) return kept;
+  const content = await vault()
+    .read(kept.vault, purpose)
+    .catch((error: unknown) => {
+      throw isAttestryError(error) && error.code === "POLICY_ERASED" ? erased : error;
+    });
+  const bytes = Buffer.concat(await Array.fromAsync(content));
+  if (encodeHex(sha256(bytes)) === kept.vault) return JSON.parse(bytes.toString()).values;
+  throw new AttestryError("VERIFY_DIGEST", "The vault sent other content than the guard stored there.");
+}
+
+export interface Erasure {
+  readonly table: TableDescription;
+  /** As `keyText` gives it. */
+  readonly key: string;
+  /** Only the version that this scan saw. Default: all that are no longer current. */
+  readonly scan?: number | undefined;
+  readonly order: string;
+  readonly purpose: string;
+  /** Without it nothing is erased, and the result says what would be. */
+  readonly isConfirmed: boolean;
+}
+
+export interface Erased {
+  /** The first and the last scan of each version. */
+  readonly versions: readonly { readonly from: number; readonly to: number }[];
+  /** The ids of the vault's objects. */
+  readonly objects: readonly string[];
+}
+
+/**
+ * Erases a row's earlier versions: first in the vault, which logs the order, and then their values and salts in the
+ * state. Their hashes stay, so all other rows can still be proved. Safe to repeat.
+ * @throws NOT_FOUND, USAGE, POLICY_RETAINED, CONFLICT_LOCKED
+ */
+export function eraseEarlier(state: State, vault: () => VaultClient, erasure: Erasure): Promise<Erased> {
+  return withLock(state.folder, async () => {
+    const versions = findVersions(state, erasure);
+    const objects: VaultObject[] = [];
+    for (const { kept: text } of versions) {
+      const kept: Kept | null = JSON.parse(text ?? "null");
+      if (kept !== null && "vault" in kept)
+        objects.push(...(await vault().find({ hash: decodeHex(kept.vault), state: "whole" })).objects);
+      const { name, vault: recordClass } = state.settings();
+      if (Array.isArray(kept) && recordClass !== undefined)
+        throw usage(`Some of these values have not reached the vault yet. First run: attestry guard scan ${name}`);
+    }
+    for (const object of objects) checkErasable(object);
+    if (erasure.isConfirmed) {
+      for (const { id } of objects) await vault().erase(id, erasure.order, erasure.purpose);
+      wipe(state, versions);
+    }
+    const spans = versions.map(({ since, until }) => ({ from: since, to: Math.max(since, until - 1) }));
+    return { versions: spans, objects: objects.map(({ id }) => id) };
+  });
+}
+
+function findVersions(state: State, { table, key, scan }: Erasure): Earlier[] {
+  const hashed = keyHasher(state.settings().secret, table.name)(key);
+  const all = state.db.prepare(`${earlier} WHERE name = ? AND key = ? ORDER BY since`).all(table.name, hashed);
+  const versions = (all as unknown as Earlier[]).filter(
+    ({ since, until }) => scan === undefined || (since <= scan && scan < until),
+  );
+  if (versions.length > 0) return versions;
+  const cure = "Values that the source still has cannot be erased here: change or delete them there, and scan.";
+  const when = scan === undefined ? "" : ` as of scan ${scan}`;
+  throw new AttestryError(
+    "NOT_FOUND",
+    `The guard has no earlier version of row ${key} of ${table.name}${when}. ${cure}`,
+  );
+}
+
+/** The vault refuses these too. Asking first keeps an order from being carried out by half. */
+function checkErasable({ id, holds, retainUntil }: VaultObject): void {
+  const isRetained = retainUntil !== undefined && Date.parse(retainUntil) > Date.now();
+  if (holds.length === 0 && !isRetained) return;
+  const why = holds.length > 0 ? `has a legal hold: ${holds.join("; ")}` : `must be kept until ${retainUntil}`;
+  throw new AttestryError("POLICY_RETAINED", `Nothing was erased, because the vault's object ${id} ${why}.`);
+}
+
+function wipe({ db }: State, versions: readonly Earlier[]): void {
+  const update = db.prepare(`UPDATE earlier SET kept = '{"erased":true}', cells = ? ${ofVersion}`);
+  for (const { tbl, key, since, cells } of versions) {
+    const unsalted = viewOf(cells);
+    update.run(unsalted.fill(0, mapValueOf(unsalted).length), tbl, key, since);
+  }
+  // Free pages and the write-ahead log may still have copies.
+  db.exec("VACUUM");
+  if (db.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get()?.["busy"] === 0) return;
+  const message = "Another process is reading the guard's state, so its files may still have the values. Erase again.";
+  throw new AttestryError("CONFLICT_LOCKED", message);
+}

@@ -1,0 +1,124 @@
+// A notary takes guards' reports, tells the people on duty, notices silence, and records acknowledgements.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { test } from "node:test";
+import { createAccessClient, createGuardClient, createNotaryClient, type GuardState } from "@attestry/core/client";
+import { changedOwner, inventGuard } from "../../test-kit/guard.ts";
+import { startMailServer } from "../../test-kit/mail.ts";
+import { refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { dataFolder } from "../folder/data-folder.ts";
+
+const openReasons = (guard: GuardState | undefined): string[] | undefined =>
+  guard?.alarms.flatMap(({ acknowledged, findings }) => (acknowledged ? [] : findings.map(({ reason }) => reason)));
+
+test("a guard's alarms reach the people on duty, and rest on the log", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data);
+  let ahead = 0;
+  const options = { data, clock: () => Date.now() + ahead * 1000, noticeTimes: { gather: 1, quiet: 1, retry: 5 } };
+  let server = await startTestServer(t, options);
+  const scan = inventGuard("county", server.issuer);
+  const tokenOf = async (role: string): Promise<string> =>
+    (
+      await createAccessClient({ url: server.url, token: server.token }).addToken({
+        name: `the ${role}`,
+        roles: [role],
+      })
+    ).token as string;
+  const [registrar, auditor] = [await tokenOf("registrar"), await tokenOf("auditor")];
+  const as = (token?: string) => createGuardClient({ url: server.url, ...(token && { token }) });
+  const stranger = () => createNotaryClient({ url: server.url });
+  const county = async (): Promise<GuardState> => (await as(auditor).list())[0] as GuardState;
+  const reports = [await scan(server, { every: 3600 }), await scan(server, { changed: 3, alarms: [changedOwner] })];
+  const [first, second] = reports;
+  assert.ok(first && second);
+
+  await t.test("a report counts only if the log has its hash, and none can be left out", async () => {
+    const calm = { ...second, report: second.report.replace(/"alarms":\[.*?\}\]/, '"alarms":[]') };
+    for (const wrong of [calm, { ...second, entry: first.entry }, { ...first, scan: `${first.scan} ` }])
+      await assert.rejects(stranger().reportScans([wrong]), refusal("MALFORMED_REQUEST"));
+    assert.deepEqual(await as(auditor).list(), []);
+    const third = await scan(server);
+    reports.push(third);
+    assert.equal(await stranger().reportScans([first, third]), first.entry);
+    assert.equal((await county()).unreported, 2);
+    assert.equal((await stranger().status()).guardAlarm, undefined);
+    for (const _ of ["once", "again"]) assert.equal(await stranger().reportScans(reports), third.entry);
+    const { unreported, every, scans, days, openAlarms } = await county();
+    assert.deepEqual([unreported, every, openAlarms], [0, 3600, 1]);
+    assert.deepEqual(
+      scans.map(({ added, changed }) => added + changed),
+      [0, 3, 0],
+    );
+    assert.equal(
+      days.reduce((sum, { changed }) => sum + changed, 0),
+      3,
+    );
+  });
+
+  await t.test("the mail names table and column; a stranger learns only that there is an alarm", async () => {
+    await smtp.mailTo("duty@example.gov", /Guard county, scan 2: table "deeds", 1 row/);
+    const status = await (await server.fetch("/v1/status")).text();
+    assert.match(status, /"guardAlarm":true/);
+    assert.match(await (await server.fetch("/metrics")).text(), /^attestry_guard_alarm 1$/m);
+    const entries = await Array.fromAsync(server.notary.state.scan(0));
+    assert.doesNotMatch(status + Buffer.concat(entries.flatMap((run) => run.entries)).toString(), /deeds|owner/);
+    await assert.rejects(as().list(), refusal("POLICY_UNAUTHORISED"));
+    await assert.rejects(as(await tokenOf("custodian")).list(), refusal("POLICY_FORBIDDEN"));
+  });
+
+  await t.test("only a registrar acknowledges, once, with a reason that is logged", async () => {
+    const ids = (await county()).alarms.map(({ id }) => id);
+    await assert.rejects(as().acknowledge(ids, "fine"), refusal("POLICY_UNAUTHORISED"));
+    await assert.rejects(as(auditor).acknowledge(ids, "fine"), refusal("POLICY_FORBIDDEN"));
+    for (const reason of [" ", "two\nlines"])
+      await assert.rejects(as(registrar).acknowledge(ids, reason), refusal("MALFORMED_REQUEST"));
+    await assert.rejects(as(registrar).acknowledge([...ids, first.entry], "fine"), refusal("NOT_FOUND"));
+    const [alarm] = await as(registrar).acknowledge(ids, "order 88");
+    await assert.rejects(as(registrar).acknowledge(ids, "again"), refusal("CONFLICT_EXISTS"));
+    const [action] = await createAccessClient({ url: server.url, token: auditor }).listActions(1);
+    assert.deepEqual(
+      [action?.action, action?.who, action?.facts["reason"], action?.entryIndex],
+      ["guard-alarm-acknowledged", "the registrar", "order 88", alarm?.acknowledged?.entry],
+    );
+    assert.equal((await stranger().status()).guardAlarm, undefined);
+  });
+
+  await t.test("a guard that stops scanning, or reporting, raises one alarm", async () => {
+    ahead = 5900;
+    assert.deepEqual(openReasons(await county()), []);
+    ahead = 6100;
+    for (const _ of ["once", "again"]) assert.deepEqual(openReasons(await county()), ["silent"]);
+    assert.equal((await county()).isOverdue, true);
+    await smtp.mailTo("duty@example.gov", /scan 3: no scan has followed/);
+    reports.push(await scan(server));
+    assert.deepEqual(openReasons(await county()), ["silent"]);
+    ahead += 700;
+    assert.deepEqual(openReasons(await county()), ["silent", "unreported"]);
+    await stranger().reportScans(reports);
+  });
+
+  await t.test("alarms outlast a restart, and edited summaries are asked for again", async () => {
+    const before = await county();
+    await server.close();
+    server = await startTestServer(t, options);
+    assert.equal((await stranger().status()).guardAlarm, true);
+    assert.deepEqual(await county(), before);
+    await server.close();
+    const file = dataFolder(data).guardReports;
+    writeFileSync(file, readFileSync(file, "utf8").replaceAll("5000", "4999"));
+    server = await startTestServer(t, options);
+    const { scans, unreported, alarms } = await county();
+    assert.deepEqual([scans, unreported, alarms], [[], 4, before.alarms]);
+    await stranger().reportScans(reports);
+    assert.deepEqual((await county()).scans, before.scans);
+    assert.deepEqual((await county()).alarms, before.alarms);
+  });
+
+  await t.test("beginning anew does not hide a scan, and another issuer's guard is another guard", async () => {
+    await scan(server, { alarms: [changedOwner] });
+    await stranger().reportScans([await scan(server, { isFirst: true })]);
+    await stranger().reportScans([await inventGuard("county", server.issuer)(server)]);
+    assert.deepEqual((await as(auditor).list()).map(openReasons), [["silent", "unreported", "unreported"], []]);
+  });
+});

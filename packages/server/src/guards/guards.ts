@@ -1,0 +1,214 @@
+/**
+ * The notary's side of guards (docs/guard-alarms.md): it takes their reports, tells the people on duty of alarms, notices
+ * a guard that has fallen silent, and records acknowledgements.
+ */
+import { AttestryError, checkCustodyText, encodeBase64Url, encodeHex } from "@attestry/core";
+import type { GuardAlarm, GuardReport, GuardState } from "@attestry/core/client";
+import { createLock } from "@attestry/core/lock";
+import type { Finding } from "@attestry/core/row";
+import type { Logger } from "pino";
+import { Gauge } from "prom-client";
+import type { Access } from "../access/access.ts";
+import type { ActionName, Facts } from "../access/action-event.ts";
+import type { Principal } from "../access/roles.ts";
+import type { Notary } from "../notary/notary.ts";
+import type { Notices } from "../notices/notices.ts";
+import { isoTime } from "../system/iso-time.ts";
+import { noticeOf } from "./notice.ts";
+import { alarmFacts, deriveGuards, idOf, type KnownGuard, type NewAlarm, openAlarmsOf } from "./record.ts";
+import { checkReport, refusal, scansAfter } from "./report.ts";
+import { addReport, openSummaries, type Reported, type Summary } from "./summaries.ts";
+
+export interface Guards {
+  /**
+   * Takes the reports of one guard, oldest first, as far as each follows the last one that it has.
+   * @returns the entry of the newest scan whose report it has
+   * @throws as `checkReport` and `ActionLog.record`
+   */
+  receive(reports: readonly GuardReport[]): Promise<number | undefined>;
+  list(): Promise<GuardState[]>;
+  /** @param ids alarms of one guard @throws NOT_FOUND, CONFLICT_EXISTS, MALFORMED_REQUEST; then none is acknowledged */
+  acknowledge(who: Principal, ids: readonly number[], reason: string): Promise<GuardAlarm[]>;
+  hasOpenAlarm(): boolean;
+  close(): Promise<void>;
+}
+
+export interface GuardParts {
+  /** The file of the summaries. */
+  readonly path: string;
+  readonly notary: Notary;
+  readonly access: Pick<Access, "actions" | "ownIssuer">;
+  readonly notices: Pick<Notices, "send">;
+  /** Whether the notary registers nothing, so that no guard can reach it. */
+  readonly serveOnly?: boolean | undefined;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Pick<Logger, "error">;
+}
+
+/** Seconds that a guard may be late, also after the notary's start: twice its longest pause between attempts. */
+const grace = 600;
+const lookEvery = 60_000;
+/** The most open alarms of a guard that are listed, and that one action acknowledges. */
+export const mostAlarms = 1000;
+const mostAcknowledged = 50;
+/** The most findings of an alarm, and columns of a finding, that are recorded. The guard has them all. */
+const mostFindings = 100;
+
+/** No token can have this name. */
+const watcher: Principal = { name: "notary (guards)", kind: "local", roles: new Set() };
+
+export async function openGuards(parts: GuardParts): Promise<Guards> {
+  const { notary, access, notices, now, logger } = parts;
+  const summaries = await openSummaries(parts.path, access.ownIssuer, logger);
+  const lock = createLock();
+  const startedAt = now();
+  let known: Map<string, KnownGuard> | undefined;
+  let hasOpenAlarm = false;
+
+  async function read(): Promise<Map<string, KnownGuard>> {
+    if (known !== undefined) return known;
+    const actions = await access.actions.list(undefined, Number.POSITIVE_INFINITY);
+    known = deriveGuards(actions.sort((one, other) => one.entryIndex - other.entryIndex));
+    hasOpenAlarm = [...known.values()].some((guard) => openAlarmsOf(guard).length > 0);
+    return known;
+  }
+
+  async function record(who: Principal, action: ActionName, facts: Facts, details?: Facts): Promise<void> {
+    known = undefined;
+    await access.actions.record(who, action, facts, details);
+    await read();
+  }
+
+  async function raise(guard: KnownGuard, alarm: NewAlarm): Promise<void> {
+    if (guard.alarms.has(alarm.cause)) return;
+    // The notice comes first: after a crash in between it is repeated, and otherwise it would never be sent.
+    await notices.send(noticeOf(guard, alarm, isoTime(now())));
+    await record(watcher, "guard-alarm-raised", alarmFacts(guard, alarm), { cause: alarm.cause });
+  }
+
+  async function raiseUnreported(guard: KnownGuard, entry: number): Promise<void> {
+    const { digest } = (await notary.entry(entry)).statement;
+    await raise(guard, { cause: `unreported ${encodeHex(digest)}`, entry, findings: aboutGuard("unreported") });
+  }
+
+  async function meet({ scan, entry: { statement } }: Reported): Promise<KnownGuard> {
+    const named = { name: scan.guard, issuer: statement.issuer };
+    const key = encodeBase64Url(statement.key.thumbprint);
+    if (!(await read()).get(idOf(named))?.keys.includes(key)) await record(watcher, "guard-added", { ...named, key });
+    return (await read()).get(idOf(named)) as KnownGuard;
+  }
+
+  /** @returns the guard's summary afterwards, which is unchanged if an earlier report is still awaited */
+  async function take(reported: Reported): Promise<Summary | undefined> {
+    const { entry, scan, report } = reported;
+    const guard = await meet(reported);
+    const before = summaries.all.get(idOf(guard));
+    if (before !== undefined && entry.index <= before.entry) return before;
+    if (scan.number > 1 && scan.previous !== before?.hash) return before;
+    const awaited = await scansAfter(notary, guard, before?.entry);
+    if (!awaited.includes(entry.index)) throw refusal(`Entry ${entry.index} repeats an earlier statement.`);
+    // The guard began anew, or a second copy of it ran. Those reports will not come.
+    if (awaited[0] !== entry.index) await raiseUnreported(guard, awaited[0] as number);
+    const findings = report.alarms
+      .slice(0, mostFindings)
+      .map((finding) => ({ ...finding, columns: finding.columns.slice(0, mostFindings) }));
+    const cause = `found ${encodeHex(entry.statement.digest)}` as const;
+    if (findings.length > 0) await raise(guard, { cause, entry: entry.index, scan: scan.number, findings });
+    // A scan by hand leaves a service's interval in force, unless that service had stopped.
+    const every = before === undefined || guard.alarms.has(`silent ${before.hash}`) ? null : before.every;
+    const after = addReport(before, reported, every);
+    summaries.all.set(idOf(guard), after);
+    return after;
+  }
+
+  async function lookForSilence(): Promise<void> {
+    if (parts.serveOnly === true || now() < startedAt + grace) return;
+    for (const [id, guard] of await read()) {
+      const summary = summaries.all.get(id);
+      const [awaited] = await scansAfter(notary, guard, summary?.entry);
+      if (awaited !== undefined) {
+        if (now() > (await notary.entry(awaited)).registeredAt + grace) await raiseUnreported(guard, awaited);
+      } else if (summary !== undefined && now() > (deadlineOf(summary) ?? now())) {
+        const { hash, entry, scans } = summary;
+        const scan = scans.at(-1)?.number ?? 0;
+        await raise(guard, { cause: `silent ${hash}`, entry, scan, findings: aboutGuard("silent") });
+      }
+    }
+  }
+
+  async function describe(guard: KnownGuard): Promise<GuardState> {
+    const summary = summaries.all.get(idOf(guard));
+    const { tables = [], notices = [], scans = [], days = [], every = null } = summary ?? {};
+    const open = openAlarmsOf(guard);
+    const acknowledged = [...guard.alarms.values()].filter((alarm) => alarm.acknowledged !== undefined);
+    const deadline = summary && deadlineOf(summary);
+    return {
+      ...{ name: guard.name, issuer: guard.issuer, tables, notices, scans, days },
+      ...(every !== null && { every }),
+      isOverdue: now() > (deadline ?? now()),
+      unreported: (await scansAfter(notary, guard, summary?.entry)).length,
+      openAlarms: open.length,
+      alarms: [...open.slice(0, mostAlarms), ...acknowledged.slice(-mostAcknowledged).reverse()],
+    };
+  }
+
+  async function acknowledge(who: Principal, ids: readonly number[], reason: string): Promise<GuardAlarm[]> {
+    checkCustodyText(reason.trim(), "reason");
+    const wanted = new Set(ids);
+    const among = ({ alarms }: KnownGuard): GuardAlarm[] => [...alarms.values()].filter(({ id }) => wanted.has(id));
+    const guard = [...(await read()).values()].find((one) => among(one).length === wanted.size);
+    if (guard === undefined)
+      throw new AttestryError("NOT_FOUND", "No guard has these alarms. attestry guard status lists their numbers.");
+    for (const { id, acknowledged } of among(guard))
+      if (acknowledged !== undefined)
+        throw new AttestryError("CONFLICT_EXISTS", `${acknowledged.who} has already acknowledged alarm ${id}.`);
+    const facts = { name: guard.name, issuer: guard.issuer, alarms: [...wanted], reason: reason.trim() };
+    await record(who, "guard-alarm-acknowledged", facts);
+    return among((await read()).get(idOf(guard)) as KnownGuard);
+  }
+
+  const complain = (err: unknown): void => logger.error({ err }, "the guards could not be checked");
+  const look = (): Promise<void> => lock.run(lookForSilence).catch(complain);
+  await read().catch(complain);
+  const timer = setInterval(look, lookEvery).unref();
+  new Gauge({
+    name: "attestry_guard_alarm",
+    help: "Whether a guard has an alarm that nobody has acknowledged.",
+    registers: [notary.metrics.registry],
+    collect(): void {
+      this.set(Number(hasOpenAlarm));
+    },
+  });
+  return {
+    async receive(reports) {
+      const checked: Reported[] = [];
+      for (const report of reports) checked.push(await checkReport(notary, report));
+      return lock.run(async () => {
+        let summary: Summary | undefined;
+        for (const reported of checked) summary = await take(reported);
+        await summaries.save();
+        return summary?.entry;
+      });
+    },
+    async list() {
+      await look();
+      return lock.run(async () => Promise.all([...(await read()).values()].map(describe)));
+    },
+    acknowledge: (who, ids, reason) => lock.run(() => acknowledge(who, ids, reason)),
+    hasOpenAlarm: () => hasOpenAlarm,
+    close() {
+      clearInterval(timer);
+      return lock.idle();
+    },
+  };
+}
+
+/** When the next scan is overdue: half an interval late, since a scan may take longer than the one before. */
+function deadlineOf({ every, scannedAt }: Summary): number | undefined {
+  return every === null ? undefined : scannedAt + 1.5 * every + grace;
+}
+
+function aboutGuard(reason: "silent" | "unreported"): Finding[] {
+  return [{ reason, table: null, columns: [], rows: 0 }];
+}

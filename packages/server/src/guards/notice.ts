@@ -1,0 +1,22 @@
+/** What the people on duty are told of a guard's alarm. It has names of tables and columns, and no key or value. */
+import { describeFinding } from "@attestry/core/row";
+import type { Notice } from "../notices/notices.ts";
+import type { GuardName, NewAlarm } from "./record.ts";
+
+const acknowledge = "An officer then acknowledges it, in the portal under Guards or with attestry guard acknowledge.";
+
+export function noticeOf({ name }: GuardName, { cause, scan, entry, findings }: NewAlarm, time: string): Notice {
+  const which = scan === undefined ? `entry ${entry}` : `scan ${scan}`;
+  const line = `${time} Guard ${name}, ${which}: ${findings.map(describeFinding).join(". ")}.`;
+  if (cause.startsWith("found"))
+    return {
+      subject: "Attestry: a guard raised an alarm",
+      line,
+      advice: `On the guard's machine, attestry guard changes NAME --from SCAN --alarms names the rows. ${acknowledge}`,
+    };
+  return {
+    subject: "Attestry: a guard has stopped reporting",
+    line,
+    advice: `Check that the guard runs, and reaches its database and this notary (docs/guard-alarms.md). ${acknowledge}`,
+  };
+}

@@ -1,0 +1,79 @@
+/**
+ * Guards and their alarms as administrative actions (docs/format/administration.md). So they are in the log, and the
+ * audit, the backup and the repair cover them without a table of their own.
+ */
+import type { GuardAlarm } from "@attestry/core/client";
+import type { Finding } from "@attestry/core/row";
+import type { Facts, RecordedAction } from "../access/action-event.ts";
+import { isoTime } from "../system/iso-time.ts";
+
+/** A guard is a name together with the issuer that signs its scans. */
+export interface GuardName {
+  readonly name: string;
+  readonly issuer: string;
+}
+
+export interface KnownGuard extends GuardName {
+  /** The thumbprints of the keys that have signed its scans, in base64url. */
+  readonly keys: string[];
+  /** By their causes, oldest first. */
+  readonly alarms: Map<string, GuardAlarm>;
+}
+
+export interface NewAlarm {
+  /** The kind of alarm and the hash of the scan that it concerns. Each cause is raised once. */
+  readonly cause: `${"found" | "silent" | "unreported"} ${string}`;
+  /** The scan's entry, and its number if it was reported. */
+  readonly entry: number;
+  readonly scan?: number;
+  readonly findings: readonly Finding[];
+}
+
+export function idOf({ name, issuer }: GuardName): string {
+  return `${name} ${issuer}`;
+}
+
+type StoredFinding = [reason: string, table: string | null, columns: string[], rows: number];
+
+export function alarmFacts({ name, issuer }: GuardName, { entry, scan, findings }: NewAlarm): Facts {
+  const listed = findings.map(({ reason, table, columns, rows }): StoredFinding => [reason, table, [...columns], rows]);
+  return { name, issuer, entry, scan: scan ?? null, findings: listed };
+}
+
+/** @param actions proved against the log, oldest first */
+export function deriveGuards(actions: readonly RecordedAction[]): Map<string, KnownGuard> {
+  const guards = new Map<string, KnownGuard>();
+  const causes = new Map<number, string>();
+  for (const { action, facts, details, entryIndex, who, time } of actions) {
+    if (!action.startsWith("guard-")) continue;
+    const named = { name: String(facts["name"]), issuer: String(facts["issuer"]) };
+    const guard = guards.get(idOf(named)) ?? { ...named, keys: [], alarms: new Map<string, GuardAlarm>() };
+    guards.set(idOf(named), guard);
+    if (action === "guard-added") guard.keys.push(String(facts["key"]));
+    if (action === "guard-alarm-raised") {
+      const stored = facts["findings"] as StoredFinding[];
+      const findings = stored.map(([reason, table, columns, rows]) => toFinding({ reason, table, columns, rows }));
+      const scan = facts["scan"] === null ? {} : { scan: Number(facts["scan"]) };
+      const alarm = { id: entryIndex, time: isoTime(time), entry: Number(facts["entry"]), ...scan, findings };
+      causes.set(entryIndex, String(details["cause"]));
+      guard.alarms.set(String(details["cause"]), alarm);
+    }
+    if (action !== "guard-alarm-acknowledged") continue;
+    const acknowledged = { who, reason: String(facts["reason"]), time: isoTime(time), entry: entryIndex };
+    for (const id of facts["alarms"] as number[]) {
+      const cause = causes.get(id) ?? "";
+      const alarm = guard.alarms.get(cause);
+      if (alarm !== undefined) guard.alarms.set(cause, { ...alarm, acknowledged });
+    }
+  }
+  return guards;
+}
+
+/** The form that the API has. */
+export function toFinding({ table, ...rest }: Finding): GuardAlarm["findings"][number] {
+  return table === null ? rest : { ...rest, table };
+}
+
+export function openAlarmsOf({ alarms }: KnownGuard): GuardAlarm[] {
+  return [...alarms.values()].filter(({ acknowledged }) => acknowledged === undefined);
+}

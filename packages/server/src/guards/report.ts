@@ -1,0 +1,35 @@
+/** Checks what a guard reports against the log. The request needs no token, since the scan's statement names its hash. */
+import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
+import type { GuardReport } from "@attestry/core/client";
+import { eventsKey, parseEntryList } from "@attestry/core/map";
+import { guardSubject, hashDocument, parseScan, parseScanReport, scanContentType } from "@attestry/core/row";
+import type { Notary } from "../notary/notary.ts";
+import type { Reported } from "./summaries.ts";
+
+/** @throws MALFORMED_REQUEST, NOT_FOUND, MALFORMED_PROOF_FILE */
+export async function checkReport(notary: Pick<Notary, "entry">, given: GuardReport): Promise<Reported> {
+  const entry = await notary.entry(given.entry);
+  const { contentType, subject, digest } = entry.statement;
+  if (contentType !== scanContentType || encodeHex(digest) !== hashDocument(given.scan))
+    throw refusal(`Entry ${given.entry} is not the statement of this scan.`);
+  const scan = parseScan(given.scan);
+  if (subject !== guardSubject(scan.guard) || !/^[a-z0-9][a-z0-9_-]{0,39}$/.test(scan.guard))
+    throw refusal("The scan does not have the name of a guard, or another than its statement.");
+  if (scan.report !== hashDocument(given.report)) throw refusal("The report is not the one that the scan names.");
+  return { entry, scan, report: parseScanReport(given.report) };
+}
+
+export function refusal(message: string): AttestryError {
+  return new AttestryError("MALFORMED_REQUEST", message);
+}
+
+/** The entries of a guard's scans after a given one, oldest first. The map lists them, so none can be hidden. */
+export async function scansAfter(
+  { state }: Pick<Notary, "state">,
+  { name, keys }: { readonly name: string; readonly keys: readonly string[] },
+  after = -1,
+): Promise<number[]> {
+  const wanted = keys.map((key) => eventsKey(decodeBase64Url(key), scanContentType, guardSubject(name)));
+  const listed = await state.read((map) => wanted.flatMap((key) => parseEntryList(map.get(key))));
+  return listed.filter((index) => index > after).sort((one, other) => one - other);
+}

@@ -1,0 +1,95 @@
+/**
+ * What the notary remembers of each guard's reports. It is a cache: it counts only with the notary's seal, and while the
+ * log has its newest scan. Otherwise the guard is asked for its reports again.
+ */
+import { encodeHex } from "@attestry/core";
+import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
+import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
+import type { Logger } from "pino";
+import { Type } from "typebox";
+import type { NotaryIssuer } from "../access/notary-issuer.ts";
+import type { FoundEntry } from "../log/search.ts";
+import { createSaver, readSaved } from "../notices/saved-file.ts";
+import { isoTime } from "../system/iso-time.ts";
+import { toFinding } from "./record.ts";
+
+/** A scan whose documents have the hashes that its statement names. */
+export interface Reported {
+  readonly entry: FoundEntry;
+  readonly scan: Scan;
+  readonly report: ScanReport;
+}
+
+export interface Summary extends Pick<GuardState, "tables" | "notices" | "scans" | "days"> {
+  /** The entry and the hash of the newest scan that was reported. No earlier one is still awaited. */
+  readonly entry: number;
+  readonly hash: string;
+  /** Seconds between scans, if the guard has named them. */
+  readonly every: number | null;
+  /** When all rows were last read, in whole seconds of Unix time by the log's clock. */
+  readonly scannedAt: number;
+}
+
+const [mostScans, mostDays] = [100, 90];
+
+/** @param every the interval that holds if the report names none */
+export function addReport(
+  before: Summary | undefined,
+  { entry, scan, report }: Reported,
+  every: number | null,
+): Summary {
+  const total = (kind: keyof RowCounts): number => report.tables.reduce((sum, table) => sum + table[kind], 0);
+  // A first scan counts every row as added, although nothing was compared.
+  const changes = {
+    added: scan.number === 1 ? 0 : total("added"),
+    changed: total("changed"),
+    removed: total("removed"),
+  };
+  const time = isoTime(entry.registeredAt);
+  const { number, kind } = scan;
+  const newest: GuardScan = { number, kind, entry: entry.index, time, rows: total("rows"), ...changes };
+  const day = time.slice(0, 10);
+  const days = before?.days ?? [];
+  const today = days.find((one) => one.day === day);
+  const sum = (name: keyof typeof changes): number => changes[name] + (today?.[name] ?? 0);
+  const summed: GuardDay = { day, added: sum("added"), changed: sum("changed"), removed: sum("removed") };
+  return {
+    entry: entry.index,
+    hash: encodeHex(entry.statement.digest),
+    every: report.every ?? every,
+    scannedAt: kind === "scan" || before === undefined ? entry.registeredAt : before.scannedAt,
+    tables: report.tables.map(({ name, rows }) => ({ name, rows })),
+    notices: report.notices.map(toFinding),
+    scans: [...(before?.scans ?? []), newest].slice(-mostScans),
+    days: [...days.filter((one) => one !== today), summed].slice(-mostDays),
+  };
+}
+
+export interface Summaries {
+  /** By the guard's id. */
+  readonly all: Map<string, Summary>;
+  /** Never rejects. */
+  save(): Promise<void>;
+}
+
+const kind = "guard summaries 1";
+const schema = Type.Object({ text: Type.String(), seal: Type.String() });
+
+export async function openSummaries(
+  path: string,
+  issuer: NotaryIssuer,
+  logger: Pick<Logger, "error">,
+): Promise<Summaries> {
+  const all = new Map<string, Summary>();
+  const saved = readSaved<{ text: string; seal: string }>(path, schema);
+  if (saved !== undefined && (await issuer.isSealed([kind, saved.text], saved.seal)))
+    for (const [id, summary] of JSON.parse(saved.text) as [string, Summary][]) {
+      const logged = await issuer.state.log.entry(summary.entry).catch(() => undefined);
+      if (logged !== undefined && encodeHex(logged.statement.digest) === summary.hash) all.set(id, summary);
+    }
+  const sealed = async (): Promise<object> => {
+    const text = JSON.stringify([...all]);
+    return { text, seal: await issuer.seal([kind, text]) };
+  };
+  return { all, save: createSaver(path, sealed, logger) };
+}
