@@ -12,6 +12,10 @@ export interface CredentialParts {
   readonly leaves?: readonly string[];
   /** Says that it was made from another file. */
   readonly isEdited?: boolean;
+  /** Manifests of the files that it was made from, as `ingredient` makes them. */
+  readonly ingredients?: readonly Ingredient[];
+  /** Labels of the ingredient's assertions that the signer says it has removed. */
+  readonly redacts?: readonly string[];
   /** Hashes of blocks of a thousand bytes of the video: all, or the one at the top of their tree. */
   readonly blocks?: "each" | "top";
   /** Changes the assertions after their hashes were put in the claim. */
@@ -20,9 +24,17 @@ export interface CredentialParts {
   readonly unprotected?: (protectedBytes: Uint8Array, signature: Uint8Array) => Promise<CborMap>;
 }
 
+export interface Ingredient {
+  /** The manifest as it is in the store; undefined: it is missing. */
+  readonly manifest: Buffer | undefined;
+  /** The assertion about it. */
+  readonly members: CborMap;
+}
+
 const text = (value: string): Buffer => Buffer.from(value, "latin1");
-const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash("sha256").update(Buffer.concat(parts)).digest();
-const map = (entries: Record<string, CborValue>): CborMap => new Map(Object.entries(entries));
+export const sha256 = (...parts: readonly Uint8Array[]): Buffer =>
+  createHash("sha256").update(Buffer.concat(parts)).digest();
+export const map = (entries: Record<string, CborValue>): CborMap => new Map(Object.entries(entries));
 
 export function box(type: string, ...parts: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(parts);
@@ -42,13 +54,41 @@ export function assertion(label: string, value: CborValue): Buffer {
 
 const made = map({ action: "c2pa.created", when: new Tagged(0, "2026-05-04T10:11:12Z") });
 
-/** A store with one manifest: its binding to the content, and an action. */
-async function makeStore(binding: Buffer, { signer, isEdited, spoil, unprotected }: CredentialParts): Promise<Buffer> {
-  const source = isEdited ? ["c2pa.ingredient.v3"] : [];
+/** The credentials of another file. @param members further members of the assertion about it */
+export async function ingredient(
+  parts: CredentialParts,
+  members: Record<string, CborValue> = {},
+): Promise<Ingredient & { readonly manifest: Buffer }> {
+  const manifest = await makeManifest(assertion("c2pa.hash.data", map({})), parts, "urn:c2pa:earlier");
+  const activeManifest = map({ url: "self#jumbf=/c2pa/urn:c2pa:earlier", hash: sha256(manifest.subarray(8)) });
+  return { manifest, members: map({ activeManifest, ...members }) };
+}
+
+async function makeStore(binding: Buffer, parts: CredentialParts): Promise<Buffer> {
+  const earlier = (parts.ingredients ?? []).flatMap(({ manifest }) => manifest ?? []);
+  return superbox("c2pa", "c2pa", ...earlier, await makeManifest(binding, parts, "urn:c2pa:test"));
+}
+
+/** The box in an MP4 file that has credentials with that binding to the content. */
+export async function credentialsBox(binding: Buffer, parts: CredentialParts): Promise<Buffer> {
+  return ownBox("manifest", Buffer.alloc(8), await makeStore(binding, parts));
+}
+
+export function ownBox(purpose: string, ...body: readonly Uint8Array[]): Buffer {
+  return box("uuid", id, Buffer.alloc(4), text(`${purpose}\0`), ...body);
+}
+
+/** A manifest: its binding to the content, an action, and its ingredients. */
+async function makeManifest(binding: Buffer, parts: CredentialParts, name: string): Promise<Buffer> {
+  const { signer, isEdited, spoil, unprotected } = parts;
+  const sources = isEdited
+    ? [map({ relationship: "parentOf" })]
+    : (parts.ingredients ?? []).map(({ members }) => members);
+  const source = sources.map((_, at) => `c2pa.ingredient.v3${at === 0 ? "" : `__${at}`}`);
   const assertions = [
     binding,
     assertion("c2pa.actions.v2", map({ actions: [made] })),
-    ...source.map((label) => assertion(label, map({ relationship: "parentOf" }))),
+    ...source.map((label, at) => assertion(label, sources[at] as CborMap)),
   ];
   const references = ["c2pa.hash", "c2pa.actions.v2", ...source].map((label, i) => {
     const own = assertions[i] as Buffer;
@@ -60,6 +100,9 @@ async function makeStore(binding: Buffer, { signer, isEdited, spoil, unprotected
       alg: "sha256",
       claim_generator_info: map({ name: "Camera", version: "7" }),
       created_assertions: references,
+      redacted_assertions: (parts.redacts ?? []).map(
+        (label) => `self#jumbf=/c2pa/urn:c2pa:earlier/c2pa.assertions/${label}`,
+      ),
       signature: "self#jumbf=c2pa.signature",
     }),
   );
@@ -74,14 +117,13 @@ async function makeStore(binding: Buffer, { signer, isEdited, spoil, unprotected
   const signature = new Uint8Array(await webcrypto.subtle.sign(algorithm, signer.keys.privateKey, signed));
   const header = (await unprotected?.(protectedBytes, signature)) ?? new Map();
   const sign1 = encodeSign1({ protectedBytes, unprotected: header, payload: null, signature });
-  const manifest = superbox(
+  return superbox(
     "c2ma",
-    "urn:c2pa:test",
+    name,
     superbox("c2as", "c2pa.assertions", ...(spoil?.(assertions) ?? assertions)),
     superbox("c2cl", "c2pa.claim.v2", box("cbor", claim)),
     superbox("c2cs", "c2pa.signature", box("cbor", sign1)),
   );
-  return superbox("c2pa", "c2pa", manifest);
 }
 
 const id = Buffer.from("d8fec3d61b0e483c92975828877ec481", "hex");
@@ -99,8 +141,7 @@ export async function signedVideo(parts: CredentialParts): Promise<Buffer> {
   const build = async (hash: Buffer): Promise<Buffer[]> => {
     const value = map({ alg: "sha256", exclusions: [...exclusions, ...(parts.exclusions ?? [])], hash });
     if (parts.blocks !== undefined) value.set("merkle", merkle);
-    const store = await makeStore(assertion("c2pa.hash.bmff.v3", value), parts);
-    return [start, box("uuid", id, Buffer.alloc(4), text("manifest\0"), Buffer.alloc(8), store), ...others];
+    return [start, await credentialsBox(assertion("c2pa.hash.bmff.v3", value), parts), ...others];
   };
   // The credentials have the same length with any hash, so the other boxes' positions are known.
   let at = Buffer.concat((await build(Buffer.alloc(32))).slice(0, 2)).length;

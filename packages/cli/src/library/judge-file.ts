@@ -59,7 +59,7 @@ async function judgeByProof(
     await findSegments(proof, path, digest),
   );
   const report = withRestoreHint(verified, location.path, path);
-  const at = report.statement?.issuedAt ?? Date.now() / 1000;
+  const at = report.notAfter?.time ?? Date.now() / 1000;
   const camera = path && (await cameraSignature(path, verifying.trust, at));
   const told = { ...report, hash: whole, ...(camera && { camera }) };
   return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);

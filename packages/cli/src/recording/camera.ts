@@ -5,7 +5,7 @@ import type { CameraSignature } from "@attestry/core/camera";
 import { withContent } from "../verify/segments.ts";
 
 /**
- * Undefined when the file is neither MP4 nor JPEG, or nothing in it is signed.
+ * Undefined when the file is neither a video nor JPEG, or nothing in it is signed.
  * @param trust certificates of camera makers and of time stamp authorities that are trusted, DER
  * @param at seconds since 1970 at which they must have been valid
  */
@@ -26,7 +26,8 @@ function mayBeSigned(path: string): boolean {
   try {
     const head = Buffer.alloc(8);
     readSync(file, head, 0, 8, 0);
-    return head.toString("latin1", 4) === "ftyp" || head.readUInt16BE() === 0xffd8;
+    // MP4, JPEG, Matroska, MPEG-TS, and H.264 or H.265 without a container.
+    return /^(.{8}66747970|ffd8|1a45dfa3|47|(00)?000001)/.test(head.toString("hex"));
   } finally {
     closeSync(file);
   }

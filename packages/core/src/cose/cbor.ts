@@ -24,6 +24,8 @@ const maxItems = 131_072;
 const plainLength = 16;
 
 export interface DecodeOptions {
+  /** Whether zeros may follow the value, as in a field of fixed size. */
+  readonly isPadded?: boolean;
   /** The code that a refusal carries. Default MALFORMED_CBOR. */
   readonly code?: ErrorCode;
   /**
@@ -47,7 +49,8 @@ export interface DecodeOptions {
 export function decodeCbor(bytes: Uint8Array, options: DecodeOptions = {}): CborValue {
   const decoder = new Decoder(bytes, options);
   const value = decoder.item(0);
-  if (decoder.offset !== bytes.length) decoder.refuse("there are bytes after its end");
+  const isPadding = options.isPadded === true && bytes.subarray(decoder.offset).every((byte) => byte === 0);
+  if (decoder.offset !== bytes.length && !isPadding) decoder.refuse("there are bytes after its end");
   return value;
 }
 

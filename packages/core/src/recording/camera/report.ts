@@ -3,12 +3,14 @@ import { isAttestryError } from "../../errors.ts";
 import { type Certificate, checkChain } from "../../x509/chain.ts";
 
 export interface CameraSignature {
-  readonly standard: "ONVIF Media Signing" | "C2PA";
+  readonly standard: "ONVIF Media Signing" | "Axis signed video" | "C2PA";
   /** `good`: all of the content is as it was signed; `open`: that cannot be checked here. */
   readonly status: "good" | "bad" | "open";
   /** In words, for the report. */
   readonly detail: string;
 }
+
+export type Finding = Pick<CameraSignature, "status" | "detail">;
 
 export interface CameraOptions {
   /** Certificates of camera makers that are trusted, DER. */
@@ -35,7 +37,13 @@ export async function describeSigner(
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     const isKnown = error.data["reason"] !== undefined && error.data["reason"] !== "untrusted_root";
-    const why = roots.length > 0 && isKnown ? ` ${error.message}` : "";
+    const expiry = own.notAfter < at ? ` It expired on ${dayOf(own.notAfter)}.` : "";
+    const why = roots.length > 0 && isKnown ? ` ${error.message}` : expiry;
     return `Its certificate: ${own.subject}; no trust file vouches for it.${why}`;
   }
+}
+
+/** @param time seconds since 1970 */
+export function dayOf(time: number): string {
+  return new Date(time * 1000).toISOString().slice(0, 10);
 }

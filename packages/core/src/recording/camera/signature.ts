@@ -3,44 +3,49 @@
  * does not affect it: the recording's own proof says whether the file is as it was registered.
  */
 
-import { boxHeader, readHeader } from "../boxes.ts";
+import { encodeHex } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
 import type { Content } from "../content.ts";
 import { checkCredentials } from "./c2pa/credentials.ts";
-import { checkOnvif, type OnvifResult } from "./onvif.ts";
-import { type CameraOptions, type CameraSignature, describeSigner } from "./report.ts";
-import { readVideo } from "./video.ts";
+import { type CameraOptions, type CameraSignature, describeSigner, type Finding } from "./report.ts";
+import { checkSignedVideo, type SignedVideo } from "./signed-video.ts";
+import { readVideo } from "./video/read.ts";
 
-/** Undefined when the content is neither MP4 nor JPEG, or nothing in it is signed. Reads all of a file that is signed. */
+/** Undefined when the content is neither a video nor JPEG, or nothing in it is signed. Reads all of a file that is signed. */
 export async function findCameraSignature(
   content: Content,
   options: CameraOptions,
 ): Promise<CameraSignature | undefined> {
-  const head = await content.read(0, Math.min(boxHeader, content.size));
-  const video = readHeader(head)?.type === "ftyp" ? await readVideo(content) : undefined;
-  const found = video && (await checkOnvif(video));
+  const video = await readVideo(content);
+  const found = video && (await checkSignedVideo(video));
   if (found === undefined) return checkCredentials(content, options);
-  return describe(found, await describeSigner(found.chain, options));
+  const { standard, signer } = found;
+  const { status, detail } = judge(found);
+  const name =
+    signer === undefined || signer.chain.length > 0
+      ? await describeSigner(signer?.chain ?? [], options)
+      : `No certificate vouches for its key, whose SHA-256 is ${encodeHex(sha256(signer.key.spki))}.`;
+  return { standard, status, detail: `${detail} ${name}` };
 }
 
-function describe(found: OnvifResult, name: string): CameraSignature {
-  const standard = "ONVIF Media Signing";
-  const { signatures, good, frames, slices, asSigned, missing, added, missingGroups } = found;
-  if (good < signatures)
+function judge(found: SignedVideo): Finding {
+  const { signatures, good, unchecked, otherKeys, frames, slices, asSigned, missing, added, missingGroups } = found;
+  if (otherKeys > 0) return { status: "bad", detail: `${otherKeys} of ${signatures} signatures are by another key.` };
+  if (good + unchecked < signatures)
+    return { status: "bad", detail: `${signatures - good - unchecked} of ${signatures} signatures are not valid.` };
+  if (unchecked > 0)
     return {
-      standard,
-      status: "bad",
-      detail: `${signatures - good} of ${signatures} signatures are not valid. ${name}`,
+      status: "open",
+      detail: `${unchecked} of ${signatures} signatures lack a key, or are of a kind that is not checked here.`,
     };
-  const what = frames === slices ? "frames" : "parts of frames";
   const wrong = [
     missing > 0 && `changed, moved or missing: ${missing}`,
     added > 0 && `put in: ${added}`,
     missingGroups > 0 && `whole groups of frames missing: ${missingGroups}`,
   ].filter((one) => one !== false);
-  const others = slices - asSigned;
-  const rest = others > 0 ? " The others come before its first signature or after its last." : "";
-  const told = `${asSigned} of ${slices} ${what} are as the camera signed them`;
-  return wrong.length > 0
-    ? { standard, status: "bad", detail: `${told}; ${wrong.join("; ")}. ${name}` }
-    : { standard, status: "good", detail: `${told}.${rest} ${name}` };
+  const told = `${asSigned} of ${slices} ${frames === slices ? "frames" : "parts of frames"} are as the camera signed them`;
+  if (wrong.length > 0) return { status: "bad", detail: `${told}; ${wrong.join("; ")}.` };
+  if (asSigned === slices && slices > 0) return { status: "good", detail: `${told}.` };
+  const rest = "The others come before its first signature or after its last, or are of a kind that it does not sign.";
+  return { status: "open", detail: `${told}. ${rest}` };
 }

@@ -4,18 +4,23 @@ import { asArray, asBytes, asInteger, asMap, type CborMap } from "../../../cose/
 import type { DigestName } from "../../../timestamp/digest.ts";
 import type { Content } from "../../content.ts";
 import { areBlocksSame, mdatStart } from "./blocks.ts";
-import { type BoxRange, boxRangesIn } from "./box-ranges.ts";
+import { type BoxRules, hashBoxes } from "./box-hash.ts";
 import { createHasher, hashStretch } from "./content-hash.ts";
-import { findGaps, type Gap } from "./exclusions.ts";
+import type { Gap } from "./exclusions.ts";
 import { cborIn, malformed } from "./jumbf.ts";
 import { digestNames, type Manifest, readCbor, textOf } from "./manifest.ts";
-import { isOwnBox, type Store } from "./store.ts";
+import { positionTable, samplesFillData } from "./sample-positions.ts";
+import { compareSegments } from "./segments.ts";
+import type { Store } from "./store.ts";
 
 export interface Binding {
   /** Whether the content has the manifest's hash; undefined when that hash cannot be computed here. */
   readonly isSame: boolean | undefined;
   /** Parts of the content that the hash does not cover. */
   readonly leftOut: readonly string[];
+  /** For a stream: how many of its segments are here, and how many were signed. */
+  readonly present?: number;
+  readonly signed?: number;
 }
 
 const code = "MALFORMED_EVIDENCE";
@@ -24,17 +29,17 @@ const unknown: Binding = { isSame: undefined, leftOut: [] };
 /** @throws MALFORMED_EVIDENCE */
 export async function checkBinding(content: Content, extent: Store, { assertions }: Manifest): Promise<Binding> {
   const bindings = assertions.filter(({ label }) => label.startsWith("c2pa.hash."));
-  const [only, other] = bindings.filter(({ label }) => /^c2pa\.hash\.(data|bmff\.v[23])$/.test(label));
+  const [only, other] = bindings.filter(({ label }) => /^c2pa\.hash\.(data|bmff(\.v[23])?)$/.test(label));
   if (other !== undefined) throw malformed("The content has several hashes.");
   if (only?.box === undefined) return unknown;
   const hash = asMap(readCbor(cborIn(only.box)), "The hash of the content", code);
   const digest = digestNames.get(textOf(hash.get("alg")) ?? only.alg ?? "");
-  // A fragmented file has a hash for each fragment and none for the whole file (§18.6.3).
-  if (digest === undefined || (hash.get("hash") ?? null) === null) return unknown;
+  if (digest === undefined) return unknown;
+  const rules = { digest, exclusions: hash.get("exclusions"), hasOffsets: only.label !== "c2pa.hash.bmff" };
   const isOfBytes = only.label === "c2pa.hash.data";
   const found = isOfBytes
     ? await compareBytes(content, extent, hash, digest)
-    : await compareBoxes(content, hash, digest);
+    : await compareBoxes(content, hash, rules);
   // With several bindings, each may cover only a part of the file (§18.9).
   return !found.isSame && bindings.length > 1 ? unknown : found;
 }
@@ -54,40 +59,30 @@ async function compareBytes(content: Content, store: Store, map: CborMap, digest
   return { isSame: isHash(map, hasher.digest()), leftOut: others.map(({ from, to }) => `bytes ${from} to ${to}`) };
 }
 
-/** §18.6.2: each top-level box is hashed after its offset in the file, so that no box can be moved. */
-async function compareBoxes(content: Content, map: CborMap, digest: DigestName): Promise<Binding> {
-  const roots = await boxRangesIn(content);
-  const gaps = await findGaps(content, roots, map.get("exclusions"));
-  const gapsOf = Map.groupBy(gaps, ({ root }) => root);
-  const hasher = createHasher(digest);
-  for (const root of roots) {
-    const own = gapsOf.get(root) ?? [];
-    if (own.some((gap) => gap.isWhole && gap.from === root.from && gap.to === root.to)) continue;
-    const offset = new Uint8Array(8);
-    new DataView(offset.buffer).setBigUint64(0, BigInt(root.from));
-    hasher.update(offset);
-    await hashStretch(hasher, content, root, own);
-  }
-  // what follows the last whole box
-  await hashStretch(hasher, content, { from: roots.at(-1)?.to ?? 0, to: content.size }, []);
+/** §18.6: the boxes of an MP4 file, or those of each of a stream's segments. */
+async function compareBoxes(content: Content, map: CborMap, rules: BoxRules): Promise<Binding> {
   const rows = map.get("merkle") ?? null;
-  const isSame = isHash(map, hasher.digest()) && (rows === null || (await areBlocksSame(content, roots, rows, digest)));
+  if ((map.get("hash") ?? null) === null) {
+    const segments = rows === null ? undefined : await compareSegments(content, rows, rules);
+    return segments === undefined ? unknown : { ...segments, leftOut: pathsOf(segments.gaps) };
+  }
+  const { hash, roots, gaps } = await hashBoxes(content, rules);
+  const isSame = isHash(map, hash) && (rows === null || (await areBlocksSame(content, roots, rows, rules.digest)));
   const isInBlocks = ({ root, from }: Gap): boolean =>
     rows !== null && root.type === "mdat" && from >= root.from + mdatStart;
   const others = gaps.filter((gap) => !isInBlocks(gap));
-  return { isSame, leftOut: await namesOf(content, others) };
+  const isSettled =
+    isSame &&
+    others.every(({ path }) => positionTable.test(path)) &&
+    others.length > 0 &&
+    (await samplesFillData(content, roots));
+  return { isSame, leftOut: isSettled ? [] : pathsOf(others) };
 }
 
 function isHash(map: CborMap, hash: Uint8Array): boolean {
   return equalBytes(hash, asBytes(map.get("hash"), "The hash of the content", code));
 }
 
-/** §A.5.6 requires these exclusions, and players ignore free boxes. */
-const harmless = new Set(["ftyp", "mfra", "free", "skip"]);
-
-async function namesOf(content: Content, gaps: readonly Gap[]): Promise<string[]> {
-  const names = new Set<string>();
-  const isHarmless = async (root: BoxRange): Promise<boolean> => harmless.has(root.type) || isOwnBox(content, root);
-  for (const { path, root } of gaps) if (!names.has(path) && !(await isHarmless(root))) names.add(path);
-  return [...names];
+function pathsOf(gaps: readonly Gap[]): string[] {
+  return [...new Set(gaps.map(({ path }) => path))];
 }

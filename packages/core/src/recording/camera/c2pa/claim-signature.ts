@@ -19,6 +19,7 @@ import { derInteger, derNull, derOid, derSequence } from "../../../x509/der-writ
 import { checkKeyLength, longestPath } from "../../../x509/rules.ts";
 import { isSignedWith, type SignatureScheme } from "../../../x509/signature.ts";
 import { parseSubjectKey, type SubjectKey } from "../../../x509/subject-key.ts";
+import { type CameraOptions, dayOf } from "../report.ts";
 
 export interface ClaimSignature {
   /** Undefined when it cannot be checked here. */
@@ -66,6 +67,24 @@ export async function checkClaimSignature(
   const signature = scheme.name === "ECDSA" ? derSignature(sign1.signature) : sign1.signature;
   const signed = sigStructure(sign1.protectedBytes, claim);
   return { isGood: await isSignedWith(keyOf(own), { signed, signature }, scheme), chain, stamp };
+}
+
+/**
+ * Why the certificates do not count at that time, as a clause; undefined if they do. An earlier time counts by a stamp
+ * (§15.8). A verifier who names any roots must name its authority's too; for one who names none, the signer and the
+ * authority are both just claims, and are reported as that.
+ */
+export function validityFault({ chain, stamp }: ClaimSignature, options: CameraOptions): string | undefined {
+  const invalidAt = (time: number): Certificate | undefined =>
+    chain.find(({ notBefore, notAfter }) => time < notBefore || time > notAfter);
+  const { at, roots, stampRoots = [] } = options;
+  const isStamped = stamp !== undefined && (stamp.isVouched || roots.length + stampRoots.length === 0);
+  const invalid = invalidAt(isStamped ? stamp.time : at);
+  if (invalid === undefined) return undefined;
+  const period = `the signer's certificate was valid only from ${dayOf(invalid.notBefore)} to ${dayOf(invalid.notAfter)}`;
+  return stamp !== undefined && invalidAt(stamp.time) === undefined
+    ? `${period}, and the trust file does not name the authority whose stamp says that it signed then`
+    : `${period}, and no valid time stamp shows that it signed then`;
 }
 
 /** rsaEncryption and RSASSA-PSS (RFC 4055 §1.2) identify the same kind of key, but WebCrypto imports only the first. */

@@ -1,7 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { extendedKeyUsage, issue, noon } from "../../../../test-kit/certificates.ts";
-import { assertion, box, type CredentialParts, signedPicture, signedVideo } from "../../../../test-kit/credentials.ts";
+import {
+  assertion,
+  box,
+  type CredentialParts,
+  credentialsBox,
+  type Ingredient,
+  ingredient,
+  map,
+  ownBox,
+  sha256,
+  signedPicture,
+  signedVideo,
+} from "../../../../test-kit/credentials.ts";
 import { contentOf } from "../../../../test-kit/recording.ts";
 import { issueAuthority, makeToken } from "../../../../test-kit/time-stamps.ts";
 import { type CborValue, encodeCbor } from "../../../cose/cbor.ts";
@@ -37,7 +49,7 @@ for (const [kind, make, extent] of [
     });
     assert.match(
       (await look(await make({ signer, isEdited: true })))?.detail ?? "",
-      /made from other files; their credentials are not checked/,
+      /made from other files without credentials/,
     );
     assert.match(
       (await look(file, { roots: [maker.der] }))?.detail ?? "",
@@ -45,6 +57,7 @@ for (const [kind, make, extent] of [
     );
     const late = await look(file, { roots: [maker.der], at: noon("2030-01-01") });
     assert.match(late?.detail ?? "", /no trust file vouches for it\. .*expired/);
+    for (const found of [late, await look(file, { at: noon("2030-01-01") })]) assert.equal(found?.status, "open");
 
     const other = await look(changed(file, extent));
     assert.equal(other?.status, "bad");
@@ -129,7 +142,98 @@ test("a time stamp is reported, with who vouches for it, if it belongs to this s
   );
   const late = await look(file, { roots: [maker.der], stampRoots, at: noon("2030-01-01") });
   assert.match(late?.detail ?? "", /CN=Camera 7, which your trust file vouches for.*by CN=Time, which your trust file/);
+  assert.equal(late?.status, "good");
+  const unvouched = await look(file, { roots: [maker.der], at: noon("2030-01-01") });
+  assert.equal(unvouched?.status, "open", "anybody can make a stamp for an expired certificate");
   assert.doesNotMatch((await look(await signedVideo({ signer, unprotected: stamped(1) })))?.detail ?? "", /Time stamp/);
+});
+
+test("the credentials of the files that it was made from are checked too", async () => {
+  const whole = await ingredient({ signer });
+  const expired = await issue({ subject: "CN=Camera 1", by: maker, notAfter: noon("2026-02-01") });
+  const misSigned = { signer: { ...signer, keys: maker.keys } };
+  const recorded = { validationStatus: [map({ code: "claimSignature.mismatch" })] };
+  const cases: [Ingredient, string, RegExp][] = [
+    [whole, "good", /whose credentials are intact/],
+    [{ ...whole, manifest: undefined }, "bad", /are missing/],
+    [{ ...whole, manifest: changed(whole.manifest, "2026-05-04") }, "bad", /were changed/],
+    [{ ...whole, manifest: (await ingredient({ signer, isEdited: true })).manifest }, "bad", /were changed/],
+    [await ingredient({ signer, spoil: (all) => all.slice(1) }), "bad", /were changed/],
+    [await ingredient(misSigned), "bad", /were changed/],
+    [await ingredient(misSigned, recorded), "good", /as its user recorded/],
+    [await ingredient({ signer: expired }), "open", /for one of them, .* valid only from/],
+  ];
+  for (const [one, status, detail] of cases) {
+    const found = await look(await signedVideo({ signer, ingredients: [one] }));
+    assert.equal(found?.status, status, String(detail));
+    assert.match(found.detail, detail);
+  }
+  const short = await ingredient({ signer, spoil: (all) => all.slice(0, 1) });
+  const redacted = await look(await signedVideo({ signer, ingredients: [short], redacts: ["c2pa.actions.v2"] }));
+  assert.equal(redacted?.status, "good", "a later signer may remove an assertion, and says so");
+});
+
+const numbers = (...values: readonly number[]): Buffer => Buffer.from(Uint32Array.from(values).buffer).swap32();
+const ownExclusions = [map({ xpath: "/uuid" }), map({ xpath: "/ftyp" })];
+
+test("positions that an older signer left out count only while the samples fill the signed data in their order", async () => {
+  const data = box("mdat", Buffer.alloc(30, 7));
+  const movie = (...positions: readonly number[]): Buffer => {
+    const tables = [
+      box("stsz", numbers(0, 10, 3)),
+      box("stsc", numbers(0, 1, 1, 1, 1)),
+      box("stco", numbers(0, 3, ...positions)),
+    ];
+    return box("moov", box("trak", box("mdia", box("minf", box("stbl", ...tables)))));
+  };
+  const positions = map({ xpath: "/moov/trak/mdia/minf/stbl/stco", subset: [map({ length: 0, offset: 16 })] });
+  const hash = sha256(movie(0, 0, 0).subarray(0, -12), data); // version 1 hashes no offsets
+  const binding = assertion("c2pa.hash.bmff", map({ alg: "sha256", exclusions: [...ownExclusions, positions], hash }));
+  const start = Buffer.concat([box("ftyp", Buffer.from("isom")), await credentialsBox(binding, { signer })]);
+  const first = start.length + movie(0, 0, 0).length + 8;
+  const statusWith = async (...shifts: readonly number[]) =>
+    (await look(Buffer.concat([start, movie(...shifts.map((shift) => first + shift)), data])))?.status;
+  assert.equal(await statusWith(0, 10, 20), "good");
+  for (const shifts of [
+    [10, 0, 20],
+    [0, 0, 20],
+    [0, 10, 100 - first],
+  ])
+    assert.equal(await statusWith(...shifts), "open");
+});
+
+test("a stream's joined segments are good only if all are there, unchanged and in order", async () => {
+  const offsetOf = (at: number): Buffer => numbers(0, at);
+  const [type, movie] = [box("styp", Buffer.from("msdh")), box("moov", Buffer.alloc(20))];
+  const media = [1, 2, 3].map((fill) => box("mdat", Buffer.alloc(20, fill)));
+  const pathBox = (location: number, hashes: Buffer[]): Buffer =>
+    ownBox("merkle", Buffer.concat([encodeCbor(map({ hashes, location }))], 100)); // padded with zeros
+  const leafOf = (data: Buffer): Buffer =>
+    sha256(offsetOf(0), type, offsetOf(type.length + pathBox(0, []).length), data);
+  const [a, b, c] = media.map(leafOf) as [Buffer, Buffer, Buffer];
+  const segments = [[b, c], [a, c], [sha256(a, b)]].map((path, at) =>
+    Buffer.concat([type, pathBox(at, path), media[at] as Buffer]),
+  );
+  const startWith = async (initHash: Buffer): Promise<Buffer> => {
+    const merkle = [map({ count: 3, hashes: [sha256(sha256(a, b), c)], initHash })];
+    const binding = assertion("c2pa.hash.bmff.v2", map({ alg: "sha256", exclusions: ownExclusions, merkle }));
+    return Buffer.concat([box("ftyp", Buffer.from("isom")), await credentialsBox(binding, { signer })]);
+  };
+  const start = await startWith(sha256(offsetOf((await startWith(a)).length), movie));
+  const [one, two, three] = segments as [Buffer, Buffer, Buffer];
+  const cases: [Buffer[], string, RegExp][] = [
+    [[movie, one, two, three], "good", /^The content is as it was signed\./],
+    [[movie, one, three], "bad", /2 of its 3 segments are here/],
+    [[movie, one, three, two], "bad", /changed or cut/],
+    [[movie, one, one, three], "bad", /changed or cut/],
+    [[movie, one, changed(two, "\x02".repeat(9)), three], "bad", /changed or cut/],
+    [[box("moov", Buffer.alloc(20, 1)), one, two, three], "bad", /changed or cut/],
+  ];
+  for (const [parts, status, detail] of cases) {
+    const found = await look(Buffer.concat([start, ...parts]));
+    assert.equal(found?.status, status, String(detail));
+    assert.match(found.detail, detail);
+  }
 });
 
 test("unreadable credentials give the status open, with the reason", async () => {

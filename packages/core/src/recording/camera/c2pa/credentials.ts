@@ -1,13 +1,12 @@
 /** Content credentials (C2PA 2.2): who signed a file, with what, when, and whether the file still agrees with it. */
 import { isAttestryError } from "../../../errors.ts";
 import type { Content } from "../../content.ts";
-import { type CameraOptions, type CameraSignature, describeSigner } from "../report.ts";
+import { type CameraOptions, type CameraSignature, describeSigner, type Finding } from "../report.ts";
 import { checkBinding } from "./binding.ts";
-import { type ClaimSignature, checkClaimSignature } from "./claim-signature.ts";
-import { type Manifest, readCreated, readManifest } from "./manifest.ts";
+import { type ClaimSignature, checkClaimSignature, validityFault } from "./claim-signature.ts";
+import { checkIngredients } from "./ingredients.ts";
+import { activeManifest, type Manifest, readCreated } from "./manifest.ts";
 import { findStore, type Store } from "./store.ts";
-
-type Finding = Pick<CameraSignature, "status" | "detail">;
 
 /** Undefined if the file has no credentials. Otherwise reads the whole file. */
 export async function checkCredentials(content: Content, options: CameraOptions): Promise<CameraSignature | undefined> {
@@ -15,10 +14,17 @@ export async function checkCredentials(content: Content, options: CameraOptions)
   try {
     const extent = await findStore(content);
     if (extent === undefined) return undefined;
-    const manifest = readManifest(extent.store);
+    const manifest = activeManifest(extent.store);
     const signature = await checkClaimSignature(manifest.claim, manifest.signature, options.stampRoots ?? []);
-    const { status, detail } = await judge(content, extent, manifest, signature);
-    return { standard, status, detail: [detail, ...(await tell(manifest, signature, options))].join(" ") };
+    const own = await judge(content, extent, manifest, signature);
+    const fault = validityFault(signature, options);
+    const findings: Finding[] = [own];
+    if (fault !== undefined) findings.push({ status: "open", detail: `But ${fault}.` });
+    const ingredients = own.status === "bad" ? undefined : await checkIngredients(extent.store, manifest, options);
+    if (ingredients !== undefined) findings.push(ingredients);
+    const status = (["bad", "open"] as const).find((one) => findings.some((found) => found.status === one)) ?? "good";
+    const told = [...findings.map(({ detail }) => detail), ...(await tell(manifest, signature, options))];
+    return { standard, status, detail: told.join(" ") };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     return { standard, status: "open", detail: `The content credentials cannot be read. ${error.message}` };
@@ -41,10 +47,15 @@ async function judge(
     return { status: "open", detail: "The signature is valid; it uses a kind of hash that is not checked here." };
   if (isUpdate)
     return { status: "open", detail: "The signature is valid; it extends an earlier one, which is not checked here." };
-  const { isSame, leftOut } = await checkBinding(content, extent, manifest);
+  const { isSame, leftOut, present, signed } = await checkBinding(content, extent, manifest);
   if (isSame === false) return { status: "bad", detail: "The content is not as it was signed: it was changed or cut." };
   if (isSame === undefined)
     return { status: "open", detail: "The signature is valid; the content is not compared with it here." };
+  if (present !== signed)
+    return {
+      status: "bad",
+      detail: `The content was cut: ${present} of its ${signed} segments are here, as they were signed.`,
+    };
   if (leftOut.length > 0)
     return {
       status: "open",
@@ -61,8 +72,6 @@ async function tell(
 ): Promise<string[]> {
   const told = [await describeSigner(chain, { roots, at: stamp?.isVouched ? stamp.time : at })];
   if (manifest.program !== undefined) told.push(`Signed with ${short(manifest.program)}.`);
-  if (manifest.assertions.some(({ label }) => label.startsWith("c2pa.ingredient")))
-    told.push("It was made from other files; their credentials are not checked.");
   const created = readCreated(manifest);
   if (created !== undefined) told.push(`Made at ${minute(created)}, according to the file itself.`);
   if (stamp === undefined) return told;

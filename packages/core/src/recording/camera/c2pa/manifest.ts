@@ -1,4 +1,4 @@
-/** The active manifest of a store, and whether its assertions are those that its claim names (C2PA 2.2 §10 and §15.10.3). */
+/** A manifest of a store, and whether its assertions are those that its claim names (C2PA 2.2 §10 and §15.10.3). */
 import { equalBytes } from "../../../bytes.ts";
 import {
   asArray,
@@ -15,6 +15,7 @@ import { type DigestName, digestOf } from "../../../timestamp/digest.ts";
 import { cborIn, malformed, type Superbox, superboxAt, superboxesIn } from "./jumbf.ts";
 
 export interface Manifest {
+  readonly box: Superbox;
   /** Whether it is an update manifest: it only extends an earlier one, and only that one is bound to the content. */
   readonly isUpdate: boolean;
   /** CBOR: what is signed. */
@@ -24,6 +25,8 @@ export interface Manifest {
   /** The program that claims to have made it. */
   readonly program: string | undefined;
   readonly assertions: readonly Assertion[];
+  /** The addresses of its ingredients' assertions that its signer removed. */
+  readonly redacted: readonly string[];
 }
 
 export interface Assertion {
@@ -48,12 +51,17 @@ export function readCbor(bytes: Uint8Array): CborValue {
   return decodeCbor(bytes, { code, keyOrder: "any", lengths: "any" });
 }
 
-/** @throws MALFORMED_EVIDENCE */
-export function readManifest(store: Superbox): Manifest {
+/** The manifest that is about the content itself. @throws MALFORMED_EVIDENCE */
+export function activeManifest(store: Superbox): Manifest {
   const manifest = superboxesIn(store)
     .filter(({ type }) => ["c2ma", "c2md", "c2um", "c2cm"].includes(type))
     .at(-1); // §10.4.3
   if (manifest === undefined) throw malformed("There is no manifest in them.");
+  return readManifest(manifest);
+}
+
+/** @throws MALFORMED_EVIDENCE */
+export function readManifest(manifest: Superbox): Manifest {
   if (manifest.boxes.some(({ type }) => type === "brob")) throw malformed("They are compressed.");
   const claimBox = superboxAt(manifest, "c2pa.claim.v2") ?? superboxAt(manifest, "c2pa.claim");
   const signature = superboxAt(manifest, "c2pa.signature");
@@ -61,6 +69,10 @@ export function readManifest(store: Superbox): Manifest {
   const bytes = cborIn(claimBox);
   const claim = asMap(readCbor(bytes), "The claim", code);
   return {
+    box: manifest,
+    redacted: asArray(claim.get("redacted_assertions") ?? [], "The list of redactions", code).flatMap(
+      (url) => textOf(url) ?? [],
+    ),
     isUpdate: manifest.type === "c2um",
     claim: bytes,
     signature: cborIn(signature),

@@ -1,15 +1,10 @@
 /** The video of an MP4 file as its encoder's units (NAL units), in order: from its sample tables (ISO 14496-12 §8), or from its fragments. */
 
-import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "../boxes.ts";
-import type { Content } from "../content.ts";
+import { type Box, boxAt, boxesIn, boxHeader, readHeader } from "../../boxes.ts";
+import type { Content } from "../../content.ts";
+import { lengthSizeOf, mostBytes, unitsIn, type Video } from "./video.ts";
 
-export interface Video {
-  readonly codec: "H.264" | "H.265";
-  /** The NAL units without their length prefixes. Each is valid only until the next one is read. */
-  readonly units: AsyncIterable<Uint8Array>;
-}
-
-interface Extent {
+export interface Extent {
   readonly offset: number;
   readonly size: number;
 }
@@ -23,11 +18,8 @@ interface Track {
   readonly defaultSize: number;
 }
 
-/** The size limit of a sample table in bytes. No camera writes a larger one. */
-const mostTable = 64 * 1024 * 1024;
-
 /** Undefined when there is no such video. */
-export async function readVideo(content: Content): Promise<Video | undefined> {
+export async function readMp4(content: Content): Promise<Video | undefined> {
   const top = await topBoxes(content);
   const movie = top.find(({ type }) => type === "moov");
   const track = movie && trackOf(await movie.read());
@@ -55,7 +47,7 @@ async function topBoxes(content: Content): Promise<readonly TopBox[]> {
     const end = found.length === 0 ? content.size : Math.min(at + found.length, content.size);
     const start = at + found.header;
     const read = async (): Promise<Uint8Array> =>
-      end - start > mostTable ? new Uint8Array() : content.read(Math.min(start, end), end);
+      end - start > mostBytes ? new Uint8Array() : content.read(Math.min(start, end), end);
     boxes.push({ type: found.type, offset: at, read });
     at = end;
   }
@@ -75,15 +67,18 @@ function trackOf(movie: Uint8Array): Track | undefined {
   return undefined;
 }
 
-/**
- * §12.1.3: a picture's description has 78 bytes before its boxes. ISO 14496-15 §5.3.3, §8.3.3: the position of the
- * field that gives `lengthSize`.
- */
+/** §12.1.3: a picture's description has 78 bytes before its boxes. */
 function codecOf({ type, body }: Box): Pick<Track, "codec" | "lengthSize"> | undefined {
-  const boxes = body.subarray(78);
-  if (/^avc[13]$/.test(type)) return { codec: "H.264", lengthSize: ((boxAt(boxes, "avcC")?.[4] ?? 3) & 3) + 1 };
-  if (/^(hvc|hev)1$/.test(type)) return { codec: "H.265", lengthSize: ((boxAt(boxes, "hvcC")?.[21] ?? 3) & 3) + 1 };
-  return undefined;
+  const codec = /^avc[13]$/.test(type) ? "H.264" : /^(hvc|hev)1$/.test(type) ? "H.265" : undefined;
+  return (
+    codec && { codec, lengthSize: lengthSizeOf(codec, boxAt(body.subarray(78), codec === "H.264" ? "avcC" : "hvcC")) }
+  );
+}
+
+/** Where the samples of each track lie, by the tables in the body of `moov`. */
+export function samplesOfTracks(movie: Uint8Array): (readonly Extent[])[] {
+  const tracks = boxesIn(movie).filter(({ type }) => type === "trak");
+  return tracks.map(({ body }) => samplesOf(boxAt(body, "mdia/minf/stbl") ?? new Uint8Array()));
 }
 
 /** §8.7: how long each sample is, how many are in each chunk, and where the chunks begin. */
@@ -92,7 +87,7 @@ function samplesOf(table: Uint8Array): readonly Extent[] {
   const [short, long] = [boxAt(table, "stco"), boxAt(table, "co64")];
   const offsets = short ?? long;
   if (sizes === undefined || chunks === undefined || offsets === undefined) return [];
-  const [same, count] = [number(sizes, 4), Math.min(number(sizes, 8), mostTable / 4)];
+  const [same, count] = [number(sizes, 4), Math.min(number(sizes, 8), mostBytes / 4)];
   const extents: Extent[] = [];
   let row = 0;
   for (let chunk = 0; chunk < number(offsets, 4) && extents.length < count; chunk++) {
@@ -146,15 +141,8 @@ async function* unitsOf(
   lengthSize: number,
 ): AsyncGenerator<Uint8Array> {
   for await (const { offset, size } of samples) {
-    if (offset < 0 || offset + size > content.size || size > mostTable) return; // cut short
-    const sample = await content.read(offset, offset + size);
-    for (let at = 0; at + lengthSize <= sample.length; ) {
-      let length = 0;
-      for (let i = 0; i < lengthSize; i++) length = length * 256 + (sample[at + i] ?? 0);
-      at += lengthSize;
-      if (length > 0) yield sample.subarray(at, at + length);
-      at += length;
-    }
+    if (offset < 0 || offset + size > content.size || size > mostBytes) return; // cut short
+    yield* unitsIn(await content.read(offset, offset + size), lengthSize);
   }
 }
 

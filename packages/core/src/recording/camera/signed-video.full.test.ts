@@ -7,8 +7,8 @@ import { createHash, KeyObject, sign } from "node:crypto";
 import { test } from "node:test";
 import { issue, noon } from "../../../test-kit/certificates.ts";
 import { contentOf } from "../../../test-kit/recording.ts";
-import { checkOnvif, type OnvifResult } from "./onvif.ts";
 import { findCameraSignature } from "./signature.ts";
+import { checkSignedVideo, type SignedVideo } from "./signed-video.ts";
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash("sha256").update(Buffer.concat(parts)).digest();
 const maker = await issue({ subject: "CN=maker", ca: {} });
@@ -56,7 +56,10 @@ function messageOf(group: number, hashes: readonly Buffer[], hasList: boolean, i
     ...(hasList ? [field(2, Buffer.of(1), ...hashes)] : []),
     field(6, Buffer.of(1), Buffer.from(pem)),
   ];
-  const head = Buffer.concat([Buffer.of(6, 5, 200), uuid, Buffer.of(0), ...fields]);
+  // The length includes most of the signature, which is enough to reach past every zero before it.
+  const length = 17 + Buffer.concat(fields).length + (isSigned ? 70 : 0);
+  const size = Buffer.concat([Buffer.alloc(Math.floor(length / 255), 255), Buffer.of(length % 255)]);
+  const head = Buffer.concat([Buffer.of(6, 5), size, uuid, Buffer.of(0), ...fields]);
   if (!isSigned) return Buffer.concat([head, Buffer.of(0x80)]);
   const signature = sign("sha256", head, key);
   return Buffer.concat([
@@ -66,19 +69,28 @@ function messageOf(group: number, hashes: readonly Buffer[], hasList: boolean, i
   ]);
 }
 
-async function check(units: readonly Buffer[]): Promise<Omit<OnvifResult, "chain" | "frames"> | undefined> {
-  const found = await checkOnvif({
+async function check(units: readonly Buffer[]): Promise<Omit<SignedVideo, "signer" | "frames"> | undefined> {
+  const found = await checkSignedVideo({
     codec: "H.264",
     units: (async function* () {
       yield* units;
     })(),
   });
   if (found === undefined) return undefined;
-  const { chain: _, frames: __, ...rest } = found;
+  const { signer: _, frames: __, ...rest } = found;
   return rest;
 }
 
-const whole = { slices: 20, asSigned: 20, missing: 0, added: 0, missingGroups: 0 };
+const whole = {
+  standard: "ONVIF Media Signing",
+  unchecked: 0,
+  otherKeys: 0,
+  slices: 20,
+  asSigned: 20,
+  missing: 0,
+  added: 0,
+  missingGroups: 0,
+};
 
 for (const [name, mode, signatures] of [
   ["each group is signed", {}, 4],
@@ -147,6 +159,16 @@ test("a file is reported as good only while every signature is valid and every f
     assert.equal(found?.status, "bad");
     assert.match(found.detail, detail);
   }
+});
+
+test("a message without escapes is read whole in a stream, and cannot hide a frame", async () => {
+  const stream = (units: readonly Buffer[]) =>
+    findCameraSignature(contentOf(...units.flatMap((unit) => [Buffer.of(0, 0, 1), unit])), { roots: [], at: 0 });
+  const units = film();
+  assert.ok(units[11]?.includes(Buffer.of(0, 0, 1)), "the group's number looks like a start code");
+  assert.equal((await stream(units))?.status, "good");
+  const hiding = messageOf(4, [Buffer.from("00000141800909".padEnd(64, "8"), "hex")], true, false);
+  assert.match((await stream([...units, hiding]))?.detail ?? "", /^20 of 2[1-9] /);
 });
 
 test("the camera's certificate is vouched for only under its maker's key", async () => {

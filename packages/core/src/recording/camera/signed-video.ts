@@ -1,15 +1,15 @@
 /**
- * ONVIF Media Signing: the camera puts messages into the video (SEI, "user data unregistered") that have a hash of each slice of a group of pictures.
- * A message is signed with its certificate's key, or its own hash is in a later one that is. The hash of a group's first slice is K = SHA-256(slice),
+ * ONVIF Media Signing and Axis's signed video: the camera puts messages into the video that have a hash of each slice of a group of pictures.
+ * A message is signed with the camera's key, or its own hash is in a later one that is. The hash of a group's first slice is K = SHA-256(slice),
  * that of the others SHA-256(K ‖ SHA-256(slice)), that of a message SHA-256(message).
  */
 import { concatBytes, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
-import { type Certificate, parseCertificate } from "../../x509/certificate.ts";
-import { parsePemCertificates } from "../../x509/pem.ts";
-import { isSignedWith } from "../../x509/signature.ts";
-import { type Message, readMessage } from "./onvif-message.ts";
-import type { Video } from "./video.ts";
+import { readAxisMessage } from "./axis-message.ts";
+import { type CameraKey, isSignedBy, readCameraKey } from "./camera-key.ts";
+import type { Message } from "./message.ts";
+import { readOnvifMessage } from "./onvif-message.ts";
+import type { Video } from "./video/video.ts";
 
 /** The most slices between two signatures. No camera has more; past this limit, the oldest slices count as unsigned. */
 const mostOpen = 20_000;
@@ -21,10 +21,17 @@ const mostTries = 1000;
  */
 const mostInVain = 10_000_000;
 
-export interface OnvifResult {
+/** The most messages that may wait for one slice. */
+const mostHeld = 16;
+
+export interface SignedVideo {
+  readonly standard: Message["standard"];
   /** The number of signed messages, and of those with a valid signature. */
   readonly signatures: number;
   readonly good: number;
+  /** Signatures that cannot be checked here, and those that come with another key than the first. */
+  readonly unchecked: number;
+  readonly otherKeys: number;
   readonly frames: number;
   /** The number of slices. Each frame has one or more. */
   readonly slices: number;
@@ -36,8 +43,8 @@ export interface OnvifResult {
   readonly added: number;
   /** Groups of pictures that are missing entirely between others: the signed numbers skip them. */
   readonly missingGroups: number;
-  /** The camera's certificate chain, its own certificate first; empty when it does not parse. */
-  readonly chain: readonly Certificate[];
+  /** Undefined when no message has a key that can be read. */
+  readonly signer: CameraKey | undefined;
 }
 
 /** A slice or a message that no signature has covered yet. */
@@ -51,24 +58,34 @@ interface Open {
 }
 
 /** Undefined when the video has no such messages: the search stops after `patience` slices without one. */
-export async function checkOnvif({ codec, units }: Video, patience = 500): Promise<OnvifResult | undefined> {
+export async function checkSignedVideo(video: Video, patience = 500): Promise<SignedVideo | undefined> {
   let open: Open[] = [];
-  let chain: readonly Certificate[] = [];
+  let standard: Message["standard"] | undefined;
+  let signer: CameraKey | undefined;
+  /** The hashes that the latest first slices have as members of the group before them. */
+  let links: Uint8Array[] = [];
   let first: Uint8Array = new Uint8Array();
   let last: number | undefined;
   let [count, between] = [0, 0];
   /** The start and end of the signed range. */
   let [from, to] = [Number.POSITIVE_INFINITY, -1];
   const effort = { left: mostInVain };
-  const result = { signatures: 0, good: 0, frames: 0, slices: 0, asSigned: 0, missing: 0, missingGroups: 0 };
+  const result = {
+    ...{ signatures: 0, good: 0, unchecked: 0, otherKeys: 0 },
+    ...{ frames: 0, slices: 0, asSigned: 0, missing: 0, missingGroups: 0 },
+  };
 
   /**
    * Returns the numbers of the groups that the message vouches for: its own, and those of the messages that it has the
    * hashes of.
    */
-  function accept({ general, hashes }: Message): number[] {
+  function accept({ general, hashes, coversNext }: Message): number[] {
+    // Such a list ends with the next group's first slice, which the next list has again.
+    const isLinked = coversNext && links.some((link) => equalBytes(link, hashes.at(-1) ?? new Uint8Array()));
     const { missing, found, left } =
-      hashes.length > 0 ? findEach(hashes, open, effort) : findGroup(general, open, effort);
+      hashes.length > 0
+        ? findEach(isLinked ? hashes.slice(0, -1) : hashes, open, effort)
+        : findGroup(general, open, effort);
     open = left;
     from = Math.min(from, found[0]?.at ?? from);
     to = Math.max(to, found.at(-1)?.at ?? to);
@@ -78,29 +95,16 @@ export async function checkOnvif({ codec, units }: Video, patience = 500): Promi
     return general === undefined ? earlier : [...earlier, general.group];
   }
 
-  for await (const padded of units) {
-    const unit = withoutPadding(padded);
-    const kind = kindOf(unit, codec);
-    const message = kind === "message" ? readMessage(unit, codec === "H.264" ? 1 : 2) : undefined;
-    if (message?.signature === undefined) {
-      const hash = sha256(message?.covered ?? unit);
-      if (message !== undefined) open.push({ at: count++, hash, own: hash, message });
-      if (kind !== "first" && kind !== "slice") continue;
-      result.slices += 1;
-      if (beginsFrame(unit, codec)) result.frames += 1;
-      if (result.signatures === 0 && result.slices > patience) return undefined;
-      if (kind === "first") first = hash;
-      const signed = kind === "first" ? hash : sha256(concatBytes(first, hash));
-      open.push({ at: count++, hash: signed, own: hash, message: undefined });
-      if (open.length > mostOpen) open = open.slice(mostOpen / 2);
-      continue;
-    }
+  async function check(message: Message, signature: Uint8Array): Promise<void> {
     result.signatures += 1;
-    if (message.certificates !== undefined) chain = readChain(message.certificates);
-    const key = chain[0]?.subjectKey;
-    const signed = { signed: message.covered, signature: message.signature };
-    const isGood = key !== undefined && (await isSignedWith(key, signed, { name: "ECDSA", hash: "SHA-256" })) === true;
-    if (!isGood) continue;
+    const offered = await readCameraKey(message);
+    // Anybody can sign with a key of their own, so all signatures must be by the one that the report names.
+    if (signer && offered && !equalBytes(signer.key.spki, offered.key.spki)) result.otherKeys += 1;
+    else if (!signer?.chain.length) signer = offered ?? signer;
+    const isGood =
+      signer && !message.isUnsupported ? await isSignedBy(signer.key, message.covered, signature) : undefined;
+    if (isGood === undefined) result.unchecked += 1;
+    if (isGood !== true) return;
     result.good += 1;
     const groups = accept(message);
     between += open.filter(({ at }) => at > from && at < to).length;
@@ -110,8 +114,53 @@ export async function checkOnvif({ codec, units }: Video, patience = 500): Promi
       last = group;
     }
   }
+
+  function addSlice(unit: Uint8Array, isFirst: boolean): void {
+    const own = sha256(unit);
+    if (isFirst) links = [sha256(concatBytes(first, own)), ...(first.length === 0 ? [own] : []), ...links.slice(0, 4)];
+    if (isFirst) first = own;
+    open.push({ at: count++, hash: isFirst ? own : sha256(concatBytes(first, own)), own, message: undefined });
+    if (open.length > mostOpen) open = open.slice(mostOpen / 2);
+  }
+
+  for await (const { unit, kind, message } of inSigningOrder(video)) {
+    standard ??= message?.standard;
+    if (message?.signature !== undefined) await check(message, message.signature);
+    else if (message !== undefined)
+      open.push({ at: count++, hash: sha256(message.covered), own: sha256(message.covered), message });
+    if (kind === "message") continue;
+    result.slices += 1;
+    if (beginsFrame(unit, video.codec)) result.frames += 1;
+    if (result.signatures === 0 && result.slices > patience) return undefined;
+    if (kind !== "unsigned") addSlice(unit, kind === "first");
+  }
   const added = Math.max(0, between - result.missing); // a changed slice appears both as missing and as added
-  return result.signatures === 0 ? undefined : { ...result, added, chain };
+  return standard === undefined || result.signatures === 0 ? undefined : { ...result, standard, added, signer };
+}
+
+interface Unit {
+  readonly unit: Uint8Array;
+  readonly kind: Kind;
+  /** Undefined for a slice, and for a message that is not the camera's. */
+  readonly message?: Message | undefined;
+}
+
+/** The slices and messages; a message that also covers the slice after it comes after that slice. */
+async function* inSigningOrder({ codec, units }: Video): AsyncGenerator<Unit> {
+  const header = codec === "H.264" ? 1 : 2;
+  let held: Unit[] = [];
+  for await (const padded of units) {
+    const unit = withoutPadding(padded);
+    const kind = kindOf(unit, codec);
+    if (kind === undefined) continue;
+    const message = kind === "message" ? (readOnvifMessage(unit, header) ?? readAxisMessage(unit, header)) : undefined;
+    if (message?.coversNext && held.length < mostHeld) held.push({ unit, kind, message });
+    else yield { unit, kind, message };
+    if (kind === "message") continue;
+    yield* held;
+    held = [];
+  }
+  yield* held;
 }
 
 interface WorkBudget {
@@ -167,19 +216,29 @@ function findGroup(general: Message["general"], open: readonly Open[], effort: W
   return { found: [], missing: count, left: [...open] };
 }
 
+/** `first` begins a group. `unsigned` is a slice that is shown, of a type that cameras do not sign. */
+type Kind = "first" | "slice" | "unsigned" | "message";
+
 /**
  * Classifies a unit for the signature check; parameter sets and delimiters are not signed. H.264 table 7-1, H.265 table
  * 7-1.
  */
-function kindOf(unit: Uint8Array, codec: Video["codec"]): "first" | "slice" | "message" | undefined {
+function kindOf(unit: Uint8Array, codec: Video["codec"]): Kind | undefined {
   const [header = 0] = unit;
   const type = codec === "H.264" ? header & 31 : (header >> 1) & 63;
   if (codec === "H.264") {
     if (type === 5) return beginsFrame(unit, codec) ? "first" : "slice";
-    return type === 1 ? "slice" : type === 6 ? "message" : undefined;
+    return type === 1
+      ? "slice"
+      : type === 6
+        ? "message"
+        : [2, 3, 4, 19, 20, 21].includes(type)
+          ? "unsigned"
+          : undefined;
   }
   if (type >= 16 && type <= 21) return beginsFrame(unit, codec) ? "first" : "slice";
-  return type <= 1 ? "slice" : type === 39 || type === 40 ? "message" : undefined;
+  if (unit.length < 2) return undefined;
+  return type <= 1 ? "slice" : type < 32 ? "unsigned" : type === 39 || type === 40 ? "message" : undefined;
 }
 
 /**
@@ -194,13 +253,4 @@ function withoutPadding(unit: Uint8Array): Uint8Array {
   let end = unit.length;
   while (end > 0 && unit[end - 1] === 0) end -= 1;
   return unit.subarray(0, end);
-}
-
-function readChain(pem: Uint8Array): readonly Certificate[] {
-  try {
-    const text = new TextDecoder("latin1").decode(pem);
-    return parsePemCertificates(text.slice(Math.max(0, text.indexOf("-----BEGIN")))).map(parseCertificate);
-  } catch {
-    return [];
-  }
 }

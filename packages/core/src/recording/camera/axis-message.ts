@@ -1,0 +1,52 @@
+/**
+ * One message of Axis's signed video, the predecessor of ONVIF Media Signing. It has no specification but its source:
+ * AxisCommunications/signed-video-framework (feature-description.md, sv_tlv.c, and legacy/ for the first format).
+ */
+import { encodeHex, encodeUtf8 } from "../../bytes.ts";
+import { type GroupFacts, hashesIn, hashLength, type Layout, type Message, readFields, sizedAt } from "./message.ts";
+
+const tag = { general: 1, key: 2, hashes: 4, signature: 5, algorithm: 7, vendor: 129 } as const;
+/** A message with none of the flags `newer` has the first format. */
+const flag = { escaped: 0x80, newer: 0x70 } as const;
+const layout: Layout = {
+  uuid: encodeUtf8("Signed Video...0"),
+  signatureTag: tag.signature,
+  lengthSize: (name) =>
+    name === tag.general || name === tag.algorithm ? 1 : (name > 1 && name < 7) || name === tag.vendor ? 2 : undefined,
+};
+/** A version, a length, and the OID of SHA-256. */
+const sha256Field = "010b0609608648016503040201";
+
+/** Undefined when the unit is another message. @param header bytes of the unit's header */
+export function readAxisMessage(unit: Uint8Array, header: number): Message | undefined {
+  const found = readFields(unit, header, layout);
+  if (found === undefined) return undefined;
+  const { flags, fields, covered } = found;
+  const [signature, algorithm, vendor] = [tag.signature, tag.algorithm, tag.vendor].map((name) => fields.get(name));
+  const isFirstFormat = (flags & flag.newer) === 0;
+  // A version, the length of the attestation, the attestation, and the certificates.
+  const certificatesAt = 2 + (vendor?.[1] ?? 0);
+  return {
+    standard: "Axis signed video",
+    covered: covered((flags & flag.escaped) !== 0),
+    // A version and a status come first; in version 1 also what is signed.
+    signature: signature && sizedAt(signature, signature[0] === 1 ? 3 : 2),
+    hashes: hashesIn(fields.get(tag.hashes)),
+    general: readGeneral(fields.get(tag.general)),
+    key: fields.get(tag.key),
+    certificates: vendor?.subarray(certificatesAt),
+    attestation: vendor?.subarray(2, certificatesAt),
+    coversNext: isFirstFormat,
+    // Without a list, the first format signs a chain of hashes in place of the message.
+    isUnsupported:
+      (algorithm !== undefined && encodeHex(algorithm) !== sha256Field) || (isFirstFormat && !fields.has(tag.hashes)),
+  };
+}
+
+/** Layout: a version, the group's number, the count, and more; from version 3 on the group's hash is at the end. */
+function readGeneral(field: Uint8Array | undefined): GroupFacts | undefined {
+  if (field === undefined || field.length < 7) return undefined;
+  const view = new DataView(field.buffer, field.byteOffset);
+  const hash = view.getUint8(0) < 3 ? new Uint8Array() : field.subarray(-hashLength);
+  return { group: view.getUint32(1), count: view.getUint16(5), hash };
+}

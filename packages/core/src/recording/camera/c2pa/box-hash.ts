@@ -1,0 +1,45 @@
+/** The hash of an MP4 file's boxes (C2PA 2.2 §18.6.2), and what it leaves out. */
+import type { CborValue } from "../../../cose/cbor.ts";
+import type { DigestName } from "../../../timestamp/digest.ts";
+import type { Content } from "../../content.ts";
+import { type BoxRange, boxRangesIn } from "./box-ranges.ts";
+import { createHasher, hashStretch } from "./content-hash.ts";
+import { findGaps, type Gap } from "./exclusions.ts";
+import { isOwnBox } from "./store.ts";
+
+export interface BoxRules {
+  readonly digest: DigestName;
+  readonly exclusions: CborValue | undefined;
+  /** From version 2 on, each top-level box is hashed after its offset in the file, so that no box can be moved. */
+  readonly hasOffsets: boolean;
+}
+
+export interface BoxHash {
+  readonly hash: Uint8Array;
+  readonly roots: readonly BoxRange[];
+  /** What is left out and could change what a player shows. */
+  readonly gaps: readonly Gap[];
+}
+
+/** §A.5.6 requires these exclusions, and players ignore free boxes. */
+const harmless = new Set(["ftyp", "mfra", "free", "skip"]);
+
+/** @throws MALFORMED_EVIDENCE */
+export async function hashBoxes(content: Content, { digest, exclusions, hasOffsets }: BoxRules): Promise<BoxHash> {
+  const roots = await boxRangesIn(content);
+  const gapsOf = Map.groupBy(await findGaps(content, roots, exclusions), ({ root }) => root);
+  const hasher = createHasher(digest);
+  const gaps: Gap[][] = [];
+  for (const root of roots) {
+    const own = gapsOf.get(root) ?? [];
+    if (own.length > 0 && !harmless.has(root.type) && !(await isOwnBox(content, root))) gaps.push(own);
+    if (own.some((gap) => gap.isWhole && gap.from === root.from && gap.to === root.to)) continue;
+    const offset = new Uint8Array(8);
+    new DataView(offset.buffer).setBigUint64(0, BigInt(root.from));
+    if (hasOffsets) hasher.update(offset);
+    await hashStretch(hasher, content, root, own);
+  }
+  // what follows the last whole box
+  await hashStretch(hasher, content, { from: roots.at(-1)?.to ?? 0, to: content.size }, []);
+  return { hash: hasher.digest(), roots, gaps: gaps.flat() };
+}

@@ -1,0 +1,113 @@
+/** The manifests of the files that the content was made from (C2PA 2.2 §15.11). Those files are not here to be compared. */
+import { equalBytes } from "../../../bytes.ts";
+import { asBytes, asMap, asText, type CborMap, type CborValue } from "../../../cose/cbor.ts";
+import { digestOf } from "../../../timestamp/digest.ts";
+import type { CameraOptions, Finding } from "../report.ts";
+import { checkClaimSignature, validityFault } from "./claim-signature.ts";
+import { cborIn, type Superbox, superboxAt } from "./jumbf.ts";
+import { digestNames, type Manifest, readCbor, readManifest, textOf } from "./manifest.ts";
+
+const code = "MALFORMED_EVIDENCE";
+const mostManifests = 100;
+
+interface Ingredient {
+  /** The address and hash of its manifest. */
+  readonly reference: CborMap;
+  /** The same of its signature, from version 3 on. */
+  readonly signatureReference: CborValue | undefined;
+  /** Whether its user recorded that the signature was not valid then. */
+  readonly wasInvalid: boolean;
+}
+
+/**
+ * The worst finding among all ingredients, and theirs. Undefined when the content was not made from other files.
+ * @throws MALFORMED_EVIDENCE
+ */
+export async function checkIngredients(
+  store: Superbox,
+  active: Manifest,
+  options: CameraOptions,
+): Promise<Finding | undefined> {
+  if (!active.assertions.some(({ label }) => label.startsWith("c2pa.ingredient"))) return undefined;
+  const made = "It was made from other files";
+  const manifests = new Map([[active.box.label, active]]);
+  const findings: Finding[] = [];
+  // The map grows while it is read, so that each manifest's ingredients are read once.
+  for (const user of manifests.values())
+    for (const ingredient of ingredientsOf(user)) {
+      const { reference } = ingredient;
+      const label = /^self#jumbf=\/?c2pa\/([^/]+)$/.exec(asText(reference.get("url"), "An address", code))?.[1] ?? "";
+      const box = superboxAt(store, label);
+      if (box === undefined) return { status: "bad", detail: `${made}; the credentials of one of them are missing.` };
+      if (findings.length === mostManifests) return { status: "open", detail: `${made}, too many to check.` };
+      const manifest = manifests.get(label) ?? readManifest(box);
+      manifests.set(label, manifest);
+      const redacted = new Set([...manifests.values()].flatMap((one) => (one === manifest ? [] : one.redacted)));
+      findings.push(await judge(manifest, ingredient, redacted, options));
+    }
+  const worst = ["bad", "open"].flatMap((status) => findings.filter((one) => one.status === status))[0];
+  const { status, detail } = worst ?? findings.find((one) => one.detail !== "") ?? { status: "good", detail: "" };
+  if (detail !== "") return { status, detail: `${made}; ${detail}.` };
+  return {
+    status,
+    detail: `${made}${findings.length === 0 ? " without credentials" : ", whose credentials are intact"}.`,
+  };
+}
+
+function ingredientsOf({ assertions }: Manifest): Ingredient[] {
+  return assertions.flatMap(({ label, box, isAsSigned }) => {
+    if (!label.startsWith("c2pa.ingredient") || box === undefined || !isAsSigned) return [];
+    const ingredient = asMap(readCbor(cborIn(box)), "An ingredient", code);
+    const reference = ingredient.get("activeManifest") ?? ingredient.get("c2pa_manifest") ?? null;
+    if (reference === null) return [];
+    const recorded = [ingredient.get("validationStatus"), ingredient.get("validationResults")];
+    return [
+      {
+        reference: asMap(reference, "A reference", code),
+        signatureReference: ingredient.get("claimSignature"),
+        wasInvalid: mentions(recorded, "claimSignature.mismatch"),
+      },
+    ];
+  });
+}
+
+function mentions(value: CborValue | undefined | readonly (CborValue | undefined)[], text: string): boolean {
+  const inner = value instanceof Map ? [...value.values()] : Array.isArray(value) ? value : [];
+  return value === text || inner.some((one) => mentions(one, text));
+}
+
+/** @param redacted the addresses of assertions that later signers have removed (§6.8) */
+async function judge(
+  manifest: Manifest,
+  { reference, signatureReference, wasInvalid }: Ingredient,
+  redacted: ReadonlySet<string>,
+  options: CameraOptions,
+): Promise<Finding> {
+  const changed: Finding = { status: "bad", detail: "the credentials of one of them were changed" };
+  const unchecked: Finding = { status: "open", detail: "the credentials of one of them cannot be checked here" };
+  const { box, claim, assertions } = manifest;
+  const isRedacted = (label: string): boolean => redacted.has(`self#jumbf=/c2pa/${box.label}/c2pa.assertions/${label}`);
+  const kept = assertions.filter(({ label }) => !isRedacted(label));
+  if (kept.some(({ isAsSigned }) => isAsSigned === false)) return changed;
+  const digest = digestNames.get(textOf(reference.get("alg")) ?? "sha256");
+  if (digest === undefined || kept.some(({ isAsSigned }) => isAsSigned === undefined)) return unchecked;
+  // The hash is that of the whole manifest, or before version 1.3 that of its claim. After a redaction only the hash of
+  // the signature still fits.
+  const isHashOf = (named: CborValue | undefined, bytes: Uint8Array | undefined): boolean =>
+    named instanceof Map &&
+    bytes !== undefined &&
+    equalBytes(digestOf(digest, bytes), asBytes(named.get("hash"), "A reference's hash", code));
+  const isWhole = kept.length === assertions.length;
+  const isNamed =
+    [box.body, claim].some((bytes) => isHashOf(reference, bytes)) ||
+    (!isWhole && isHashOf(signatureReference, superboxAt(box, "c2pa.signature")?.body));
+  if (!isNamed) return isWhole ? changed : unchecked;
+  const signature = await checkClaimSignature(claim, manifest.signature, options.stampRoots ?? []);
+  if (signature.isGood === undefined) return unchecked;
+  if (!signature.isGood)
+    return wasInvalid
+      ? { status: "good", detail: "the signature of one was not valid, as its user recorded" }
+      : changed;
+  const fault = validityFault(signature, options);
+  return fault === undefined ? { status: "good", detail: "" } : { status: "open", detail: `for one of them, ${fault}` };
+}

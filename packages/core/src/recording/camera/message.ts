@@ -1,0 +1,125 @@
+/** A camera's message in its video, as ONVIF Media Signing and Axis's signed video have it in common. */
+
+export interface Message {
+  readonly standard: "ONVIF Media Signing" | "Axis signed video";
+  /** The bytes that its signature covers; for an unsigned message, the bytes that a later message hashes. */
+  readonly covered: Uint8Array;
+  readonly signature: Uint8Array | undefined;
+  /** The hash of each slice and message that it covers, in their order; a camera may leave them out. */
+  readonly hashes: readonly Uint8Array[];
+  readonly general: GroupFacts | undefined;
+  /** PEM. */
+  readonly certificates: Uint8Array | undefined;
+  /** PEM: the signing key, where it is not that of the first certificate. */
+  readonly key?: Uint8Array | undefined;
+  /** The report by which the first certificate's key vouches for `key`. */
+  readonly attestation?: Uint8Array | undefined;
+  /** Whether its last hash is that of the slice after it, as in Axis's first format. */
+  readonly coversNext?: boolean;
+  /** Whether it uses a hash or a format that is not checked here. */
+  readonly isUnsupported?: boolean;
+}
+
+/** About the group of pictures, or the part of one, that a message is about. */
+export interface GroupFacts {
+  readonly group: number;
+  /** Slices and messages. */
+  readonly count: number;
+  /** SHA-256 of all their hashes, in order. */
+  readonly hash: Uint8Array;
+}
+
+export const hashLength = 32;
+
+export interface Fields {
+  readonly flags: number;
+  readonly fields: ReadonlyMap<number, Uint8Array>;
+  /** The unit up to the signature's field, with or without its escapes. */
+  covered(isEscaped: boolean): Uint8Array;
+}
+
+export interface Layout {
+  readonly uuid: Uint8Array;
+  readonly signatureTag: number;
+  /** The bytes of a field's length; undefined: not a tag. */
+  lengthSize(tag: number): 1 | 2 | undefined;
+}
+
+/**
+ * Where the UUID of an SEI unit of "user data unregistered" is, and the length of its payload from there on (H.264
+ * §7.3.2.3.1). Undefined when the unit is another message.
+ * @param header bytes of the unit's header
+ */
+export function payloadOf(
+  unit: Uint8Array,
+  header: number,
+  { uuid }: Layout,
+): { readonly position: number; readonly length: number } | undefined {
+  if (unit[header] !== 5) return undefined;
+  let last = header + 1;
+  while (unit[last] === 255) last += 1;
+  const position = last + 1;
+  const length = 255 * (last - header - 1) + (unit[last] ?? 0);
+  return uuid.every((byte, at) => unit[position + at] === byte) ? { position, length } : undefined;
+}
+
+/**
+ * Reads an SEI unit of "user data unregistered": a UUID, a byte of flags, and fields of a tag, a length and a value.
+ * Undefined when the unit is another message.
+ * @param header bytes of the unit's header
+ */
+export function readFields(unit: Uint8Array, header: number, layout: Layout): Fields | undefined {
+  const { position } = payloadOf(unit, header, layout) ?? {};
+  if (position === undefined) return undefined;
+  const { plain, positionOf } = withoutEscapes(unit);
+  const fields = new Map<number, Uint8Array>();
+  let [at, end] = [position + layout.uuid.length + 1, plain.length];
+  // Nothing after the signature is signed, so nothing there is read.
+  while (at + 3 <= plain.length && end === plain.length) {
+    const [tag = 0, high = 0, low = 0] = plain.subarray(at, at + 3);
+    const size = layout.lengthSize(tag);
+    if (size === undefined) break;
+    if (tag === layout.signatureTag) end = at;
+    const start = at + 1 + size;
+    at = start + (size === 1 ? high : high * 256 + low);
+    fields.set(tag, plain.subarray(start, at));
+  }
+  return {
+    flags: plain[position + layout.uuid.length] ?? 0,
+    fields,
+    covered: (isEscaped) => (isEscaped ? unit.subarray(0, positionOf(end)) : plain.subarray(0, end)),
+  };
+}
+
+/** The hashes in a field that has a version before them. */
+export function hashesIn(field: Uint8Array | undefined): Uint8Array[] {
+  const list = field?.subarray(1) ?? new Uint8Array();
+  return Array.from({ length: Math.floor(list.length / hashLength) }, (_, at) =>
+    list.subarray(hashLength * at, hashLength * (at + 1)),
+  );
+}
+
+/** The bytes after a length of two bytes at that position. */
+export function sizedAt(field: Uint8Array, at: number): Uint8Array {
+  return field.subarray(at + 2, at + 2 + (field[at] ?? 0) * 256 + (field[at + 1] ?? 0));
+}
+
+/**
+ * Some cameras write the message without the escapes that H.264 §7.4.1 asks for: three zeros in a row reveal that.
+ * @returns `positionOf` converts an offset in `plain` to the offset in `unit`
+ */
+function withoutEscapes(unit: Uint8Array): { plain: Uint8Array; positionOf: (at: number) => number } {
+  const escapes: number[] = [];
+  let zeros = 0;
+  for (const [at, byte] of unit.entries()) {
+    if (zeros >= 2 && byte === 0) return { plain: unit, positionOf: (same) => same };
+    const isEscape = zeros >= 2 && byte === 3;
+    if (isEscape) escapes.push(at);
+    zeros = byte === 0 ? zeros + 1 : 0;
+  }
+  const all = new Set(escapes);
+  return {
+    plain: escapes.length === 0 ? unit : unit.filter((_, at) => !all.has(at)),
+    positionOf: (at) => escapes.reduce((position, dropped) => (dropped < position ? position + 1 : position), at),
+  };
+}
