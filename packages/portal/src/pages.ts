@@ -84,6 +84,15 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/register-import.ts"),
     es: () => import("./words/es/register-import.ts"),
   }),
+  page(
+    "registers",
+    /^\/registers\/(?<register>[^/]+)\/identify$/,
+    () => import("./pages/registers/identification/index.tsx"),
+    {
+      en: () => import("./words/en/register-identification.ts"),
+      es: () => import("./words/es/register-identification.ts"),
+    },
+  ),
   page("registers", extractPath, () => import("./pages/registers/extract/index.tsx"), {
     en: () => import("./words/en/register-extract.ts"),
     es: () => import("./words/es/register-extract.ts"),

@@ -116,5 +116,5 @@ export function wordsFor(
 
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
   const answer = answeredAt === undefined ? "not answered yet" : `answered on ${answeredAt.slice(0, 10)}`;
-  return `asked for on ${askedAt.slice(0, 10)}: ${text} (${answer})`;
+  return `asked for on ${askedAt.slice(0, 10)}: ${text || "more"} (${answer})`;
 }

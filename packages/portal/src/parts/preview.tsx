@@ -26,7 +26,7 @@ const signatures: readonly (readonly [RegExp, string])[] = [
 const maxWhole = 100 * 1024 * 1024;
 
 interface PreviewProps {
-  readonly words: VerdictWords["summary"];
+  readonly words: Pick<VerdictWords["summary"], "preview" | "noPreview" | "open">;
   readonly file: File;
 }
 

@@ -164,7 +164,7 @@ test("documents are read by their sender and the examiners alone, who can ask fo
 
   for (const other of [as(buyer), auditor]) await assert.rejects(other.ask(...about, "more"), forbidden);
   assert.equal((await as(officer).ask(...about, "the survey")).state, "waiting");
-  assert.equal((await anybody.application(...about)).requests, undefined);
+  assert.equal((await anybody.application(...about)).requests?.[0]?.text, "");
   const answeredAt = async () =>
     (await as(owner).application(...about)).requests?.map((one) => one.answeredAt !== undefined);
   assert.deepEqual(await answeredAt(), [false]);

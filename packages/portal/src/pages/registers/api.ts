@@ -1,8 +1,24 @@
 /** The pages' client for the notary's registers. */
 
-import { isAttestryError } from "@attestry/core";
-import { createRegisterClient, type RegisterClient, type RegisterRecord } from "@attestry/core/client";
-import { parseRules, type Rules } from "@attestry/core/register";
+import { AttestryError, decodeBase64Url, isAttestryError } from "@attestry/core";
+import {
+  type ApplicationState,
+  createRegisterClient,
+  maxDocumentBytes,
+  type RegisterClient,
+  type RegisterRecord,
+  type RegisterValue,
+} from "@attestry/core/client";
+import {
+  type AskedFor,
+  encodeStep,
+  isAsAsked,
+  parseRules,
+  parseStep,
+  type Rules,
+  type Step,
+} from "@attestry/core/register";
+import { pause } from "@attestry/core/retry";
 import { fetchAs, type Session } from "../../session.ts";
 import { currentPass } from "./pass.ts";
 
@@ -36,4 +52,38 @@ export async function findRecord(register: string, number: string): Promise<Regi
 export async function findSigningPage(): Promise<{ readonly register?: string; readonly page?: string | undefined }> {
   const [first] = await registers.registers();
   return first === undefined ? {} : { register: first.name, page: (await fetchRules(first.name)).page };
+}
+
+/** Sends an application, and checks that the notary has returned what was asked for. @throws VERIFY_DIGEST, MALFORMED_STEP */
+export async function lodge(
+  asked: AskedFor,
+  values: readonly RegisterValue[],
+  session?: Session,
+): Promise<{ readonly application: ApplicationState; readonly step: Step }> {
+  const application = await registersAs(session).apply(asked.draft.register, encodeStep(asked.draft), values);
+  const step = parseStep(decodeBase64Url(application.step));
+  if (application.state !== "refused" && !isAsAsked(step, asked)) throw new AttestryError("VERIFY_DIGEST");
+  return { application, step };
+}
+
+/** Stores the files in the vault, with the application. @throws POLICY_TOO_LARGE, POLICY_FORBIDDEN */
+export async function sendDocuments(
+  register: string,
+  application: number,
+  files: readonly File[],
+  session?: Session,
+): Promise<void> {
+  for (const file of files) {
+    const content = new Uint8Array(await file.slice(0, maxDocumentBytes + 1).arrayBuffer());
+    await registersAs(session).addDocument(register, application, content, file.name);
+  }
+}
+
+/** Asks again until the notary has indexed the register's words, which it does once after each start. */
+export async function whenIndexed<T extends { readonly incomplete?: boolean | undefined }>(
+  ask: () => Promise<T>,
+): Promise<T> {
+  let answer = await ask();
+  while (answer.incomplete === true) answer = await pause(1000).then(ask);
+  return answer;
 }

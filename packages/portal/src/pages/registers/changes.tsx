@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./context.ts";
 import { EntryLine, Holders, landText } from "./state.tsx";
-import { say } from "./terms.ts";
+import { say, sayValue } from "./terms.ts";
 import { Who } from "./who.tsx";
 
 export interface ChangesProps extends DisplayContext {
@@ -75,7 +75,7 @@ function ChangeLine({ terms, people, before, change }: ChangeLineProps): VNode {
       return (
         <>
           {isNameField(change.field ?? "") ? said.name : say(terms.fields, change.field ?? "")}:{" "}
-          <strong>{people.valueOf(change.digest) ?? said.hidden}</strong>
+          <strong>{sayValue(terms, people.valueOf(change.digest)) ?? said.hidden}</strong>
         </>
       );
     case "open":

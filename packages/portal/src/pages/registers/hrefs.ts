@@ -52,6 +52,11 @@ export function workHref(register: string): string {
   return at(register, "work");
 }
 
+/** @param name of the person whose records are listed */
+export function identificationHref(register: string, name = ""): string {
+  return at(register, `identify${name === "" ? "" : `?${new URLSearchParams({ name })}`}`);
+}
+
 export function importHref(register: string): string {
   return at(register, "import");
 }

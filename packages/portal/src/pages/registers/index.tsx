@@ -109,7 +109,9 @@ function Found({
   readonly register: string;
   readonly text: string;
 }): VNode {
-  const { value: found, problem } = useRemote(() => registers.search(register, text), `${register} ${text}`);
+  const [round, setRound] = useState(0);
+  const { value: answer, problem } = useRemote(() => registers.lookUp(register, text), `${register} ${text} ${round}`);
+  const found = answer?.records;
   const { search } = words;
   return (
     <section aria-labelledby="results">
@@ -117,9 +119,17 @@ function Found({
       {problem && <Problem error={problem} />}
       <p role="status">
         {!found && !problem && words.loading}
-        {found && (found.length === 0 ? search.none : search.found(found.length))}
+        {found && (found.length === 0 && !answer?.incomplete ? search.none : search.found(found.length))}
         {found?.length === most && <> {search.most}</>}
       </p>
+      {answer?.incomplete && (
+        <p>
+          {search.incomplete}{" "}
+          <button type="button" class="usa-button usa-button--unstyled" onClick={() => setRound(round + 1)}>
+            {words.record.again}
+          </button>
+        </p>
+      )}
       <ul class="found">
         {found?.map((record) => (
           <FoundOne key={record.number} words={words} register={register} record={record} />
@@ -138,12 +148,17 @@ interface FoundOneProps {
   readonly record: FoundRecord;
 }
 
-function FoundOne({ words, register, record: { number, state, parcels } }: FoundOneProps): VNode {
+function FoundOne({ words, register, record: { number, state, parcels, about } }: FoundOneProps): VNode {
   return (
     <li class="found__one">
       <h3>
         <a href={recordHref(register, number)}>{number}</a>
       </h3>
+      {about !== undefined && (
+        <p>
+          <bdi>{about.join(" · ")}</bdi>
+        </p>
+      )}
       <p>
         {say(words.terms.states, state)}
         {parcels.length > 0 && ` · ${words.search.parcels(parcels.map((parcel) => parcel.number).join(", "))}`}

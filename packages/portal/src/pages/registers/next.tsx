@@ -9,7 +9,7 @@ import { say, type Terms } from "./terms.ts";
 
 export interface NextProps {
   readonly terms: Terms;
-  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing">;
+  readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests">;
   /** Undefined until they are loaded. */
   readonly rules: Rules | undefined;
   /** Without it, parties are described by their part in the step. */
@@ -24,7 +24,7 @@ export function Next(props: NextProps): VNode {
 
 function describeNext(props: NextProps, language: string): string {
   const { terms, application, rules, people, applicant } = props;
-  const { name, reason, missing = [] } = application;
+  const { name, reason, missing = [], requests = [] } = application;
   if (reason === undefined) return terms.next.ledger;
   const needs = rules?.steps[name]?.needs ?? [];
   const endings = missing.map((one) => rules && stepsToEnd(rules, one));
@@ -45,6 +45,7 @@ function describeNext(props: NextProps, language: string): string {
         : say(terms.waits, reason),
     steps.length > 0 ? terms.next.ending(new Intl.ListFormat(language, { type: "disjunction" }).format(steps)) : "",
     approvals.length > 0 ? terms.next.approvals([...new Set(approvals.map(who))].join("; ")) : "",
+    requests.some(({ answeredAt }) => answeredAt === undefined) ? terms.next.asked : "",
     describeVacancies(terms, vacancies, language),
   ]
     .filter((sentence) => sentence !== "")

@@ -1,13 +1,21 @@
 /** Resolves a party's key to "you", a name that the reader may see, or an unnamed person. */
 import { decodeBase64Url } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { hashOfValue, isNameField, nameFieldOf, type Party, type Step } from "@attestry/core/register";
+import { hashOfValue, isNameField, nameFieldOf, type Party, type Rules, type Step } from "@attestry/core/register";
 
 export interface People {
   nameOf(party: Party): string | undefined;
   /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
   isYou(party: Party): boolean;
+  /** The party's part in the step, for a reader who may not see their name. */
+  partOf(party: Party): Part | undefined;
+}
+
+export interface Part {
+  readonly as: "owner" | "lender" | "entitled" | "newOwner" | "newLender" | "newKey" | "applicant";
+  /** From 1, if several have this part. */
+  readonly number: number | undefined;
 }
 
 export interface Sources {
@@ -15,13 +23,17 @@ export interface Sources {
   /** Other records that a step merges with `record`. */
   readonly joined?: readonly RegisterRecord[] | undefined;
   /** From the displayed application. */
-  readonly step?: Pick<Step, "change"> | undefined;
+  readonly step?: Pick<Step, "name" | "change" | "applicant"> | undefined;
+  readonly rules?: Rules | undefined;
+  /** The names in the records that an application's parties are told. */
+  readonly names?: readonly { readonly party: Party; readonly name: string }[] | undefined;
   /** From the link. A value whose hash is not in the step has no effect. */
   readonly values?: readonly RegisterValue[] | undefined;
   readonly own?: readonly Party[] | undefined;
 }
 
-export function createPeople({ record, joined = [], step, values = [], own = [] }: Sources): People {
+export function createPeople(sources: Sources): People {
+  const { record, joined = [], step, values = [], own = [] } = sources;
   const known = new Map<string, string>();
   for (const { salt, field, value } of values) {
     try {
@@ -33,7 +45,7 @@ export function createPeople({ record, joined = [], step, values = [], own = [] 
   const records = [...(record === undefined ? [] : [record]), ...joined];
   for (const { digest, value } of records.flatMap(({ fields }) => fields))
     if (value !== undefined) known.set(digest, value);
-  const names = new Map<Party, string>();
+  const names = new Map<Party, string>(sources.names?.map(({ party, name }) => [party, name]));
   for (const { party, name } of records.flatMap(({ holders, entries }) => [...holders, ...entries]))
     if (party !== undefined && name !== undefined) names.set(party, name);
   for (const change of step?.change ?? []) {
@@ -50,5 +62,31 @@ export function createPeople({ record, joined = [], step, values = [], own = [] 
     nameOf: (party) => names.get(nameFieldOf(party)) ?? names.get(party) ?? known.get(party),
     valueOf: (digest) => (digest === undefined ? undefined : known.get(digest)),
     isYou: (party) => own.includes(party),
+    partOf: (party) => partOf(party, records, sources),
   };
+}
+
+function partOf(party: Party, records: readonly RegisterRecord[], { step, rules }: Sources): Part | undefined {
+  if (step === undefined || rules === undefined) return undefined;
+  const entries = records.flatMap((record) => record.entries);
+  const added = step.change.filter((change) => change.verb === "add");
+  const isCharge = ({ kind }: { readonly kind: string }): boolean => rules.entries[kind]?.ranked === true;
+  const takers = step.change.flatMap((one) =>
+    one.verb === "move" ? [one.to] : one.verb === "open" ? one.holders : [],
+  );
+  const parts: readonly (readonly [Part["as"], readonly { readonly party?: Party | undefined }[]])[] = [
+    ["owner", records.flatMap(({ holders }) => holders)],
+    ["lender", entries.filter(isCharge)],
+    [rules.steps[step.name]?.replaces ? "newKey" : "newOwner", takers],
+    ["newLender", added.filter(isCharge)],
+    ["entitled", [...entries, ...added]],
+    ["applicant", [{ party: step.applicant }]],
+  ];
+  const seen = new Set<Party>();
+  for (const [as, some] of parts) {
+    const parties = [...new Set(some.flatMap((one) => one.party ?? [])).difference(seen)];
+    if (parties.includes(party)) return { as, number: parties.length > 1 ? parties.indexOf(party) + 1 : undefined };
+    for (const one of parties) seen.add(one);
+  }
+  return undefined;
 }

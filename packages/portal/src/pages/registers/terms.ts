@@ -45,3 +45,8 @@ function overlay<T extends object>(usual: T, own: object): T {
   });
   return { ...usual, ...Object.fromEntries(members) };
 }
+
+/** A field's value, translated if it is one of the choices in the shipped rules. */
+export function sayValue({ choices }: Terms, value: string | undefined): string | undefined {
+  return value !== undefined && Object.hasOwn(choices, value) ? say(choices, value) : value;
+}

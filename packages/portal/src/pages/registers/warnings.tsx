@@ -12,9 +12,11 @@ export interface WarningsProps {
   readonly warnings: readonly ApplicationWarning[];
   /** The deadline for approvals. */
   readonly until: string | undefined;
+  /** The applicant's code, for comparison with their device. */
+  readonly code?: string | undefined;
 }
 
-export function Warnings({ terms, register, warnings, until }: WarningsProps): VNode {
+export function Warnings({ terms, register, warnings, until, code: own }: WarningsProps): VNode {
   return (
     <>
       {warnings.map(({ code, message, records = [] }) => (
@@ -30,6 +32,7 @@ export function Warnings({ terms, register, warnings, until }: WarningsProps): V
                 </a>
               </>
             ))}
+            {code === "IDENTITY" && own !== undefined && <> {terms.compareCode(own)}</>}
             {code === "RUNS_OUT" && until !== undefined && (
               <>
                 {" "}

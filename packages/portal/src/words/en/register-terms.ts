@@ -8,6 +8,21 @@ export const terms = {
     none: "Nobody holds shares in this record.",
     for: "for",
   },
+  /** A party whose name the reader may not see, by their part in the step. */
+  parts: {
+    owner: "Present owner",
+    lender: "Present lender",
+    entitled: "Entitled person",
+    newOwner: "New owner",
+    newLender: "New lender",
+    newKey: "New passkey",
+    applicant: "Applicant",
+  },
+  /** On what somebody acts for people without a passkey. */
+  grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
+  choices: { female: "Female", male: "Male", other: "Other", unknown: "Not recorded" },
+  compareCode: (code: string): string =>
+    `“Your passkey” on their own device must show a code that begins with ${code}.`,
   handOver: {
     label: "QR code with this address",
     copy: "Copy the address",
@@ -306,6 +321,7 @@ export const terms = {
     ending: (steps: string): string => `The office must first settle an entry in the record, with ${steps}.`,
     vacant: (offices: string): string =>
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,
+    asked: "The office has asked the parties for more.",
     ledger: "Everybody has approved, and nobody has to act. The notary is sending it to the register’s ledger.",
   },
   mail: {
@@ -360,7 +376,7 @@ export const terms = {
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
     CHARGE: "A mortgage stays on the record: whoever buys takes it over.",
     LATE: "This was reported late. Check whether it needs a late registration.",
-    IDENTITY: "Check the person’s identity, and that “Your passkey” on their own device shows a code that begins with",
+    IDENTITY: "Check the person’s identity.",
     REPRESENTED:
       "People without a passkey do not approve this themselves. Check the paper or power of attorney of each.",
     RUNS_OUT: "It expires soon. Approvals are missing, and can be given until",

@@ -37,6 +37,8 @@ export const words = {
     leaves: "this person leaves office",
     how: { new: "new", "taken out": "no longer possible", changed: "changed rules" },
     members: {
+      fields: "Types and checks of particulars",
+      numbers: "Form of new numbers",
       visibility: "Who sees what",
       title: "Name of the register",
       page: "Address where passkeys approve",
@@ -62,5 +64,6 @@ export const words = {
     go: "Choose what to do",
     open: "Open a new record",
     import: "Import records",
+    identify: "Identify a person or bank",
   },
 };

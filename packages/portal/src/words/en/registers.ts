@@ -16,13 +16,14 @@ export const words = {
   search: {
     register: "Register",
     text: "Number, parcel or place",
-    hint: "As written on the deed. The beginning of a number is enough.",
+    hint: "Part of an address, or the beginning of a number, is enough.",
     textForStaff: "Number, parcel, place or name",
-    hintForStaff: "The beginning of a number is enough. Write names in full.",
+    hintForStaff: "A surname or part of an address is enough. Find a child by name, parent or date.",
     go: "Search",
     results: "Results",
     found: (count: number): string => (count === 1 ? "1 record" : `${count} records`),
-    most: "There are more. Type more of the number.",
+    most: "There are more. Add a word, or more of the number.",
+    incomplete: "The register is still being indexed, so records may be missing.",
     none: "No record was found. Check the number on the deed or on the extract.",
     noRegisters: "This notary keeps no registers.",
     all: "All registers",
@@ -72,8 +73,7 @@ export const words = {
     lodged: "received",
     entry: (index: number): string => `Registration ${index} in the public log`,
     documents: (count: number): string => (count === 1 ? "1 supporting document" : `${count} supporting documents`),
-    fingerprintText:
-      "The document itself stays with the parties. Anybody who has it can compare its digital fingerprint:",
+    fingerprintText: "Anybody who has the document can compare its digital fingerprint:",
     inDoubt: "This may be out of date: the register’s ledger does not confirm it as the newest version.",
     decided: "Who decides",
     decidedBy: (ledger?: RecordOnLedger): string => {
@@ -90,6 +90,9 @@ export const words = {
     },
     apply: "Apply for a change",
     invite: (name: string): string => `Add the passkey of ${name}`,
+    identifyOnce: (name: string): string => `Identify ${name} once, for all their titles and charges`,
+    represented: (who: string, ground: string): string => `${who} acted for those without a passkey, on ${ground}.`,
+    storedDocuments: "The application, with the documents that the office has",
     inviteText:
       "Check the person’s identity. Then let them scan this with their phone: they create a passkey there, and apply.",
   },

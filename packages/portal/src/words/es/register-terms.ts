@@ -10,6 +10,19 @@ export const terms: typeof en = {
     none: "Nadie tiene partes en esta inscripción.",
     for: "para",
   },
+  parts: {
+    owner: "Titular actual",
+    lender: "Prestamista actual",
+    entitled: "Persona con derecho",
+    newOwner: "Nuevo titular",
+    newLender: "Nuevo prestamista",
+    newKey: "Nueva llave de acceso",
+    applicant: "Solicitante",
+  },
+  grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
+  choices: { female: "Femenino", male: "Masculino", other: "Otro", unknown: "No consta" },
+  compareCode: (code) =>
+    `En su propio dispositivo, «Su llave de acceso» debe mostrar un código que empieza por ${code}.`,
   handOver: {
     label: "Código QR con esta dirección",
     copy: "Copiar la dirección",
@@ -308,6 +321,7 @@ export const terms: typeof en = {
     ending: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,
+    asked: "La oficina ha pedido algo más a las partes.",
     ledger:
       "Todos lo han aprobado y nadie tiene que hacer nada. El servicio lo está enviando a la cadena de bloques del registro.",
   },
@@ -364,8 +378,7 @@ export const terms: typeof en = {
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
     CHARGE: "Una hipoteca sigue en la inscripción: pasa a quien compra.",
     LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",
-    IDENTITY:
-      "Compruebe la identidad de la persona, y que «Su llave de acceso» muestra en su propio dispositivo un código que empieza por",
+    IDENTITY: "Compruebe la identidad de la persona.",
     REPRESENTED:
       "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",

@@ -40,6 +40,8 @@ export const words: typeof en = {
     leaves: "esta persona deja el cargo",
     how: { new: "nuevo", "taken out": "ya no es posible", changed: "otras reglas" },
     members: {
+      fields: "Tipos y comprobaciones de los datos",
+      numbers: "Forma de los números nuevos",
       visibility: "Quién ve qué",
       title: "Nombre del registro",
       page: "Dirección donde aprueban las llaves de acceso",
@@ -65,5 +67,6 @@ export const words: typeof en = {
     go: "Elegir qué hacer",
     open: "Abrir una nueva inscripción",
     import: "Importar inscripciones",
+    identify: "Identificar a una persona o un banco",
   },
 };

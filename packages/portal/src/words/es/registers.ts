@@ -16,13 +16,14 @@ export const words: typeof en = {
   search: {
     register: "Registro",
     text: "Número, parcela o lugar",
-    hint: "Como figura en la escritura. Basta el comienzo de un número.",
+    hint: "Basta parte de una dirección o el comienzo de un número.",
     textForStaff: "Número, parcela, lugar o nombre",
-    hintForStaff: "Basta el comienzo de un número. Escriba los nombres completos.",
+    hintForStaff: "Basta un apellido o parte de una dirección. Busque un nacimiento por nombre, progenitor o fecha.",
     go: "Buscar",
     results: "Lo que se encontró",
     found: (count) => (count === 1 ? "1 inscripción" : `${count} inscripciones`),
-    most: "Hay más. Escriba más cifras del número.",
+    most: "Hay más. Añada una palabra o más cifras del número.",
+    incomplete: "El registro todavía se está indexando; pueden faltar inscripciones.",
     none: "No se encontró ninguna inscripción. Mire el número en la escritura o en el extracto.",
     noRegisters: "Este servicio no lleva registros.",
     all: "Todos los registros",
@@ -72,8 +73,7 @@ export const words: typeof en = {
     lodged: "recibida el",
     entry: (index) => `Asiento ${index} de la bitácora pública`,
     documents: (count) => (count === 1 ? "1 documento que lo respalda" : `${count} documentos que lo respaldan`),
-    fingerprintText:
-      "El documento mismo queda en manos de los interesados. Quien lo tenga puede comparar su huella digital:",
+    fingerprintText: "Quien tenga el documento puede comparar su huella digital:",
     inDoubt: "Puede estar desactualizada: la cadena de bloques del registro no confirma que sea la última versión.",
     decided: "Quién decide",
     decidedBy: (ledger) => {
@@ -91,6 +91,9 @@ export const words: typeof en = {
     },
     apply: "Solicitar un cambio",
     invite: (name) => `Añadir la llave de acceso de ${name}`,
+    identifyOnce: (name) => `Identificar a ${name} una sola vez, para todos sus títulos y cargas`,
+    represented: (who, ground) => `${who} actuó por quienes no tienen llave de acceso, con ${ground}.`,
+    storedDocuments: "La solicitud, con los documentos que tiene la oficina",
     inviteText:
       "Compruebe quién está ante usted. Después, que escanee esto con su teléfono: allí crea su llave de acceso y hace la solicitud.",
   },

@@ -118,7 +118,7 @@ const summary = {
         askedAt: time,
         answeredAt: Type.Optional(time),
       }),
-      { description: "For the parties and the officers, while the application is pending" },
+      { description: "While the application is pending. Only the parties and the officers get their texts" },
     ),
   ),
   until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),

@@ -131,7 +131,7 @@ export function showApplication(
           : { ...one, party: known?.has(one.party) ? one.party : unnamedParty, reason: "" },
       ),
     }),
-    ...(requests && readsFreeText && { requests }),
+    ...(requests && { requests: requests.map((one) => (readsFreeText ? one : { ...one, text: "" })) }),
     // Staff are told that there is nothing to check.
     ...(warnings && (warnings.length > 0 || viewer.roles.length > 0) && { warnings }),
   };

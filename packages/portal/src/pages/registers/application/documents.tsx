@@ -1,36 +1,148 @@
-/** A step's supporting documents. The page has only their fingerprints; users with a copy can compare it here. */
-import type { Hash as Digest } from "@attestry/core/register";
+/** An application's documents: those in the vault, to read and to add to, and a comparison with one's own copy. */
+import type { ApplicationDocument } from "@attestry/core/client";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
 import { Hash } from "../../../parts/hash.tsx";
 import { hashDropped } from "../../../parts/hash-dropped.ts";
+import { formatBytes } from "../../../parts/size.ts";
+import { Time } from "../../../parts/time.tsx";
+import { useRemote } from "../../../remote.ts";
+import { may, type Session } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
+import { registers, sendDocuments } from "../api.ts";
 import type { ApplicationWords } from "../context.ts";
+import { currentPass } from "../pass.ts";
+import type { Loaded } from "./load.ts";
+import { heldFiles, holdFiles } from "./unsent.ts";
+
+type Words = ApplicationWords["documents"];
 
 export interface DocumentsProps {
-  readonly words: ApplicationWords["documents"];
-  readonly hashes: readonly Digest[];
+  readonly words: Words;
+  readonly shown: Loaded;
+  readonly session: Session | undefined;
+  /** Shows the document beside the application. */
+  onRead(file: File): void;
+  onAdded(): Promise<void>;
 }
 
-export function Documents({ words, hashes }: DocumentsProps): VNode | null {
+export function Documents({ words, shown, session, onRead, onAdded }: DocumentsProps): VNode | null {
+  const { application: number, state } = shown.application;
+  const { register, instruments } = shown.step;
+  const { busy, error, run } = useAction();
+  const [added, setAdded] = useState(0);
+  const [isAdding, setAdding] = useState(false);
+  const isKnown = currentPass() !== undefined || (session !== undefined && may(session, "register:read"));
+  const { value: stored, problem } = useRemote(
+    async () => (isKnown ? registers.documents(register, number) : undefined),
+    `${isKnown} ${added}`,
+  );
+  const add = (files: readonly File[]): Promise<boolean> =>
+    run(async () => {
+      await sendDocuments(register, number, files, session);
+      holdFiles(register, number, []);
+      setAdded((count) => count + 1);
+      if (shown.application.requests !== undefined) await onAdded(); // it may answer one
+    });
+  const read = ({ sha256, name = "document" }: ApplicationDocument): Promise<boolean> =>
+    run(async () => onRead(new File([(await registers.readDocument(register, number, sha256)) as BlobPart], name)));
+  const held = heldFiles(register, number);
+  const isListed = state === "waiting" || state === "registered";
+  useEffect(() => {
+    if (isListed && held.length > 0) void add(held);
+  }, [isListed]);
+  const mayAdd = isKnown && state === "waiting";
+  if (instruments.length === 0 && !stored?.length && !mayAdd) return null;
+  const lacking = instruments.filter((hash) => !stored?.some(({ sha256 }) => sha256 === hash));
+  const failure = error ?? problem;
+  return (
+    <section aria-labelledby="documents">
+      <h2 id="documents">{words.heading(Math.max(1, lacking.length + (stored?.length ?? 0)))}</h2>
+      {failure && <Failure words={words} error={failure} />}
+      <p role="status">
+        {busy ? words.busy : added > 0 ? words.stored : held.length > 0 && state === "received" && words.unsent}
+      </p>
+      {stored !== undefined && stored.length > 0 && (
+        <ul class="files">
+          {stored.map((one) => (
+            <Stored key={one.sha256} words={words} document={one} onRead={() => read(one)} />
+          ))}
+        </ul>
+      )}
+      {stored !== undefined && lacking.length > 0 && held.length === 0 && <p>{words.lacking(lacking.length)}</p>}
+      {mayAdd && !isAdding && (
+        <p>
+          <button type="button" class="usa-button usa-button--outline" onClick={() => setAdding(true)}>
+            {words.add}
+          </button>
+        </p>
+      )}
+      {mayAdd && isAdding && (
+        <FileDrop label={words.drop} action={words.choose} hint={words.dropHint} multiple compact onFiles={add} />
+      )}
+      {instruments.length > 0 && (
+        <Compare words={words} hashes={instruments} lacking={isListed && added === 0 ? lacking : []} onSend={add} />
+      )}
+    </section>
+  );
+}
+
+interface StoredProps {
+  readonly words: Words;
+  readonly document: ApplicationDocument;
+  onRead(): void;
+}
+
+function Stored({ words, document: { name, size, addedAt, signed, state }, onRead }: StoredProps): VNode {
+  return (
+    <li>
+      {state === "readable" ? (
+        <button type="button" class="usa-button usa-button--unstyled" onClick={onRead}>
+          {words.read} <bdi>{name}</bdi>
+        </button>
+      ) : (
+        words[state]
+      )}
+      <span class="holders__note">
+        {formatBytes(size)} · <Time at={addedAt} day /> · {signed ? words.signed : words.later}
+      </span>
+    </li>
+  );
+}
+
+interface CompareProps {
+  readonly words: Words;
+  readonly hashes: readonly string[];
+  /** Those that the office may not have yet. */
+  readonly lacking: readonly string[];
+  onSend(files: readonly File[]): void;
+}
+
+function Compare({ words, hashes, lacking, onSend }: CompareProps): VNode {
   const [told, setTold] = useState<string>();
-  const [found, setFound] = useState<Digest>();
-  if (hashes.length === 0) return null;
+  const [found, setFound] = useState<{ readonly hash: string; readonly files: readonly File[] }>();
   const compare = async (files: readonly File[]): Promise<void> => {
     setFound(undefined);
     const hash = await hashDropped(files, words, setTold);
     if (hash === undefined) return;
-    setFound(hash);
+    setFound({ hash, files: files.slice(0, 1) });
     setTold(hashes.includes(hash) ? words.same : words.other);
   };
-  const isSame = found !== undefined && hashes.includes(found);
   return (
-    <section aria-labelledby="documents">
-      <h2 id="documents">{words.heading(hashes.length)}</h2>
+    <>
       <FileDrop label={words.compare} action={words.choose} hint={words.hint} compact onFiles={compare} />
-      <p role="status" class={found === undefined ? undefined : `mark mark--${isSame ? "good" : "bad"}`}>
+      <p role="status" class={found && `mark mark--${hashes.includes(found.hash) ? "good" : "bad"}`}>
         {told}
       </p>
+      {found !== undefined && lacking.includes(found.hash) && (
+        <p>
+          <button type="button" class="usa-button usa-button--outline" onClick={() => onSend(found.files)}>
+            {words.send}
+          </button>
+        </p>
+      )}
       <details class="registers__small">
         <summary>{words.fingerprints}</summary>
         {hashes.map((hash) => (
@@ -39,6 +151,6 @@ export function Documents({ words, hashes }: DocumentsProps): VNode | null {
           </p>
         ))}
       </details>
-    </section>
+    </>
   );
 }

@@ -11,7 +11,7 @@ import type { PageProps } from "../../../page.ts";
 import { Failure } from "../../../parts/failure.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useRemote } from "../../../remote.ts";
-import { fetchSession } from "../../../session.ts";
+import { fetchSession, may } from "../../../session.ts";
 import { Approvals } from "../approvals.tsx";
 import { askedFor, barsApplicant } from "../awaiting.ts";
 import { Certificate } from "../certificate.tsx";
@@ -23,17 +23,21 @@ import { HandOver } from "../hand-over.tsx";
 import { readRoute, readValues, recordHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { Next } from "../next.tsx";
+import { currentPass } from "../pass.ts";
 import { ownPasskeys } from "../passkeys.ts";
-import { createPeople } from "../people.ts";
 import { inRegister, say, titleOf } from "../terms.ts";
 import { Warnings } from "../warnings.tsx";
+import { shortCode } from "../who.tsx";
 import { Documents } from "./documents.tsx";
 import { Exactly } from "./exactly.tsx";
-import { type Loaded, loadApplication } from "./load.ts";
+import { type Loaded, loadApplication, peopleIn } from "./load.ts";
 import { Objections } from "./objections.tsx";
 import { Progress } from "./progress.tsx";
+import { Reading } from "./reading.tsx";
+import { Ask, Requests } from "./requests.tsx";
 import { SayingNo } from "./saying-no.tsx";
 import { Sign } from "./sign.tsx";
+import { Together } from "./together.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
@@ -84,14 +88,7 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
           <Body words={words} shown={shown} heading={heading} onChanged={again} />
         </>
       )}
-      {(problem || (shown && Body === Shown)) && (
-        <Identify
-          terms={words.terms}
-          register={register}
-          always={shown === undefined || hasFreeText(shown.application)}
-          besideSigning={shown !== undefined && isUndecided(shown.application)}
-        />
-      )}
+      {problem && !shown && <Identify terms={words.terms} register={register} always />}
     </div>
   );
 }
@@ -113,9 +110,9 @@ interface ShownProps {
  * their passkey that they are a party.
  */
 function Withheld({ words, shown, heading, onChanged }: ShownProps): VNode {
-  const { application, step, record, joined } = shown;
+  const { application, step } = shown;
   const { terms } = words;
-  const people = createPeople({ record, joined, step, values: [], own: ownPasskeys().map(({ party }) => party) });
+  const people = peopleIn(shown);
   const common = { words, session: undefined, onDone: onChanged };
   return (
     <>
@@ -134,9 +131,9 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const { application, step, rules, record, joined } = shown;
   const { value: session } = useRemote(fetchSession, "session");
   const { terms } = words;
-  const values = [...readValues(location.hash), ...(application.values ?? [])];
+  const [reading, setReading] = useState<File>();
   const own = ownPasskeys().map(({ party }) => party);
-  const people = createPeople({ record, joined, step, values, own });
+  const people = peopleIn(shown, readValues(location.hash));
   const telling = { terms, people };
   const before = record && recordStateOf(record);
   const isOpen = isUndecided(application);
@@ -150,8 +147,18 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
-  return (
-    <>
+  // With a pass the page has the names, so it is offered before the approval.
+  const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
+  const identify = (
+    <Identify
+      terms={terms}
+      register={step.register}
+      always={offersPass || hasFreeText(application)}
+      besideSigning={isOpen}
+    />
+  );
+  const main = (
+    <div>
       <Progress words={words} application={application} isYours={isYours(missing)} heading={heading}>
         <Next {...telling} application={application} rules={rules} applicant={step.applicant} />
       </Progress>
@@ -163,8 +170,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           register={step.register}
           warnings={application.warnings ?? []}
           until={application.until}
+          code={shortCode(step.applicant)}
         />
       )}
+      <Requests words={words.requests} requests={application.requests ?? []} />
       <Objections
         {...telling}
         words={words}
@@ -183,8 +192,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           after={afterwards(after)}
         />
       )}
-      <Documents words={words.documents} hashes={step.instruments} />
+      {offersPass && identify}
+      <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
       {isOpen && <Sign words={words} shown={shown} concerned={concerned} whoSigns={whoSigns} onSigned={onChanged} />}
+      {rules.steps[step.name]?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
       {isOpen && (
         <SayingNo
           words={words}
@@ -195,6 +206,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           onDone={onChanged}
         />
       )}
+      <Ask words={words.requests} shown={shown} session={session} onDone={onChanged} />
       {needed.length > 0 && (
         <>
           <h2>{words.approvals}</h2>
@@ -205,7 +217,14 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         <HandOver words={terms.handOver} heading={words.others.heading} text={words.others.text} href={location.href} />
       )}
       <Exactly words={words.exactly} step={step} />
-    </>
+      {!offersPass && identify}
+    </div>
+  );
+  return (
+    <div class={reading && "case"}>
+      {main}
+      {reading && <Reading words={words.documents} file={reading} onClose={() => setReading(undefined)} />}
+    </div>
   );
 }
 

@@ -1,8 +1,10 @@
 /** Loads everything that an application's page shows. */
 import { decodeBase64Url } from "@attestry/core";
-import type { ApplicationState, RegisterRecord } from "@attestry/core/client";
+import type { ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { parseStep, type Rules, type Step } from "@attestry/core/register";
 import { fetchRules, findRecord, registers } from "../api.ts";
+import { ownPasskeys } from "../passkeys.ts";
+import { createPeople, type People } from "../people.ts";
 
 export interface Loaded {
   readonly application: ApplicationState;
@@ -23,4 +25,16 @@ export async function loadApplication(register: string, number: number): Promise
   );
   const [record, ...joined] = await Promise.all([findRecord(register, step.record), ...others]);
   return { application, step, rules, record, joined: joined.flatMap((one) => one ?? []) };
+}
+
+/** @param linked the values that the page's address carries */
+export function peopleIn(
+  { application, step, rules, record, joined }: Loaded,
+  linked: readonly RegisterValue[] = [],
+): People {
+  return createPeople({
+    ...{ record, joined, step, rules, names: application.names },
+    values: [...linked, ...(application.values ?? [])],
+    own: ownPasskeys().map(({ party }) => party),
+  });
 }

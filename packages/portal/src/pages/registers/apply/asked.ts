@@ -1,7 +1,18 @@
 /** The change that a filled-in form asks for. */
 import { encodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
-import { type Change, fieldDigest, nameFieldOf, type Party, parseMoney, type Share } from "@attestry/core/register";
+import {
+  type Change,
+  findFieldProblem,
+  hashOfValue,
+  isByName,
+  isRepresented,
+  nameFieldOf,
+  type Party,
+  parseMoney,
+  partyField,
+  type Share,
+} from "@attestry/core/register";
 import type { Draft } from "./draft.ts";
 import { takerOf } from "./options.ts";
 import type { Asked, Form, Sheet } from "./sheet.ts";
@@ -18,7 +29,11 @@ export function readDraft(draft: Draft, given: Form): Asked {
     hashed(field, value) {
       const salt = crypto.getRandomValues(new Uint8Array(16));
       values.push({ salt: encodeBase64Url(salt), field, value });
-      return fieldDigest(salt, field, value);
+      return hashOfValue(salt, field, value);
+    },
+    partyOf({ code, name }) {
+      const isUnkeyed = isRepresented(given.form.rule) && code.trim() === "" && tidyText(name) !== "";
+      return isUnkeyed ? sheet.hashed(partyField, tidyText(name)) : readParty(code);
     },
   };
   const { change, wrong, form } = sheet;
@@ -26,10 +41,7 @@ export function readDraft(draft: Draft, given: Form): Asked {
   readMove(sheet);
   readEntry(sheet);
   change.push(...form.ends.filter((id) => draft.end.includes(id)).map((entry): Change => ({ verb: "end", entry })));
-  for (const field of form.sets) {
-    const value = tidyText(draft.set[field] ?? "");
-    if (value !== "") change.push({ verb: "set", field, digest: sheet.hashed(field, value) });
-  }
+  readParticulars(sheet);
   if (form.ranks && draft.ranks.length > 0) change.push({ verb: "set", ranks: draft.ranks });
   readLinks(sheet);
   // A step that can only set fields or add links may have an empty change, as when registering a birth or sealing an
@@ -39,6 +51,16 @@ export function readDraft(draft: Draft, given: Form): Asked {
   if (form.succession !== undefined) readSuccession(sheet);
   else if (form.closes) change.push({ verb: "close" });
   return { change, values, wrong };
+}
+
+function readParticulars({ form, draft, rules, record, change, wrong, hashed }: Sheet): void {
+  for (const field of form.sets) {
+    const [value, rule] = [tidyText(draft.set[field] ?? ""), rules.fields[field]];
+    if (value !== "") change.push({ verb: "set", field, digest: hashed(field, value) });
+    if (rule === undefined) continue;
+    const isNeeded = rule.required.includes(form.rule.to ?? "") && !record?.fields.some(({ name }) => name === field);
+    if (value === "" ? isNeeded : findFieldProblem(rule, value, Date.now() / 1000)) wrong.add(`field ${field}`);
+  }
 }
 
 function readOpening({ form, draft, change, wrong, hashed }: Sheet): void {
@@ -70,7 +92,7 @@ const readList = (text: string): string[] =>
     .map(tidyText)
     .filter((one) => one !== "");
 
-function readMove({ form, draft, applicant, record, change, wrong, hashed }: Sheet): void {
+function readMove({ form, draft, applicant, record, change, wrong, hashed, partyOf }: Sheet): void {
   const giver = draft.from === "" ? undefined : form.givers[Number(draft.from)];
   if (giver === undefined) return;
   const { party, joint } = giver;
@@ -92,32 +114,32 @@ function readMove({ form, draft, applicant, record, change, wrong, hashed }: She
     );
     return;
   }
-  const to = taker === "applicant" ? applicant : readParty(draft.to.code);
+  const to = taker === "applicant" ? applicant : partyOf(draft.to);
   const share = taker === "applicant" ? whole : readShare(draft.share);
   if (to === undefined) wrong.add("to");
   if (share === undefined) wrong.add("share");
   if (to !== undefined && share !== undefined)
     change.push({ verb: "move", from, to: { party: to }, share }, ...named(to, draft.to.name, hashed));
   for (const typed of taker === "named" ? draft.alsoTo : []) {
-    const [other] = readHolders([typed]);
-    if (other !== undefined)
+    const [other, part] = [partyOf(typed.person), readShare(typed.share)];
+    if (other !== undefined && part !== undefined)
       change.push(
-        { verb: "move", from, to: { party: other.party }, share: other.share },
-        ...named(other.party, typed.person.name, hashed),
+        { verb: "move", from, to: { party: other }, share: part },
+        ...named(other, typed.person.name, hashed),
       );
     else if (`${typed.person.code}${typed.person.name}${typed.share}`.trim() !== "") wrong.add("alsoTo");
   }
 }
 
-function readEntry({ form, draft, rules, applicant, change, wrong, hashed }: Sheet): void {
+function readEntry({ form, draft, rules, applicant, change, wrong, hashed, partyOf }: Sheet): void {
   const { kind, whose } = draft;
   const rule = rules.entries[kind];
   if (rule === undefined || !form.adds.includes(kind)) return;
-  const isNamed = whose.code.trim() !== "";
+  const isNamed = whose.code.trim() !== "" || (isRepresented(form.rule) && rule.burdens);
   // A lender or beneficiary is named explicitly. A claim belongs to the applicant. An official's entry has no holder
   // unless one is named.
   const isOwn = rule.own || (form.isForParties && rule.unless !== "order");
-  const party = isNamed && !rule.own ? readParty(whose.code) : isOwn ? applicant : undefined;
+  const party = isNamed && !rule.own ? partyOf(whose) : isOwn ? applicant : undefined;
   const isOfSomebody = rule.ranked || rule.unless === "holder" || rule.reserves !== undefined;
   if ((party === undefined && (isNamed || isOfSomebody)) || (!isNamed && rule.burdens)) wrong.add("whose");
   const money = rule.ranked && draft.amount.trim() !== "" ? parseMoney(draft.amount, draft.currency) : undefined;
@@ -129,7 +151,7 @@ function readEntry({ form, draft, rules, applicant, change, wrong, hashed }: She
     ...(party !== undefined && { party }),
     ...(typeof money === "object" && money),
     ...(draft.until !== "" && rule.reserves === undefined && { until: endOf(draft.until) }),
-    ...(name !== "" && { digest: hashed("name", name) }),
+    ...(name !== "" && !isByName(party ?? "") && { digest: hashed("name", name) }),
   });
 }
 
@@ -143,5 +165,5 @@ function endOf(day: string): number {
 
 function named(party: Party, typed: string, hashed: Sheet["hashed"]): Change[] {
   const [name, field] = [tidyText(typed), nameFieldOf(party)];
-  return name === "" || party === "" ? [] : [{ verb: "set", field, digest: hashed(field, name) }];
+  return name === "" || party === "" || isByName(party) ? [] : [{ verb: "set", field, digest: hashed(field, name) }];
 }

@@ -1,4 +1,4 @@
-/** An application's supporting documents. They are hashed here, and stay on the device. */
+/** An application's supporting documents. They are hashed here, and sent once the applicant has approved. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
@@ -14,7 +14,7 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
       const taken = [...draft.documents];
       for (const file of files) {
         const hash = await hashFile(file);
-        if (!taken.some((one) => one.hash === hash)) taken.push({ name: file.name, hash });
+        if (!taken.some((one) => one.hash === hash)) taken.push({ file, hash });
       }
       change({ documents: taken });
       setTold("");
@@ -28,7 +28,7 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
       <FileDrop label={apply.drop} action={apply.choose} hint={apply.dropHint} multiple compact onFiles={take} />
       <p role="status">{told}</p>
       <ul class="files">
-        {draft.documents.map(({ name, hash }) => (
+        {draft.documents.map(({ file: { name }, hash }) => (
           <li key={hash}>
             <bdi>{name}</bdi>{" "}
             <button
@@ -41,6 +41,18 @@ export function DocumentsPart({ words, form, draft, change }: PartProps): VNode 
           </li>
         ))}
       </ul>
+      {draft.documents.length > 0 && (
+        <div class="choices">
+          <label>
+            <input
+              type="checkbox"
+              checked={draft.sendsDocuments}
+              onChange={({ currentTarget: { checked } }) => change({ sendsDocuments: checked })}
+            />
+            {apply.sendDocuments}
+          </label>
+        </div>
+      )}
     </section>
   );
 }

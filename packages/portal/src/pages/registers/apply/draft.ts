@@ -63,7 +63,9 @@ export interface Draft {
   readonly parts: readonly PartTyped[];
   /** Their outlines, from the survey. */
   readonly outlines: readonly Feature[];
-  readonly documents: readonly { readonly name: string; readonly hash: Hash }[];
+  readonly documents: readonly { readonly file: File; readonly hash: Hash }[];
+  /** Whether the office gets a copy of them. */
+  readonly sendsDocuments: boolean;
 }
 
 export const nobody: PersonTyped = { code: "", name: "" };
@@ -88,4 +90,5 @@ export const emptyDraft: Draft = {
   parts: [],
   outlines: [],
   documents: [],
+  sendsDocuments: true,
 };

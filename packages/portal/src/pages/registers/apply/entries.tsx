@@ -1,6 +1,6 @@
 /** Form parts for a record's entries: a new mortgage, restriction or notice, and those that end. */
 import { recordStateOf } from "@attestry/core/client";
-import { currencies, formatMoney, parseMoney } from "@attestry/core/register";
+import { currencies, formatMoney, isRepresented, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
@@ -31,6 +31,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
           id="whose"
           who={rule.ranked ? apply.lender : apply.whose}
           {...(!rule.burdens && { hint: form.isForParties ? apply.whoseHint : apply.whoseHintForOfficials })}
+          {...(isRepresented(form.rule) && { hint: apply.codeHintForRepresented })}
           isWrong={wrong.has("whose")}
           person={draft.whose}
           onChange={(whose) => change({ whose })}

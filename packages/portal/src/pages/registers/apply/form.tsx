@@ -1,16 +1,13 @@
 /** The form of one step. Before anything is sent it shows what the record would say, and who must approve. */
 
-import { AttestryError, decodeBase64Url } from "@attestry/core";
-import { type ApplicationState, recordStateOf } from "@attestry/core/client";
+import { recordStateOf } from "@attestry/core/client";
 import {
-  type AskedFor,
   commitStep,
-  encodeStep,
   findVacancies,
-  isAsAsked,
   isPublicRegister,
+  isRepresented,
+  newNumber,
   type Party,
-  parseStep,
   preview,
   type Step,
 } from "@attestry/core/register";
@@ -20,7 +17,8 @@ import { Failure } from "../../../parts/failure.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
-import { registers } from "../api.ts";
+import { lodge, registers } from "../api.ts";
+import { holdFiles } from "../application/unsent.ts";
 import { barsApplicant } from "../awaiting.ts";
 import { applicationHref } from "../hrefs.ts";
 import { describeVacancies } from "../next.tsx";
@@ -39,7 +37,6 @@ import { HoldersPart, MovePart } from "./holders.tsx";
 import { Outlook } from "./outlook.tsx";
 import type { ApplyFormProps, PartProps } from "./part.ts";
 import { LinksPart, ParticularsPart, RanksPart } from "./particulars.tsx";
-import type { Asked } from "./sheet.ts";
 import { showPassIfNeeded } from "./show-pass.ts";
 import { firstParts } from "./succession.ts";
 import { SuccessionPart } from "./successors.tsx";
@@ -61,7 +58,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const step: Step = {
     register: rules.register,
     rules: rules.hash,
-    record: record?.number ?? (number.trim() === "" ? "?" : number.trim()),
+    record: record?.number ?? (number.trim() || newNumber),
     version: record?.version ?? 0,
     name: form.name,
     change: asked.change,
@@ -79,8 +76,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const vacancies = findVacancies(rules, form.rule.needs, applicant);
   // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
-  const isRight =
-    asked.wrong.size === 0 && outlook.decision === "possible" && (record !== undefined || number.trim() !== "");
+  const isRight = asked.wrong.size === 0 && outlook.decision === "possible";
   /** Reloads the records after they have changed, and keeps the user's input. */
   const catchUp = async (): Promise<void> => {
     const giver = form.givers[Number(draft.from || -1)]?.party;
@@ -102,13 +98,19 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     await run(async () => {
       // The next page shows the application, which in a non-public register only its parties may see.
       if (!isPublicRegister(rules) && currentPass() === undefined) await signPass();
-      const lodged = await lodge({ rules, record: before, others: joined, draft: step }, asked);
+      const { application: lodged } = await lodge({ rules, record: before, others: joined, draft: step }, asked.values);
       if (lodged.state === "refused") {
         if (lodged.reason === "VERSION" || lodged.reason === "RULES") await catchUp();
         setRefused(whyRefused(words.terms, lodged));
         return;
       }
       if (draft.amount !== "") rememberCurrency(draft.currency);
+      if (draft.sendsDocuments)
+        holdFiles(
+          step.register,
+          lodged.application,
+          draft.documents.map(({ file }) => file),
+        );
       await showPassIfNeeded(step.register, lodged.application);
       navigate(applicationHref(step.register, lodged.application, asked.values));
     });
@@ -119,21 +121,14 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     wrong: isTried ? asked.wrong : new Set(),
     change: (some) => setDraft((last) => ({ ...last, ...some })),
   };
-  const people = createPeople({ record, step, values: asked.values, own: [applicant] });
+  const people = createPeople({ record, joined: draft.joined, step, rules, values: asked.values, own: [applicant] });
   const { apply, terms } = words;
   return (
     <>
       {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name as keyof typeof terms.uses]}</p>}
       <form class="apply" onSubmit={send}>
         {form.opens && (
-          <TextField
-            id="number"
-            label={apply.number}
-            hint={apply.numberHint}
-            error={isTried && number.trim() === "" ? apply.numberMissing : undefined}
-            value={number}
-            onInput={setNumber}
-          />
+          <TextField id="number" label={apply.number} hint={apply.numberHint} value={number} onInput={setNumber} />
         )}
         {form.holds && <HoldersPart {...part} />}
         {isAboutParticulars && <ParticularsPart {...part} form={isParent ? declaredBy(form) : form} />}
@@ -190,9 +185,9 @@ function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undef
   const wanted = givers.findIndex(({ party }) => party === (from ?? own));
   const at = wanted >= 0 ? wanted : givers.length === 1 ? 0 : -1;
   const giver = givers[at];
-  // Most steps that can move a share do nothing else, so the move is prefilled. A correction can change anything, so
-  // there the move is prefilled only if the URL names the giver.
-  const isMove = giver !== undefined && (from !== null || !rule.change.includes("add"));
+  // Most steps that can move a share do nothing else, so the move is prefilled. A correction or a representative's
+  // dealing can be anything, so there the move is prefilled only if the URL names the giver.
+  const isMove = giver !== undefined && (from !== null || !(rule.change.includes("add") || isRepresented(rule)));
   const isEntryAlone = givers.length === 0 && form.ends.length === 0 && form.sets.length === 0 && !form.opens;
   return {
     ...emptyDraft,
@@ -201,15 +196,6 @@ function begin({ form, rules, record, from }: ApplyFormProps, own: Party | undef
     from: isMove ? String(at) : "",
     share: isMove ? (giver?.share ?? "") : "",
     kind: isDeclarant(form, rules, own) ? "entitled" : isEntryAlone && adds.length === 1 ? (adds[0] as string) : "",
-    end: form.ends.length === 1 && !rule.change.includes("end") ? form.ends : [],
+    end: form.ends.length === 1 && !rule.change.includes("end") && !isRepresented(rule) ? form.ends : [],
   };
-}
-
-/** Sends the application. @throws VERIFY_DIGEST, MALFORMED_STEP */
-async function lodge(asked: AskedFor, { values }: Asked): Promise<ApplicationState> {
-  const { draft } = asked;
-  const lodged = await registers.apply(draft.register, encodeStep(draft), values);
-  if (lodged.state !== "refused" && !isAsAsked(parseStep(decodeBase64Url(lodged.step)), asked))
-    throw new AttestryError("VERIFY_DIGEST");
-  return lodged;
 }

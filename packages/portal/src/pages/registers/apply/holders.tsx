@@ -1,4 +1,5 @@
 /** Form parts for shares: who gives one to whom, and who holds a new record. */
+import { isRepresented } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
@@ -11,7 +12,10 @@ import { PersonFields } from "./person.tsx";
 import { readParty, readShare } from "./typed.ts";
 
 export function MovePart({ words, form, people, draft, wrong, change }: PartWithPeopleProps): VNode {
-  const { apply, terms } = words;
+  const { terms } = words;
+  const apply = isRepresented(form.rule)
+    ? { ...words.apply, codeHint: words.apply.codeHintForRepresented }
+    : words.apply;
   const taker = takerOf(form.rule);
   const giver = draft.from === "" ? undefined : form.givers[Number(draft.from)];
   const choose = (from: string): void =>

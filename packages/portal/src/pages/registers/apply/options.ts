@@ -100,7 +100,7 @@ function particularsOf(rule: StepRule, rules: Rules, record: RegisterRecord | un
   const named = Object.values(rules.steps).flatMap((one) => about(one, "set"));
   const kept = record?.fields.map(({ name }) => name) ?? [];
   const usual = [...(rules.held.length > 0 ? ["place"] : []), ...[rules.visibility.confidentialBy ?? []].flat()];
-  return [...new Set([...kept, ...named, ...usual])].filter(
+  return [...new Set([...kept, ...named, ...Object.keys(rules.fields), ...usual])].filter(
     (field) => isParticular(field) && field !== "outline" && field !== "geometry",
   );
 }

@@ -1,28 +1,18 @@
 /** Form parts for a record's particulars and the order of its charges. */
 import { recordStateOf } from "@attestry/core/client";
-import { charges } from "@attestry/core/register";
+import { charges, findFieldProblem } from "@attestry/core/register";
 import type { VNode } from "preact";
-import { TextField } from "../../../parts/field.tsx";
+import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { Icon } from "../../../parts/icons.tsx";
 import { EntryLine } from "../state.tsx";
 import { say } from "../terms.ts";
 import type { PartProps, PartWithPeopleProps } from "./part.ts";
 
 /** If the step also covers shares and entries, the particulars are collapsed. */
-export function ParticularsPart({ words, form, rules, record, draft, change }: PartProps): VNode {
-  const { apply, terms } = words;
-  const known = (field: string): string => record?.fields.find(({ name }) => name === field)?.value ?? "";
-  const fields = form.sets.map((field) => (
-    <TextField
-      key={field}
-      id={`set-${field}`}
-      label={say(terms.fields, field)}
-      hint={known(field) === "" ? "" : apply.now(known(field))}
-      isDay={field.startsWith("date")}
-      value={draft.set[field] ?? ""}
-      onInput={(value) => change({ set: { ...draft.set, [field]: value } })}
-    />
-  ));
+export function ParticularsPart(props: PartProps): VNode {
+  const { words, form, rules } = props;
+  const { apply } = words;
+  const fields = form.sets.map((field) => <Particular key={field} {...props} field={field} />);
   const isAlone = form.givers.length + form.adds.length + form.ends.length === 0;
   if (isAlone || form.opens || rules.held.length === 0)
     return (
@@ -39,6 +29,41 @@ export function ParticularsPart({ words, form, rules, record, draft, change }: P
       </summary>
       <div class="panel__body">{fields}</div>
     </details>
+  );
+}
+
+/** One field, as its rule types it. */
+function Particular({
+  words,
+  rules,
+  record,
+  draft,
+  wrong,
+  change,
+  field,
+}: PartProps & { readonly field: string }): VNode {
+  const { apply, terms } = words;
+  const rule = rules.fields[field];
+  const value = draft.set[field] ?? "";
+  const known = record?.fields.find(({ name }) => name === field);
+  const problem = rule && (value.trim() === "" ? "empty" : findFieldProblem(rule, value.trim(), Date.now() / 1000));
+  const error = problem && wrong.has(`field ${field}`) ? apply.fieldWrong[problem] : undefined;
+  const common = { id: `set-${field}`, label: say(terms.fields, field), value };
+  const put = (typed: string): void => change({ set: { ...draft.set, [field]: typed } });
+  const isNeeded = known === undefined && rule !== undefined && rule.required.length > 0;
+  const hint = known?.value === undefined ? (isNeeded ? apply.needed : "") : apply.now(known.value);
+  if (rule?.type !== "choice") {
+    const isDay = rule === undefined ? field.startsWith("date") : rule.type === "date";
+    return <TextField {...common} hint={hint} error={error} isDay={isDay} onInput={put} />;
+  }
+  const options = rule.of.map((one) => [one, say(terms.choices, one)] as const);
+  return (
+    <>
+      <ChoiceField {...common} options={[["", apply.nobody], ...options]} onChange={put} />
+      <p class={error === undefined ? "field__hint" : "field__error"} role="status">
+        {error ?? hint}
+      </p>
+    </>
   );
 }
 

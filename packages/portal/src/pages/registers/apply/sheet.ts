@@ -1,7 +1,7 @@
 /** The input and output of converting a form into a change. */
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
 import type { Change, Hash, Party, Rules } from "@attestry/core/register";
-import type { Draft } from "./draft.ts";
+import type { Draft, PersonTyped } from "./draft.ts";
 import type { StepForm } from "./options.ts";
 
 /** Validation errors, by form part. */
@@ -15,6 +15,7 @@ export type Wrong =
   | "parts"
   | "joined"
   | "links"
+  | `field ${string}`
   | "nothing";
 
 export interface Asked {
@@ -39,4 +40,6 @@ export interface Sheet extends Form {
   readonly wrong: Set<Wrong>;
   /** Stores the value, and returns its salted hash. */
   hashed(field: string, value: string): Hash;
+  /** The person's party: by their code or, where somebody acts for people without a key, by their name alone. */
+  partyOf(person: PersonTyped): Party | undefined;
 }

@@ -6,6 +6,7 @@ import {
   type Field,
   inOrder,
   nameFieldOf,
+  newNumber,
   type Parcel,
   type Successor,
   succeed,
@@ -65,13 +66,13 @@ export function readSuccession({ form, draft, record, change, wrong, hashed }: S
   if (record === undefined) return;
   if (form.succession === "merge" && draft.joined.length === 0) wrong.add("joined");
   const outlines = [...draft.outlines, ...[record, ...draft.joined].flatMap(featuresOf)];
-  const successors = draft.parts.map((part): Successor => {
+  const successors = draft.parts.map((part, at): Successor => {
     const holders = readHolders(part.holders);
     // An area without a parcel number is an error, since it would otherwise be dropped silently.
     const areClear = part.parcels.every(
       ({ number, area }) => readArea(area) !== undefined && (number.trim() !== "" || area.trim() === ""),
     );
-    if (part.number.trim() === "" || holders.length < part.holders.length || !areClear) wrong.add("parts");
+    if (holders.length < part.holders.length || !areClear) wrong.add("parts");
     const parcels = readParcels(part.parcels);
     const place = tidyText(part.place);
     const names = part.holders.flatMap(({ person }): Field[] => {
@@ -82,7 +83,7 @@ export function readSuccession({ form, draft, record, change, wrong, hashed }: S
     });
     const outline = findOutline(outlines, parcels);
     return {
-      number: tidyText(part.number),
+      number: tidyText(part.number) || (draft.parts.length === 1 ? newNumber : `${newNumber}-${at + 1}`),
       ...(holders.length > 0 && { holders }),
       ...(parcels.length > 0 && { parcels }),
       fields: [

@@ -28,7 +28,6 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
         id={`part-${at}`}
         label={apply.number}
         hint={apply.numberHint}
-        error={isTried && part.number.trim() === "" ? apply.numberMissing : undefined}
         value={part.number}
         onInput={(number) => onChange({ number })}
       />

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { Hash } from "../../../parts/hash.tsx";
 import { Time } from "../../../parts/time.tsx";
 import type { RegisterWords } from "../context.ts";
+import { applicationHref } from "../hrefs.ts";
 import { say } from "../terms.ts";
 import { Others } from "./others.tsx";
 
@@ -50,6 +51,14 @@ function Step({ words, register, step }: StepProps): VNode {
       <p>
         <Time at={registeredAt} day /> · {said.version(version)}
       </p>
+      {step.represented !== undefined && (
+        <p>
+          {said.represented(
+            say(terms.needs, step.represented.office ?? "clerk"),
+            say(terms.grounds, step.represented.ground),
+          )}
+        </p>
+      )}
       {closed.length > 0 && <Others label={isNew ? said.from : said.with} register={register} numbers={closed} />}
       {opened.length > 0 && <Others label={isNew ? said.with : said.into} register={register} numbers={opened} />}
       <p class="registers__small">
@@ -59,6 +68,11 @@ function Step({ words, register, step }: StepProps): VNode {
       {instruments.length > 0 && (
         <details class="registers__small">
           <summary>{said.documents(instruments.length)}</summary>
+          {name !== "take-over" && (
+            <p>
+              <a href={applicationHref(register, application)}>{said.storedDocuments}</a>
+            </p>
+          )}
           <p>{said.fingerprintText}</p>
           {instruments.map((hash) => (
             <p key={hash}>

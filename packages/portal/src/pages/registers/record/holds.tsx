@@ -5,7 +5,7 @@ import type { VNode } from "preact";
 import { replaceable } from "../apply/options.ts";
 import type { DisplayContext, RegisterWords } from "../context.ts";
 import { HandOver } from "../hand-over.tsx";
-import { applyHref } from "../hrefs.ts";
+import { applyHref, identificationHref } from "../hrefs.ts";
 import { Entries, Holders } from "../state.tsx";
 
 export interface HoldsProps extends DisplayContext {
@@ -41,6 +41,11 @@ export function Holds({ words, terms, people, record, rules, state, isStaff }: H
             new URL(applyHref(register, number, { step: "identify", from: party }), rules?.page ?? location.href).href
           }
         />
+      ))}
+      {unidentified.map(({ party, name = "" }) => (
+        <p key={party}>
+          <a href={identificationHref(register, name)}>{said.identifyOnce(name)}</a>
+        </p>
       ))}
       {isHeld && <h2>{hasCharges ? said.charges : said.entries}</h2>}
       <Entries terms={terms} people={people} state={state} />

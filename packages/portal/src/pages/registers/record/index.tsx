@@ -19,7 +19,7 @@ import { applyHref, readRoute, searchHref } from "../hrefs.ts";
 import { Identify } from "../identify.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
-import { inRegister, say, titleOf } from "../terms.ts";
+import { inRegister, say, sayValue, titleOf } from "../terms.ts";
 import { Extract } from "./extract.tsx";
 import { Follow } from "./follow.tsx";
 import { History } from "./history.tsx";
@@ -191,7 +191,7 @@ function Particulars({
         })),
         ...told.map(({ name, value }) => ({
           label: say(terms.fields, name),
-          value: value ?? <span class="rows__note">{said.kept}</span>,
+          value: sayValue(terms, value) ?? <span class="rows__note">{said.kept}</span>,
         })),
       ]}
     />

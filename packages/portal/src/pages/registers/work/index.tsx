@@ -1,6 +1,6 @@
 /** A registrar's work list: pending applications, their warnings, and links to them. */
 import type { ApplicationSummary } from "@attestry/core/client";
-import type { Rules } from "@attestry/core/register";
+import { identifyingStep, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -15,6 +15,7 @@ import { fetchRules, registers } from "../api.ts";
 import {
   applicationHref,
   applyHref,
+  identificationHref,
   importHref,
   passkeyHref,
   readRoute,
@@ -110,7 +111,7 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
       )}
       <Unlisted words={words} register={register} rules={rules} />
       <Proposals words={words} register={register} />
-      <Begin words={words} register={register} />
+      <Begin words={words} register={register} rules={rules} />
     </div>
   );
 }
@@ -174,7 +175,7 @@ function One({ words, register, rules, application }: OneProps): VNode {
 }
 
 /** Applications that a registrar starts: a court order on a record, or a new record. */
-function Begin({ words, register }: { readonly words: Words; readonly register: string }): VNode {
+function Begin({ words, register, rules }: Omit<OneProps, "application">): VNode {
   const { navigate } = useShell();
   const [number, setNumber] = useState("");
   const open = (event: Event): void => {
@@ -197,6 +198,11 @@ function Begin({ words, register }: { readonly words: Words; readonly register: 
           <a class="usa-button usa-button--outline" href={importHref(register)}>
             {words.begin.import}
           </a>
+          {rules && identifyingStep(rules) !== undefined && (
+            <a class="usa-button usa-button--outline" href={identificationHref(register)}>
+              {words.begin.identify}
+            </a>
+          )}
         </div>
       </form>
     </section>

@@ -1,0 +1,33 @@
+/** A document beside its application. */
+import type { VNode } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { Preview } from "../../../parts/preview.tsx";
+import { saveFile } from "../../../parts/save-file.ts";
+import type { ApplicationWords } from "../context.ts";
+
+export interface ReadingProps {
+  readonly words: ApplicationWords["documents"];
+  readonly file: File;
+  onClose(): void;
+}
+
+export function Reading({ words, file, onClose }: ReadingProps): VNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), [file]);
+  return (
+    <section class="case__document" aria-labelledby="reading">
+      <h2 id="reading" tabIndex={-1} ref={heading}>
+        {words.preview}
+      </h2>
+      <Preview words={words} file={file} />
+      <div class="buttons">
+        <button type="button" class="usa-button usa-button--outline" onClick={() => saveFile(file, file.name)}>
+          {words.save}
+        </button>
+        <button type="button" class="usa-button usa-button--outline" onClick={onClose}>
+          {words.close}
+        </button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,74 @@
+/** What an examiner has asked the parties for, and the form to ask without refusing. */
+import type { ApplicationRequest } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { Failure } from "../../../parts/failure.tsx";
+import { Icon } from "../../../parts/icons.tsx";
+import { Time } from "../../../parts/time.tsx";
+import { may, type Session } from "../../../session.ts";
+import { useAction } from "../../../use-action.ts";
+import { registersAs } from "../api.ts";
+import type { ApplicationWords } from "../context.ts";
+import { currentPass, signPass } from "../pass.ts";
+import { ownPasskeys } from "../passkeys.ts";
+import type { Loaded } from "./load.ts";
+import { ReasonForm } from "./reason-form.tsx";
+
+type Words = ApplicationWords["requests"];
+
+export function Requests({
+  words,
+  requests,
+}: {
+  readonly words: Words;
+  readonly requests: readonly ApplicationRequest[];
+}): VNode | null {
+  if (requests.length === 0) return null;
+  return (
+    <section aria-labelledby="requests">
+      <h2 id="requests">{words.heading}</h2>
+      <ul class="changes">
+        {requests.map(({ text, askedAt, answeredAt }) => (
+          <li key={askedAt + text} class="changes__one">
+            {text === "" ? words.closed : <bdi>{text}</bdi>}
+            <span class="holders__note">
+              <Time at={askedAt} day /> · {answeredAt === undefined ? words.open : words.answered}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export interface AskProps {
+  readonly words: Words;
+  readonly shown: Loaded;
+  readonly session: Session | undefined;
+  onDone(): Promise<void>;
+}
+
+export function Ask({ words, shown: { application, step, rules }, session, onDone }: AskProps): VNode | null {
+  const { busy, error, run } = useAction();
+  const isRegistrar = session !== undefined && may(session, "register:decide");
+  const offices = rules.steps[step.name]?.needs.flat().flatMap((office) => rules.officials[office] ?? []);
+  const isOfficial = ownPasskeys().some(({ party }) => party !== step.applicant && offices?.includes(party));
+  if (application.state !== "waiting" || !(isRegistrar || isOfficial)) return null;
+  const ask = async (text: string): Promise<void> => {
+    if (!isRegistrar && currentPass() === undefined) await signPass();
+    await registersAs(isRegistrar ? session : undefined).ask(step.register, application.application, text);
+    await onDone();
+  };
+  return (
+    <details key={application.requests?.length} class="panel">
+      <summary>
+        <h3>{words.ask}</h3>
+        <Icon name="chevron" />
+      </summary>
+      <div class="panel__body">
+        <p>{words.text}</p>
+        {error && <Failure words={words} error={error} />}
+        <ReasonForm id="ask" words={words} go={words.go} busy={busy} onReason={(text) => run(() => ask(text))} />
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,203 @@
+/** The page on which a registrar identifies a person or bank once, for all their titles and charges. */
+import { type NamedParty, recordStateOf } from "@attestry/core/client";
+import { draftIdentification, type Party, type Rules, stepHash } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { hashFile } from "../../../hash/hash-file.ts";
+import type { PageProps } from "../../../page.ts";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { FileDrop } from "../../../parts/file-drop.tsx";
+import { Problem } from "../../../parts/problem.tsx";
+import { Staff } from "../../../parts/staff.tsx";
+import { useRemote } from "../../../remote.ts";
+import type { Session } from "../../../session.ts";
+import { useShell } from "../../../shell.ts";
+import { useAction } from "../../../use-action.ts";
+import type { words as en } from "../../../words/en/register-identification.ts";
+import { fetchRules, lodge, registers, registersAs, sendDocuments, whenIndexed } from "../api.ts";
+import { readParty } from "../apply/typed.ts";
+import { Elsewhere } from "../elsewhere.tsx";
+import { applicationHref, identificationHref, readRoute, workHref } from "../hrefs.ts";
+import { canSignAt, signWithPasskey } from "../passkeys.ts";
+import { say, whyRefused } from "../terms.ts";
+import "../../../style/registers.scss";
+
+type Words = typeof en;
+
+export function Page({ words, route }: PageProps<Words>): VNode {
+  const { register } = readRoute(route);
+  const name = route.query.get("name") ?? "";
+  return (
+    <Staff words={words} needs={["register:decide"]} name="registers">
+      {(session) => (
+        <Find key={`${register} ${name}`} words={words} register={register} name={name} session={session} />
+      )}
+    </Staff>
+  );
+}
+
+interface FindProps {
+  readonly words: Words;
+  readonly register: string;
+  readonly name: string;
+  readonly session: Session;
+}
+
+function Find(props: FindProps): VNode {
+  const { words, register, name } = props;
+  const { navigate } = useShell();
+  const [typed, setTyped] = useState(name);
+  const { value, problem } = useRemote(async () => {
+    if (name === "") return undefined;
+    return { rules: await fetchRules(register), ...(await whenIndexed(() => registers.unidentified(register, name))) };
+  }, name);
+  const search = (event: Event): void => {
+    event.preventDefault();
+    navigate(identificationHref(register, typed.trim()));
+  };
+  return (
+    <div class="registers">
+      <p class="registers__up">
+        <a href={workHref(register)}>{words.work}</a>
+      </p>
+      <h1>{words.title}</h1>
+      <p class="intro">{words.intro}</p>
+      <form class="begin" onSubmit={search}>
+        <TextField id="name" label={words.name} hint={words.nameHint} value={typed} onInput={setTyped} />
+        <div class="buttons">
+          <button type="submit" class="usa-button usa-button--outline">
+            {words.search}
+          </button>
+        </div>
+      </form>
+      {problem && <Problem error={problem} />}
+      <p role="status">
+        {name !== "" && !value && !problem && words.loading}
+        {value?.parties.length === 0 && words.none}
+      </p>
+      {value !== undefined && value.parties.length > 0 && <Choose {...props} {...value} />}
+    </div>
+  );
+}
+
+interface ChooseProps extends FindProps {
+  readonly rules: Rules;
+  readonly parties: readonly NamedParty[];
+}
+
+/** Those with exactly that name, unless a record has two such holders: a father and his son, perhaps. */
+function likely(parties: readonly NamedParty[]): Party[] {
+  const same = parties.filter(({ sameName, pending }) => sameName && pending === undefined);
+  const isAlone = (one: NamedParty): boolean =>
+    !one.holder || !same.some((other) => other !== one && other.holder && other.record === one.record);
+  return same.filter(isAlone).map(({ party }) => party);
+}
+
+function Choose({ words, register, session, rules, parties }: ChooseProps): VNode {
+  const { navigate } = useShell();
+  const { busy, error, run } = useAction();
+  const [chosen, setChosen] = useState(() => likely(parties));
+  const [code, setCode] = useState("");
+  const [files, setFiles] = useState<readonly File[]>([]);
+  const [isTried, setTried] = useState(false);
+  /** The applications so far, by record, so that a second attempt goes on where the first one stopped. */
+  const [lodged, setLodged] = useState<ReadonlyMap<string, number>>(new Map());
+  const [refused, setRefused] = useState<string>();
+  const byRecord = Map.groupBy(parties.filter(({ party }) => chosen.includes(party)), ({ record }) => record); // biome-ignore format: one line
+  const applicant = readParty(code);
+  const send = async (key: Party): Promise<void> => {
+    const by = { applicant: key, instruments: [...new Set(await Promise.all(files.map((file) => hashFile(file))))] };
+    const [client, done] = [registersAs(session), new Map(lodged)];
+    const officials = new Set(Object.values(rules.officials).flat().filter((party) => party !== key)); // biome-ignore format: one line
+    for (const [number, own] of byRecord) {
+      if (done.has(number)) continue;
+      const record = recordStateOf(await client.record(register, number));
+      const draft = draftIdentification(
+        rules,
+        record,
+        own.map(({ party }) => party),
+        by,
+      );
+      const { application, step } = await lodge({ rules, record, draft }, [], session);
+      if (application.state === "refused") return setRefused(`${number}: ${whyRefused(words.terms, application)}`);
+      await client.approve(register, application.application, await signWithPasskey(stepHash(step), officials));
+      setLodged(new Map(done.set(number, application.application)));
+    }
+    const [first = 0] = done.values();
+    await sendDocuments(register, first, files, session);
+    navigate(applicationHref(register, first));
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setTried(true);
+    setRefused(undefined);
+    if (applicant !== undefined && files.length > 0 && byRecord.size > 0) void run(() => send(applicant));
+  };
+  const isPartial = rules.ledger !== undefined && byRecord.values().some(({ length }) => length > 1);
+  return (
+    <form class="apply" onSubmit={submit}>
+      <fieldset class="choices" disabled={busy}>
+        <legend>{words.choose}</legend>
+        <p>{words.namesakes}</p>
+        {parties.map(({ record, party, name, holder, entries, place, pending }) => (
+          <label key={`${record} ${party}`}>
+            <input
+              type="checkbox"
+              disabled={pending !== undefined}
+              checked={chosen.includes(party)}
+              onChange={({ currentTarget: { checked } }) =>
+                setChosen(checked ? [...chosen, party] : chosen.filter((one) => one !== party))
+              }
+            />
+            <span>
+              <strong>{words.record(record)}</strong>: <bdi>{name}</bdi>
+              <span class="holders__note">
+                {[
+                  holder && words.holder,
+                  ...entries.map((kind) => say(words.terms.entries, kind)),
+                  place,
+                  pending && words.pending(pending),
+                ]
+                  .filter(Boolean)
+                  .join(" · ")}
+              </span>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      {isPartial && <p>{words.partial}</p>}
+      <TextField
+        id="code"
+        label={words.code}
+        hint={words.codeHint}
+        error={isTried && applicant === undefined ? words.codeWrong : undefined}
+        value={code}
+        onInput={setCode}
+      />
+      <FileDrop label={words.drop} action={words.pick} hint={words.dropHint} multiple compact onFiles={setFiles} />
+      <ul class="files">
+        {files.map(({ name }) => (
+          <li key={name}>
+            <bdi>{name}</bdi>
+          </li>
+        ))}
+      </ul>
+      <p role="alert" class="field__error">
+        {refused ?? (isTried && (byRecord.size === 0 ? words.nothing : files.length === 0 && words.noDocument))}
+      </p>
+      {error && <Failure words={words} error={error} />}
+      {canSignAt(rules.page) ? (
+        <div class="buttons">
+          <button type="submit" class="usa-button usa-button--big" disabled={busy}>
+            {words.go}
+          </button>
+        </div>
+      ) : (
+        <Elsewhere words={words.terms.elsewhere} page={rules.page} />
+      )}
+      <p role="status">{lodged.size > 0 && words.progress(lodged.size, byRecord.size)}</p>
+      <p class="registers__small">{words.next}</p>
+    </form>
+  );
+}

@@ -1,0 +1,41 @@
+/** English words of the page on which a person or bank is identified. */
+import { terms } from "./register-terms.ts";
+
+export const words = {
+  title: "Identify a person or bank",
+  intro: "Check their identity once, and add their passkey to all their titles and mortgages.",
+  loading: "Searching…",
+  signIn: "This page is for registrars.",
+  forbidden: {
+    heading: "Your account cannot identify people",
+    text: "It requires the role registrar. Ask whoever manages access in your agency.",
+  },
+  terms: terms as typeof terms,
+  work: "Work list",
+  name: "Name",
+  nameHint: "A surname alone also finds other spellings of the name.",
+  search: "Search",
+  none: "Nobody of that name is without a passkey.",
+  choose: "Which of these are theirs?",
+  namesakes: "Other people may have the same name. Leave their records out.",
+  record: (number: string): string => `Record ${number}`,
+  holder: "Owner",
+  pending: (application: number): string => `application ${application} is decided first`,
+  partial: "The ledger takes one of them in each record at a time. Come back for the others once these are registered.",
+  code: "Their code",
+  codeHint: "They find it on their own device, under “Your passkey”.",
+  codeWrong: "A code has 64 digits and letters from a to f. Copy all of it.",
+  drop: "Drop the proof of identity here or",
+  pick: "choose it",
+  dropHint: "It is stored in the vault, with the first application.",
+  nothing: "Choose at least one record.",
+  noDocument: "The proof of identity is missing.",
+  go: "Apply and approve with your passkey",
+  progress: (done: number, all: number): string => `${done} of ${all} approved`,
+  next: "Your device asks once for each record. Then the person and a second registrar approve them all from one page.",
+  errors: {
+    NOT_FOUND: "This passkey does not belong to an officer of this register.",
+    USAGE: "Your device did not ask you, or you declined. Press the button again to go on.",
+    POLICY_TOO_LARGE: "The applications are made, but the document was not stored: it may have at most 20 MB.",
+  },
+};

@@ -1,0 +1,43 @@
+/** Spanish words of the page on which a person or bank is identified. */
+import type { words as en } from "../en/register-identification.ts";
+import { terms } from "./register-terms.ts";
+
+export const words: typeof en = {
+  title: "Identificar a una persona o un banco",
+  intro: "Compruebe su identidad una sola vez y añada su llave de acceso a todos sus títulos e hipotecas.",
+  loading: "Buscando…",
+  signIn: "Esta página es para los registradores.",
+  forbidden: {
+    heading: "Su cuenta no puede identificar a personas",
+    text: "Hace falta el rol de registrador. Pregunte a quien gestiona los accesos en su organismo.",
+  },
+  terms,
+  work: "Lista de trabajo",
+  name: "Nombre",
+  nameHint: "Con solo el apellido encuentra también otras formas del nombre.",
+  search: "Buscar",
+  none: "Nadie con ese nombre está sin llave de acceso.",
+  choose: "¿Cuáles son suyas?",
+  namesakes: "Otras personas pueden llamarse igual. Deje fuera sus inscripciones.",
+  record: (number) => `Inscripción ${number}`,
+  holder: "Titular",
+  pending: (application) => `antes se decide la solicitud ${application}`,
+  partial:
+    "La cadena de bloques acepta uno por inscripción cada vez. Vuelva por los demás cuando estos estén inscritos.",
+  code: "Su código",
+  codeHint: "Lo encuentra en su propio dispositivo, en «Su llave de acceso».",
+  codeWrong: "Un código tiene 64 dígitos y letras de la a a la f. Cópielo entero.",
+  drop: "Suelte aquí el documento de identidad o",
+  pick: "elija el archivo",
+  dropHint: "Se guarda en la bóveda, con la primera solicitud.",
+  nothing: "Elija al menos una inscripción.",
+  noDocument: "Falta el documento de identidad.",
+  go: "Solicitar y aprobar con su llave de acceso",
+  progress: (done, all) => `${done} de ${all} aprobadas`,
+  next: "Su dispositivo le pregunta una vez por inscripción. Después la persona y un segundo registrador las aprueban todas desde una página.",
+  errors: {
+    NOT_FOUND: "Esta llave de acceso no es de ningún funcionario de este registro.",
+    USAGE: "Su dispositivo no le preguntó, o usted no quiso. Pulse el botón de nuevo para seguir.",
+    POLICY_TOO_LARGE: "Las solicitudes están hechas, pero el documento no se guardó: puede tener como máximo 20 MB.",
+  },
+};
