@@ -4,9 +4,10 @@ import { test } from "node:test";
 import { createRegisterClient, type OldRecord } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import { hashOf, tokenWith } from "../../../../server/test-kit/register.ts";
-import { checkAccessibility, openBrowser, screenshot, startPortal } from "../../../test-kit/browser.ts";
+import { look, openBrowser, startPortal } from "../../../test-kit/browser.ts";
 import { openOwnPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
+import { sessionOf } from "../../../test-kit/staff.ts";
 import { words as spanish } from "../../words/es/register-application.ts";
 
 const file = (name: string, text: string): ReturnType<typeof testFile> =>
@@ -40,19 +41,18 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   ];
   await registrar.importRecords("land", { records });
   const site = `${server.url.replace("127.0.0.1", "localhost")}/registers`;
-  const look = async (page: Page, name: string): Promise<void> => {
-    await checkAccessibility(page);
-    await screenshot(page, `casework-${name}`);
-  };
 
-  const desk = await openOwnPhone(t, `${site}?in=land&q=moreau`, officer, { width: "desktop", ...(await SIGNIN) });
+  const desk = await openOwnPhone(t, `${site}?in=land&q=moreau`, officer, {
+    width: "desktop",
+    ...(await sessionOf({ ...server, url: new URL(site).origin }, "Olga", "registrar")),
+  });
   await desk.getByText("1 Mill Lane, Kent · Ana Moreau").waitFor();
-  await look(desk, "search");
+  await look(desk, "casework-search");
   await desk.getByRole("link", { name: "1", exact: true }).click();
   await desk.getByRole("link", { name: "Identify Old Bank once" }).click();
   await desk.getByLabel("Their code").fill(bank.party);
   await desk.locator("input[type=file]").setInputFiles(file("charter.txt", "The bank's charter"));
-  await look(desk, "identify");
+  await look(desk, "casework-identify");
   await press(desk, "Apply and approve with your passkey");
   await desk.getByText(`a code that begins with ${bank.party.slice(0, 4)}`).waitFor();
   const pending = (await registrar.applications("land", { state: "waiting" })).applications;
@@ -74,7 +74,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   assert.doesNotMatch(await lender.locator("main").innerText(), /Person \w{4} \w{4}|Old Bank/);
   await press(lender, "Show with your passkey");
   await lender.locator(".together").getByText("OLD BANK", { exact: true }).waitFor();
-  await look(lender, "together");
+  await look(lender, "casework-together");
   await press(lender, "Approve all 2");
   await lender.getByRole("heading", { name: "Registered" }).waitFor();
   assert.equal((await registrar.record("land", "2")).entries[0]?.party, bank.party);
@@ -85,7 +85,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.locator("fieldset.choices input").check();
   await counter.locator("input[type=file]").setInputFiles(file("deed.txt", "Ana Moreau sells to Carl Ruiz."));
   await counter.getByLabel("Send a copy to the office").waitFor();
-  await look(counter, "on-paper");
+  await look(counter, "casework-on-paper");
   await press(counter, "Apply");
   await press(counter, "Approve with your passkey");
   await counter.getByText("The office has received what you sent.").waitFor();
@@ -98,19 +98,19 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await desk.getByLabel("What is needed").fill("The seller’s passport");
   await press(desk, "Ask the parties");
   await desk.getByText("not answered yet").waitFor();
-  await look(desk, "examiner");
+  await look(desk, "casework-examiner");
 
   await counter.goto(`${site}/land/applications/${sale}?lang=es`);
   await counter.getByText("The seller’s passport").waitFor();
   await press(counter, spanish.documents.add);
   await counter.locator("input[type=file]").first().setInputFiles(file("passport.txt", "A passport"));
   await counter.getByText(spanish.requests.answered).waitFor();
-  await look(counter, "answered-es");
+  await look(counter, "casework-answered-es");
   for (const who of [officer, senior, bank]) await approveAs(who, sale);
   await desk.goto(`${site}/land/records/1`);
   await desk.getByText("The clerk acted for those without a passkey, on a signed paper.").waitFor();
   await desk.locator(".holders").getByText("Carl Ruiz").waitFor();
-  await look(desk, "history");
+  await look(desk, "casework-history");
 
   await counter.goto(`${site}/births/apply?step=declare-on-paper&lang=en`);
   await counter.locator("#set-date-of-birth").fill("2931-02-03");
@@ -119,7 +119,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.getByLabel("Send a copy to the office").waitFor();
   await press(counter, "Apply");
   await counter.getByText("This day is in the future.").waitFor();
-  await look(counter, "birth");
+  await look(counter, "casework-birth");
   await counter.locator("#set-date-of-birth").fill("2026-02-03");
   await press(counter, "Apply");
   await press(counter, "Approve with your passkey");

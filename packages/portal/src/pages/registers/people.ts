@@ -1,7 +1,15 @@
 /** Resolves a party's key to "you", a name that the reader may see, or an unnamed person. */
 import { decodeBase64Url } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
-import { hashOfValue, isNameField, nameFieldOf, type Party, type Rules, type Step } from "@attestry/core/register";
+import {
+  type Holding,
+  hashOfValue,
+  isNameField,
+  nameFieldOf,
+  type Party,
+  type Rules,
+  type Step,
+} from "@attestry/core/register";
 
 export interface People {
   nameOf(party: Party): string | undefined;
@@ -71,7 +79,7 @@ function partOf(party: Party, records: readonly RegisterRecord[], { step, rules 
   const entries = records.flatMap((record) => record.entries);
   const added = step.change.filter((change) => change.verb === "add");
   const isCharge = ({ kind }: { readonly kind: string }): boolean => rules.entries[kind]?.ranked === true;
-  const takers = step.change.flatMap((one) =>
+  const takers = step.change.flatMap((one): readonly Holding[] =>
     one.verb === "move" ? [one.to] : one.verb === "open" ? one.holders : [],
   );
   const parts: readonly (readonly [Part["as"], readonly { readonly party?: Party | undefined }[]])[] = [
