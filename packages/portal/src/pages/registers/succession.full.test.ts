@@ -74,8 +74,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.getByText("€250,000.00").waitFor();
   await phone.getByRole("link", { name: "Apply for a change" }).click();
   await phone.getByRole("link", { name: "Division of the land" }).click();
-  await phone.getByRole("button", { name: "Apply" }).click();
-  await phone.getByText("Enter a number.").first().waitFor();
+  await phone.getByText("Leave it empty, and the office assigns one.").first().waitFor();
   await phone.locator("#part-0").fill("KT1a");
   await phone.locator("#part-0-parcel-0").fill("P1a");
   await phone.locator("#part-0-area-0").fill("400");

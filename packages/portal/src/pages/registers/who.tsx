@@ -10,17 +10,19 @@ export interface WhoProps extends DisplayContext {
 export function Who({ terms, people, party }: WhoProps): VNode {
   const name = people.nameOf(party);
   const isYou = people.isYou(party);
-  const part = people.partOf(party);
-  // A new passkey is all that the step adds, so whoever approves compares its code.
-  const mark = part?.as === "newKey" ? shortCode(party) : (part?.number ?? "");
-  const unnamed =
-    part === undefined ? terms.people.unnamed(shortCode(party)) : `${terms.parts[part.as]} ${mark}`.trim();
   return (
     <span class="who">
-      {(name !== undefined || !isYou) && <bdi>{name ?? unnamed}</bdi>}
+      {(name !== undefined || !isYou) && <bdi>{name ?? describeUnnamed({ terms, people, party })}</bdi>}
       {isYou && <strong class="who__you">{terms.people.you}</strong>}
     </span>
   );
+}
+
+export function describeUnnamed({ terms, people, party }: WhoProps): string {
+  const part = people.partOf(party);
+  if (part === undefined) return terms.people.unnamed(shortCode(party));
+  // A new passkey is all that the step adds, so whoever approves compares its code.
+  return `${terms.parts[part.as]} ${part.as === "newKey" ? shortCode(party) : (part.number ?? "")}`.trim();
 }
 
 /** Enough to tell two people on a page apart. */

@@ -59,7 +59,11 @@ const documentList = Type.Object({
 });
 
 /** Without control characters, and without those that reverse the text, which could disguise its extension. */
-const fileName = Type.String({ maxLength: 255, pattern: "^[^\\u0000-\\u001f\\u202a-\\u202e\\u2066-\\u2069]+$" });
+const fileName = Type.String({
+  description: "A file's name: 1 to 255 characters, without control characters",
+  maxLength: 255,
+  pattern: "^[^\\u0000-\\u001f\\u202a-\\u202e\\u2066-\\u2069]+$",
+});
 
 const application = "/v1/registers/:register/applications/:application";
 const optionalSecurity = [...security, {}];

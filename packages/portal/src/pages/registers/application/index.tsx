@@ -194,8 +194,8 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
       )}
       {offersPass && identify}
       <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
-      {isOpen && <Sign words={words} shown={shown} concerned={concerned} whoSigns={whoSigns} onSigned={onChanged} />}
       {rules.steps[step.name]?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
+      {isOpen && <Sign words={words} shown={shown} concerned={concerned} whoSigns={whoSigns} onSigned={onChanged} />}
       {isOpen && (
         <SayingNo
           words={words}

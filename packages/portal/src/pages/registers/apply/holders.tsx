@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { say } from "../terms.ts";
-import { shortCode } from "../who.tsx";
+import { describeUnnamed } from "../who.tsx";
 import { type HolderTyped, nobody } from "./draft.ts";
 import { takerOf } from "./options.ts";
 import type { PartProps, PartWithPeopleProps } from "./part.ts";
@@ -30,7 +30,7 @@ export function MovePart({ words, form, people, draft, wrong, change }: PartWith
           ["", apply.nobody],
           ...form.givers.map(({ party, name, share, kind }, at): [string, string] => [
             String(at),
-            `${kind === undefined ? share : say(terms.entries, kind)}: ${name ?? (people.isYou(party) ? terms.people.you : terms.people.unnamed(shortCode(party)))}`,
+            `${kind === undefined ? share : say(terms.entries, kind)}: ${name ?? (people.isYou(party) ? terms.people.you : describeUnnamed({ terms, people, party }))}`,
           ]),
         ]}
         value={draft.from}
