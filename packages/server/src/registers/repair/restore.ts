@@ -45,7 +45,9 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const rows = evidence[item.kind]?.(item.register, item.id);
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
-  if (of === "rows") await mender.saveRows(...rows);
+  // A seal is not part of an application's value, but storing the application again removes it.
+  const isSealed = (row: object): boolean => Boolean(Reflect.get(row, "seal"));
+  if (of === "rows" || (await mender.store.rows.find(...rows)).some(isSealed)) await mender.saveRows(...rows);
   if (item.kind === "subscription") await mender.saveRows("followed", { follow: item.id });
   if (item.kind === "record") await saveWrongIndexRows(mender, value as RecordState);
   const change = { ...item, value } as ItemChange;
