@@ -71,7 +71,8 @@ async function makeStore(binding: Buffer, parts: CredentialParts): Promise<Buffe
 
 /** The box in an MP4 file that has credentials with that binding to the content. */
 export async function credentialsBox(binding: Buffer, parts: CredentialParts): Promise<Buffer> {
-  return ownBox("manifest", Buffer.alloc(8), await makeStore(binding, parts));
+  // Zeros give it a fixed length, as real signers do: a time stamp's signature has a varying one.
+  return ownBox("manifest", Buffer.alloc(8), Buffer.concat([await makeStore(binding, parts)], 8192));
 }
 
 export function ownBox(purpose: string, ...body: readonly Uint8Array[]): Buffer {
