@@ -178,7 +178,7 @@ export async function approveAsNotary({ issuer }: ReadContext, application: Appl
   return writeApproval(await signApproval(hashOf(application), issuer.signer));
 }
 
-/** When a holder who was known only by name is identified by a key, stores that name for the key. */
+/** When a holder who was known only by name is identified by a key, stores that name for the key, unless it has one. */
 async function carryNames(context: ReadContext, rules: Rules, step: Step): Promise<Secret[]> {
   const { register, name, change } = step;
   if (rules.steps[name]?.replaces !== true) return [];
@@ -192,8 +192,9 @@ async function carryNames(context: ReadContext, rules: Rules, step: Step): Promi
     undefined,
     records,
   );
-  return moves.flatMap(({ from, to }) => {
+  const names = moves.flatMap(({ from, to }) => {
     const known = opened(from.party)?.value;
-    return known === undefined ? [] : [secrets.sealName(to.party, known)];
+    return known === undefined ? [] : [[to.party, known] as const];
   });
+  return Promise.all([...new Map(names)].map(([party, known]) => secrets.nameParty(party, known)));
 }

@@ -4,7 +4,7 @@
  */
 
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
-import { erasureContentType, parseErasure } from "@attestry/core/register";
+import { erasureContentType, stepContentType } from "@attestry/core/register";
 import type { Storage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -15,6 +15,7 @@ import { fitOfKeyring, lacksKey } from "../../vault/keyring-fit.ts";
 import type { RegisterStore, StoredEntry } from "../store.ts";
 import { openRegisterStore } from "../store.ts";
 import { auditAmendments } from "./amendments.ts";
+import { watchErasures } from "./erasures.ts";
 import { cure } from "./records.ts";
 import { auditSteps } from "./steps.ts";
 import { auditTables } from "./tables.ts";
@@ -144,6 +145,7 @@ async function* auditEntries(
   let row = await stored.next();
   let [steps, erased] = [0, 0];
   const altered = new Set<number>();
+  const erasures = watchErasures(store);
   for await (const { index, statement } of log.registered(issuers)) {
     // Statements by a replaced key do not count.
     if (index >= (ends.get(statement.issuer) ?? Number.POSITIVE_INFINITY)) continue;
@@ -161,22 +163,16 @@ async function* auditEntries(
       altered.add(index);
       yield { record: "step", problem: "changed", at, ...hashes, message };
     }
-    if (statement.contentType === erasureContentType) erased += yield* checkErased(store, index, row.value.bytes);
-    else steps += 1;
+    if (statement.contentType === erasureContentType) erased += await erasures.add(index, row.value.bytes);
+    else {
+      steps += 1;
+      if (statement.contentType === stepContentType && !altered.has(index)) erasures.afterStep(row.value.bytes);
+    }
     row = await stored.next();
   }
   for (; row.done !== true; row = await stored.next()) yield* checkExtra(log, row.value, store.location);
+  yield* erasures.findings();
   return { steps, erased, altered };
-}
-
-/** Erased values must not have returned, as they do when an old backup is restored. */
-async function* checkErased(store: RegisterStore, entry: number, body: Uint8Array): AsyncGenerator<Finding, number> {
-  const { register, record, digests } = parseErasure(body);
-  if ((await store.readSecrets(digests)).size > 0) {
-    const message = `What an order erased of record ${record} is in ${store.location} again. ${cure}`;
-    yield { record: "record", problem: "extra", at: { register, record, entry }, message };
-  }
-  return digests.length;
 }
 
 /** Steps and rule files by their entries. */

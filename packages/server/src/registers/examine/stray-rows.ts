@@ -22,7 +22,7 @@ import { likenessOf } from "../fields/likeness.ts";
 import { filedFieldsOf, isOutlineField } from "../fields/places.ts";
 import type { Application } from "../state/application.ts";
 import { followedRecordsOf, isQueuedOrSent } from "../state/due-alerts.ts";
-import { parseValueMark, valueName } from "../state/facts.ts";
+import { fitsTag, parseValueMark, valueName } from "../state/facts.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import { newsOf } from "../state/reader.ts";
 import { keyOfRow, type TableName } from "../store/raw-rows.ts";
@@ -64,11 +64,7 @@ const rules: { readonly [T in TableName]: Rule<RegisterTables[T]> } = {
         holds(() => hashesIn(parseHistoryStep(step).parsed.change).has(encodeHex(digest))),
       ),
   ),
-  async secrets(on, rows) {
-    const marks = await on.prover.facts(rows.map(({ digest }) => valueName(Buffer.from(digest).toString("hex"))));
-    const isErased = marks.map(async (fact) => parseValueMark(fact) === "erased" && !(await on.isPending(fact)));
-    return Promise.all(rows.map(async (row, at) => !(await isErased[at]) && isIntact(on, row)));
-  },
+  secrets: areCurrent,
   applications: each(async (on, { register, number, seal }) => {
     const logged = (await on.items("application", register, [String(number)])).get(String(number));
     return logged === undefined
@@ -231,8 +227,23 @@ function hasField(fields: RecordState["fields"], digest: Uint8Array): boolean {
   return fields.some((field) => field.digest === encodeHex(digest));
 }
 
+/** For each stored value, whether it is intact, and neither erased nor a party's earlier name. */
+export async function areCurrent(on: Examiner, rows: readonly RegisterTables["secrets"][]): Promise<boolean[]> {
+  const marks = await on.prover.facts(rows.map(({ digest }) => valueName(Buffer.from(digest).toString("hex"))));
+  return Promise.all(
+    marks.map(async (fact, at) => {
+      const row = rows[at] as (typeof rows)[number];
+      if (!isIntact(on, row)) return false;
+      const mark = parseValueMark(fact);
+      const { secrets } = on;
+      const isEarlier = mark === "stored" && secrets && !fitsTag(fact, secrets.unseal(row.digest, row.sealed).tag);
+      return mark === "erased" || isEarlier ? on.isPending(fact) : true;
+    }),
+  );
+}
+
 /** Whether a stored value decrypts, matches its hash, and has the right search key. True if the key to decrypt is missing. */
-export function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTables["secrets"]): boolean {
+function isIntact({ secrets }: Examiner, { digest, sealed, look_up }: RegisterTables["secrets"]): boolean {
   if (secrets === undefined) return true;
   try {
     const opening = secrets.unseal(digest, sealed);

@@ -27,6 +27,7 @@ import { openNames } from "../records/describe.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import type { NewStep } from "../state/changes.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
+import type { CheckedSecrets } from "../state/values.ts";
 import type { Secret } from "../store.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
 
@@ -129,7 +130,7 @@ type Refusal = Omit<RefusedRecord, "at" | "number">;
 interface OpenerContext {
   readonly rules: Rules;
   readonly evaluator: Evaluator;
-  readonly secrets: Secrets;
+  readonly secrets: CheckedSecrets;
   readonly source: Hash | undefined;
   /** The highest application number. */
   readonly last: number;
@@ -141,6 +142,7 @@ function createOpener(
 ): (record: OldRecord) => Promise<Opened | Refusal> {
   const { register } = rules;
   const opensAs = rules.steps[takeOver]?.to;
+  const keyNames = new Map<Party, Secret>();
   return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
@@ -157,15 +159,14 @@ function createOpener(
       sealed.push(secret);
       return digest;
     };
-    const named = new Set<Party>();
+    const named = new Map<Party, string>();
     /**
      * A holder with a key is identified by the key, and their name is stored for it. Others get a hash of their name.
      */
     const partyOf = ({ name, key }: Pick<OldHolder, "name" | "key">): Party | undefined => {
       if (key === undefined) return name === undefined ? undefined : addValue(partyField, name);
       if (name !== undefined && !named.has(key)) {
-        named.add(key);
-        sealed.push(secrets.sealName(key, tidyText(name)));
+        named.set(key, tidyText(name));
         const field = nameFieldOf(key);
         change.push({ verb: "set", field, digest: addValue(field, name) });
       }
@@ -209,6 +210,10 @@ function createOpener(
       const bytes = encodeStep(step);
       const decision = await evaluator.decide(step, [notaryParty]);
       if (decision.decision !== "register") return { reason: decision.reason, why: decision.message };
+      for (const [key, name] of named) {
+        if (!keyNames.has(key)) keyNames.set(key, await secrets.nameParty(key, name));
+        sealed.push(keyNames.get(key) as Secret);
+      }
       last += 1;
       return { step: bytes, number: last, after: [decision.record, ...decision.others], secrets: sealed };
     } catch (error) {

@@ -6,7 +6,7 @@ import type { Fact } from "../../log/map/own-state.ts";
 import type { Derived } from "../derive/replay.ts";
 import { doubtful, type Examiner } from "../examine/examiner.ts";
 import type { Lack } from "../examine/lacking.ts";
-import { isIntact } from "../examine/stray-rows.ts";
+import { areCurrent } from "../examine/stray-rows.ts";
 import { likenessOf } from "../fields/likeness.ts";
 import type { Blinding } from "../state/blinding.ts";
 import { stateEntry } from "../state/entries.ts";
@@ -114,7 +114,7 @@ export async function restoreValues({ mender, on }: Restoring, { item, hashes = 
       ...(await older.rows.find("secrets", { digest })),
       ...(await older.rows.find("applied_secrets", { digest })),
     ];
-    const copy = copies.find((row) => isIntact(on, row));
+    const copy = copies[(await areCurrent(on, copies)).indexOf(true)];
     if (copy === undefined) continue;
     const row = {
       digest,

@@ -27,6 +27,8 @@ export interface Opening {
   readonly salt: Uint8Array;
   readonly field: string;
   readonly value: string;
+  /** Only for the name of a party identified by a key: 16 random bytes, by which the log tells it from an earlier name. */
+  readonly tag?: Uint8Array | undefined;
 }
 
 /** The value behind a hash that was looked up; undefined if it was erased or never known. @throws FATAL_CORRUPT */
@@ -37,8 +39,8 @@ export interface Secrets {
   seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
   /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
   sealOpening(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
-  /** The name of a party that is known by its key. */
-  sealName(party: Hash, name: string): Secret;
+  /** The name of a party that is known by its key. @param tag default: a new one */
+  sealName(party: Hash, name: string, tag?: Uint8Array): Secret;
   /**
    * Looks up the values behind these hashes.
    * @param of An application whose values are included.
@@ -84,10 +86,10 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
 
   const random = createRandom();
 
-  function sealAs(digest: Uint8Array, { salt, field, value }: Opening): Secret {
+  function sealAs(digest: Uint8Array, { salt, field, value, tag }: Opening): Secret {
     const nonce = random(12);
     const cipher = createCipheriv("aes-256-gcm", sealing, nonce).setAAD(digest);
-    const text = cipher.update(encodeCbor([salt, field, value]));
+    const text = cipher.update(encodeCbor(tag === undefined ? [salt, field, value] : [salt, field, value, tag]));
     const sealed = concatBytes(nonce, text, cipher.final(), cipher.getAuthTag());
     const isPartysName = salt.length === 0 && field === "name";
     return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
@@ -122,7 +124,10 @@ export function createSecrets(store: RegisterStore, dataKey: Uint8Array): KeyedS
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     sealOpening,
     seal: (field, value) => sealOpening({ salt: random(16), field, value }),
-    sealName: (party, name) => sealAs(decodeHex(party), { salt: noSalt, field: "name", value: name }),
+    sealName: (party, name, tag = random(16)) => ({
+      ...sealAs(decodeHex(party), { salt: noSalt, field: "name", value: name, tag }),
+      tag,
+    }),
     open,
     unseal,
     sealAs,
@@ -156,8 +161,8 @@ function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, loc
     const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);
     decipher.setAuthTag(sealed.subarray(-16));
     const text = concatBytes(decipher.update(sealed.subarray(12, -16)), decipher.final());
-    const [salt, field, value] = decodeCbor(text) as [Uint8Array, string, string] & CborValue;
-    return { salt, field, value };
+    const [salt, field, value, tag] = decodeCbor(text) as [Uint8Array, string, string, Uint8Array?] & CborValue;
+    return tag === undefined ? { salt, field, value } : { salt, field, value, tag };
   } catch (cause) {
     const message = `A stored name or value of a register is damaged. Restore ${location} from a backup.`;
     throw new AttestryError("FATAL_CORRUPT", message, { cause });

@@ -1,4 +1,5 @@
 /** What a change of an application, or a step, does to the items of a register. */
+import { encodeHex } from "@attestry/core";
 import {
   isByName,
   partiesIn,
@@ -13,7 +14,7 @@ import { type Extract, parcelsOpenedBy, type Secret } from "../store.ts";
 import { type Application, encodeApplication, isPending } from "./application.ts";
 import type { Draft } from "./draft.ts";
 import type { NewEntry } from "./entries.ts";
-import { describeItem, type ItemId } from "./facts.ts";
+import { describeItem, type ItemId, type ValueMark } from "./facts.ts";
 import type { Prover } from "./prover.ts";
 import { draftSuccession } from "./subscriptions.ts";
 import { hashesOf, markValues, newHashes } from "./values.ts";
@@ -77,7 +78,7 @@ export async function draftSteps(
     await draft.load("titles", register, after.filter(isNew).flatMap(parcelsOf)); // only a new record gets parcels
     await draft.load("extracts", register, after.flatMap((one) => (isNew(one) ? [] : one.number))); // biome-ignore format: one line
   }
-  const given = new Set(hashesOf(secrets));
+  const given = new Map(secrets.map(({ digest, tag }) => [encodeHex(digest), tag]));
   const entries: NewEntry[] = [];
   for (const step of steps) {
     const { register, number, body, after, application } = step;
@@ -146,21 +147,22 @@ async function draftValues(
   { draft, prover, findStored }: Drafting,
   { register, after, application }: NewStep,
   before: readonly RecordState[],
-  given: ReadonlySet<string>,
+  given: ReadonlyMap<string, Uint8Array | undefined>,
 ): Promise<void> {
   const parties = after.flatMap(({ holders, entries }) => [...holders, ...entries].flatMap(({ party }) => party ?? []));
   const added = new Set(newHashes(before, after));
   const names = parties.filter((party) => given.has(party) && !added.has(party)); // the names of parties with keys
   if (application === undefined)
-    return markValues(prover, draft, names, (_, mark) => (mark === "erased" ? "usual" : mark));
+    return markValues(prover, draft, names, (_, mark) => (mark === "erased" ? "stored" : mark), given);
   const { supplied, number } = application;
   const stored = await findStored([...supplied, ...added], application);
   if (supplied.some((hash) => !stored.has(hash)))
     throw prover.refusal(`a name or value of ${describeItem({ kind: "application", register, id: String(number) })}`);
   const withheld = [...added].filter((hash) => !stored.has(hash));
-  await markValues(prover, draft, [...names, ...supplied, ...withheld], (hash, mark) => {
+  const nextMark = (hash: string, mark: ValueMark): ValueMark => {
     if (names.includes(hash)) return "stored";
     if (supplied.includes(hash)) return mark === "stored" ? mark : "usual";
     return mark === "usual" ? "withheld" : mark;
-  });
+  };
+  await markValues(prover, draft, [...names, ...supplied, ...withheld], nextMark, given);
 }

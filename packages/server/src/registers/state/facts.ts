@@ -121,8 +121,17 @@ export function valueName(hash: Hash): string {
   return `value ${hash}`;
 }
 
-export function encodeValueMark(mark: ValueMark): Uint8Array {
-  return nothing.with(0, marks.indexOf(mark));
+/** @param tag of the stored name of a party with a key, whose hash does not bind the name */
+export function encodeValueMark(mark: ValueMark, tag: Uint8Array = new Uint8Array()): Uint8Array {
+  const value = nothing.with(0, marks.indexOf(mark));
+  value.set(tag, 16);
+  return value;
+}
+
+/** False for an earlier name of a party. A mark without a tag fits every value. */
+export function fitsTag({ value = nothing }: Pick<Fact, "value">, tag: Uint8Array = new Uint8Array()): boolean {
+  const logged = value.subarray(16);
+  return logged.every((byte) => byte === 0) || equalBytes(logged, tag);
 }
 
 export function parseValueMark({ value = nothing }: Pick<Fact, "value">): ValueMark {

@@ -309,6 +309,35 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
   assert.equal((await client.extractStatus(encodeHex(sha256(pdf)))).standing, "current");
 });
 
+test("an earlier name of a party with a key cannot be put back", async (t) => {
+  const { server, registrar, apply, officer, senior } = await startRegister(t);
+  const { data } = server;
+  const owner = person();
+  const identify = async (number: string, name: string) => {
+    await registrar.importRecords("land", { records: [{ number, holders: [{ name, share: [1, 1] }] }] });
+    const party = (await registrar.record("land", number)).holders[0]?.party ?? "";
+    await apply({ ...sale(number, { ...owner, party }, owner), name: "identify", version: 1 }, owner, officer, senior);
+  };
+  const nameOn = async (number: string) => (await registrar.record("land", number)).holders[0]?.name;
+  await identify("1", "Ana Roe");
+  await identify("2", "A. Roe");
+  assert.deepEqual([await nameOn("1"), await nameOn("2")], ["Ana Roe", "Ana Roe"]);
+  const earlier = copyOf(t, data);
+  const erasure = { order: "3".repeat(64), reason: "by order", holders: ["Ana Roe"] };
+  await createRegisterDataClient({ url: server.url, token: server.token }).erase("land", "1", erasure);
+  await identify("3", "Ana Lund");
+  assert.equal(await nameOn("3"), "Ana Lund");
+  const later = copyOf(t, data);
+
+  const row = `SELECT * FROM old.secrets WHERE digest = x'${owner.party}'`;
+  edit(data, `ATTACH '${join(earlier, "registers.db")}' AS old; INSERT OR REPLACE INTO secrets ${row}`);
+  await assert.rejects(nameOn("3"), mismatch);
+  await server.close();
+  assert.notDeepEqual(await auditOf(data), []);
+  assert.notDeepEqual((await repair(data, earlier)).needsBackup, []);
+  assert.deepEqual([(await repair(data, later)).needsBackup, await auditOf(data)], [[], []]);
+});
+
 const released = join(import.meta.dirname, "../../../../../../shared/released/37fb5774/notary.tar.gz");
 const skip = !existsSync(released) && "the released data is not here: ../shared/released";
 

@@ -2,7 +2,7 @@
  * Names and values, checked against the log. Their encryption binds each to its hash; the log adds which must exist and
  * which were erased, so that neither a deleted row nor a restored one goes unnoticed.
  */
-import { encodeHex, isAttestryError } from "@attestry/core";
+import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { Secret } from "../store.ts";
@@ -10,6 +10,7 @@ import type { Draft } from "./draft.ts";
 import {
   describeItem,
   encodeValueMark,
+  fitsTag,
   hashesWithValues,
   parseValueMark,
   partiesWithKeys,
@@ -25,6 +26,12 @@ type Open = Parameters<Secrets["open"]>;
 export interface CheckedSecrets extends Secrets {
   /** Those of the hashes for which `open` throws. */
   lost(hashes: readonly Hash[], records: readonly RecordState[]): Promise<Set<Hash>>;
+  /**
+   * The name to store for a party with a key: the one that it has, if any. A name is stored before its step is logged,
+   * so replacing it would lose the proved one if the step then failed.
+   * @throws as `open`
+   */
+  nameParty(party: Hash, name: string): Promise<Secret>;
 }
 
 export function checkSecrets(
@@ -52,25 +59,32 @@ export function checkSecrets(
     const [marks, owners] = await Promise.all([prover.facts(hashes.map(valueName)), findOwners(query)]);
     const values = new Map<Hash, ReturnType<Openings>>();
     for (const [at, hash] of hashes.entries()) {
-      const mark = parseValueMark(marks[at] ?? { value: undefined });
+      const fact = marks[at] ?? { value: undefined };
+      const mark = parseValueMark(fact);
       if (mark === "erased") continue;
       const value = openOrDamaged(opened, hash);
       const isExpected = mark === "stored" || (mark === "usual" && owners.has(hash));
-      if (value === "damaged" || (value === undefined && isExpected))
+      if (value === "damaged" || (value === undefined ? isExpected : !fitsTag(fact, value.tag)))
         return owners.get(hash) ?? describeHolder(hash, query[2]);
       values.set(hash, value);
     }
     return (hash) => values.get(hash);
   }
 
+  async function open(...query: Open): Promise<Openings> {
+    const hashes = [...new Set(query[0])];
+    let found = await attempt(hashes, query);
+    if (typeof found === "string") found = await prover.settled().then(() => attempt(hashes, query));
+    if (typeof found === "string") throw prover.refusal(`a name or value of ${found}`);
+    return found;
+  }
+
   return {
     ...secrets,
-    async open(...query) {
-      const hashes = [...new Set(query[0])];
-      let found = await attempt(hashes, query);
-      if (typeof found === "string") found = await prover.settled().then(() => attempt(hashes, query));
-      if (typeof found === "string") throw prover.refusal(`a name or value of ${found}`);
-      return found;
+    open,
+    async nameParty(party, name) {
+      const known = (await open([party]))(party);
+      return secrets.sealName(party, known?.value ?? name, known?.tag);
     },
     async lost(hashes, records) {
       const found = await Promise.all(hashes.map((hash) => attempt([hash], [[hash], undefined, records])));
@@ -97,18 +111,23 @@ function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "da
 /**
  * Writes the `ValueMark`s that differ from the log's.
  * @param change Returns a hash's next mark.
+ * @param tags Of the parties' names that are stored with this change.
  */
 export async function markValues(
   prover: Prover,
   draft: Draft,
   hashes: readonly Hash[],
   change: (hash: Hash, mark: ValueMark) => ValueMark,
+  tags?: ReadonlyMap<Hash, Uint8Array | undefined>,
 ): Promise<void> {
   const unique = [...new Set(hashes)];
   for (const [at, fact] of (await prover.facts(unique.map(valueName))).entries()) {
-    const mark = parseValueMark(fact);
-    const next = change(unique[at] as Hash, mark);
-    if (next !== mark) draft.state(fact, encodeValueMark(next));
+    const [hash, mark] = [unique[at] as Hash, parseValueMark(fact)];
+    const next = change(hash, mark);
+    const tag = next === "stored" ? tags?.get(hash) : undefined;
+    const value = encodeValueMark(next, tag);
+    const isNew = tag === undefined ? next !== mark : !equalBytes(value, fact.value ?? new Uint8Array());
+    if (isNew) draft.state(fact, value);
   }
 }
 

@@ -170,6 +170,8 @@ export interface Secret {
   readonly sealed: Uint8Array;
   /** The search key of a name; undefined for other values. */
   readonly lookUp: Uint8Array | undefined;
+  /** Of a party's name that was just encrypted; it is stored only within `sealed`. */
+  readonly tag?: Uint8Array;
 }
 
 export interface NewKey {

@@ -1,0 +1,36 @@
+/** Erased values must not have returned, as they do when an old backup is restored. */
+import { type Hash, isByName, parseErasure, parseRegisteredStep, parseStep, partiesIn } from "@attestry/core/register";
+import type { Finding } from "../../log/audit/finding.ts";
+import type { RegisterStore } from "../store.ts";
+import { cure } from "./records.ts";
+
+/** Give it the erasures and steps in the log's order. */
+export interface ErasureWatch {
+  /** @returns how many values the erasure names */
+  add(entry: number, erasure: Uint8Array): Promise<number>;
+  /**
+   * A later step may give a party with a key a new name, which is stored under the same hash. The check of the tables
+   * tells that name from the erased one.
+   */
+  afterStep(registered: Uint8Array): void;
+  findings(): Iterable<Finding>;
+}
+
+export function watchErasures(store: RegisterStore): ErasureWatch {
+  const returned = new Map<Hash, Finding>();
+  return {
+    async add(entry, erasure) {
+      const { register, record, digests } = parseErasure(erasure);
+      const message = `What an order erased of record ${record} is in ${store.location} again. ${cure}`;
+      const finding = { record: "record", problem: "extra", at: { register, record, entry }, message } as const;
+      for (const hash of (await store.readSecrets(digests)).keys()) returned.set(hash, finding);
+      return digests.length;
+    },
+    afterStep(registered) {
+      if (returned.size === 0) return;
+      const { change } = parseStep(parseRegisteredStep(registered).step);
+      for (const party of partiesIn(change)) if (!isByName(party)) returned.delete(party);
+    },
+    findings: () => new Set(returned.values()),
+  };
+}
