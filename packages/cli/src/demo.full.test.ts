@@ -87,6 +87,13 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("insider/ask", /^Refused.*record \d+ of the register "land"/);
   await take("insider/repair", /^Repaired.*Eleanor Whitfield/);
 
+  await take("guard/begin", /^200 rows, one statement/);
+  await take("guard/edit", /^Alarm.*Account 3 changed in the column “value”/);
+  await take("guard/acknowledge", /^Acknowledged/);
+  await take("guard/prove", /^Verified.*account 3 had the value \$285,000/);
+  const row = await page.getByRole("link", { name: "Save the proof" }).getAttribute("href");
+  assert.deepEqual((await (await fetch(url + row)).json()).values, { account: "3", value: "285000" });
+
   await take("video/verify", /^Verified/);
   await page.getByRole("slider").fill("7");
   await take("video/cut", /Missing: 0:07 to 0:11/);
@@ -105,7 +112,7 @@ async function takeTour(t: TestContext, { tour, url }: TestDemo): Promise<void> 
   await take("network/files", /^\d+ files written/);
   await take("network/run", /^4 nodes made blocks|^The nodes did not start.*attestry install geth/);
   await page.locator('.contents [href="#network"][data-done="true"]').waitFor();
-  assert.equal(await page.locator('.contents [data-done="true"]').count(), 6);
+  assert.equal(await page.locator('.contents [data-done="true"]').count(), 7);
   await look(page, "tour-desktop");
 
   await page.setViewportSize(widths.phone);

@@ -117,6 +117,10 @@ const pages: readonly PageEntry[] = [
     en: () => import("./words/en/vault.ts"),
     es: () => import("./words/es/vault.ts"),
   }),
+  page("guards", /^\/guards$/, () => import("./pages/guards/index.tsx"), {
+    en: () => import("./words/en/guards.ts"),
+    es: () => import("./words/es/guards.ts"),
+  }),
   page("admin", /^\/admin(?:\/(?<section>[a-z]+))?$/, () => import("./pages/admin/index.tsx"), {
     en: () => import("./words/en/admin.ts"),
     es: () => import("./words/es/admin.ts"),

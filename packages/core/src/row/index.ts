@@ -9,7 +9,7 @@ export {
   type ShownRow,
   saltLength,
 } from "./proof.ts";
-export { describeFinding, describeReason } from "./reasons.ts";
+export { describeFinding, describeReason, reasonCodes } from "./reasons.ts";
 export { encodeScanReport, type Finding, parseScanReport, type RowCounts, type ScanReport } from "./report.ts";
 export {
   type Column,

@@ -25,6 +25,8 @@ const meanings: Readonly<Record<string, string>> = {
   unreported: "the scan is in the log, but its report has not reached the notary, so its alarms are unknown",
 };
 
+export const reasonCodes: readonly string[] = Object.keys(meanings);
+
 /** A code that this version does not know stays as it is. */
 export function describeReason(reason: string): string {
   return (Object.hasOwn(meanings, reason) && meanings[reason]) || reason;

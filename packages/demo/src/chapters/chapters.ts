@@ -1,10 +1,11 @@
 /** The tour's chapters. A new one gets a line here, and one in `page/chapters/chapters.ts`. */
 import type { Chapter } from "./chapter.ts";
 import { deed } from "./deed.ts";
+import { guard } from "./guard.ts";
 import { insider } from "./insider.ts";
 import { network } from "./network.ts";
 import { offline } from "./offline.ts";
 import { sale } from "./sale.ts";
 import { video } from "./video.ts";
 
-export const chapters: readonly Chapter[] = [deed, sale, insider, video, offline, network];
+export const chapters: readonly Chapter[] = [deed, sale, insider, guard, video, offline, network];

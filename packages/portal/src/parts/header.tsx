@@ -6,11 +6,11 @@ import { languages } from "../language.ts";
 import { useRemote } from "../remote.ts";
 import { fetchSession, type Session } from "../session.ts";
 import { type CommonWords, useShell } from "../shell.ts";
+import { AlarmNotices } from "./alarm-notices.tsx";
 import { BehindNotice } from "./behind-notice.tsx";
 import { Contact } from "./contact.tsx";
 import { Icon } from "./icons.tsx";
 import { Person } from "./person.tsx";
-import { RepairNotice } from "./repair-notice.tsx";
 import { UnderWay } from "./under-way.tsx";
 
 interface Link {
@@ -27,6 +27,7 @@ const links: readonly Link[] = [
   { name: "status", href: "/status" },
   { name: "notarize", href: "/notarize" },
   { name: "vault", href: "/vault", needs: ["object:read", "custody:read"] },
+  { name: "guards", href: "/guards", needs: ["guard:read"] },
   {
     name: "admin",
     href: "/admin",
@@ -95,7 +96,9 @@ export function Header(): VNode {
         {session?.signedIn === true && <Person session={session} />}
       </div>
       <UnderWay />
-      {(session?.signedIn === true || page === "status") && <RepairNotice />}
+      {(session?.signedIn === true || page === "status") && (
+        <AlarmNotices showsGuards={page !== "guards" && session?.permissions.includes("guard:read") === true} />
+      )}
       {pagesOfRecords.includes(page) && <BehindNotice />}
     </header>
   );

@@ -13,6 +13,7 @@ import { findCredential, isByRegistrant } from "./credential.ts";
 import { pdfReader } from "./pdf.ts";
 import type { Answer, Link, Pin, Question, Warning } from "./question.ts";
 import { rehashBlob } from "./rehash.ts";
+import { findRow } from "./row.ts";
 
 /**
  * Does not throw for a bad file, proof or answer of a notary.
@@ -23,7 +24,8 @@ export async function judge(
   send?: typeof fetch,
   onRead?: (bytes: number) => void,
 ): Promise<Answer> {
-  const proof = saved && decodeSavedProof(saved);
+  const row = saved === undefined && link === undefined ? await findRow(content) : undefined;
+  const proof = saved ? decodeSavedProof(saved) : row?.proof;
   const file = trust.file === undefined ? undefined : parseTrustFile(trust.file);
   const reaching = reachNotary({ url: notary, ...(send && { fetch: send }) });
   let pins: readonly Pin[] = trust.pins;
@@ -36,14 +38,14 @@ export async function judge(
       : [...pins, { ...keys, firstSeen: new Date().toISOString() }];
   };
   const segments =
-    hash && proof && isOfRecording(proof)
+    hash && proof && !row && isOfRecording(proof)
       ? await (await import("./recording.ts")).findRecording(proof, hash, content, onRead)
       : undefined;
   const credential = await findCredential(content);
   const compared = credential?.hash ?? hash;
-  const digest = compared === undefined ? undefined : decodeHex(compared);
+  const digest = row?.digest ?? (compared === undefined ? undefined : decodeHex(compared));
   const question = { digest, segments, proof, record: recordOf(link) };
-  const rehash = content instanceof Blob ? rehashBlob(content) : undefined;
+  const rehash = content instanceof Blob && !row ? rehashBlob(content) : undefined;
   const context = { trust: file, rehash, pins: { list: () => pins, add }, reach: () => reaching };
   const { warnings, ...judged } = await judgePdf(question, context, pdfReader(content));
   const isForeign = credential !== undefined && judged.report !== undefined && !isByRegistrant(credential, judged);
@@ -58,6 +60,7 @@ export async function judge(
     notedOn: file === undefined ? notedOn : undefined,
     record: report && nameOf(report),
     credential: isSigned(answer.outcome) && answer.outcome !== "altered" && report ? credential?.shown : undefined,
+    ...(row && { isProofInside: true, row: answer.outcome === "verified" ? row.row : null }),
     recording: isSigned(answer.outcome) ? segments : undefined,
     treeSize: "status" in reached ? reached.status.treeSize : undefined,
     firstContact,

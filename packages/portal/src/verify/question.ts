@@ -1,6 +1,7 @@
 /** Messages between the page and the verifier in the worker. */
 import type { LogKeys, PaperQuestion, PdfAnswer, Pin } from "@attestry/core/client";
 import type { ShownCredential } from "@attestry/core/credential";
+import type { ReadRowProof } from "@attestry/core/row";
 import type { RecordingFound, RemoteContent } from "./recording.ts";
 
 export type { LogKeys, Outcome, Pin } from "@attestry/core/client";
@@ -53,6 +54,8 @@ export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly recording?: RecordingFound | undefined;
   /** What a register's credential shows of a record. */
   readonly credential?: ShownCredential | undefined;
+  /** The file is the proof of a guarded row: its values if they are verified, and null otherwise. */
+  readonly row?: ReadRowProof["row"] | null | undefined;
   /** How many entries the notary's log has. */
   readonly treeSize?: number | undefined;
   /** Keys at first contact, to be pinned. */

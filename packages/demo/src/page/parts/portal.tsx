@@ -15,12 +15,12 @@ export interface RecordLinkProps {
   readonly children: ComponentChildren;
 }
 
-/**
- * Signs in and opens the record. If the click opens a new tab, or the sign-in fails, the record opens as the public
- * sees it.
- */
 export function RecordLink({ record, children }: RecordLinkProps): VNode {
-  const href = `/registers/land/records/${record}`;
+  return <StaffLink href={`/registers/land/records/${record}`}>{children}</StaffLink>;
+}
+
+/** Signs in and opens the page. If the click opens a new tab, or the sign-in fails, it opens as the public sees it. */
+export function StaffLink({ href, children }: { readonly href: string; readonly children: ComponentChildren }): VNode {
   function open(event: MouseEvent): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

@@ -21,6 +21,8 @@ export function headlineOf(words: VerifyWords, answer: Answer, language: Languag
   const usual = words.verdicts.outcomes[outcome];
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
   if (answer.revisionLength !== undefined) return words.added;
+  if (answer.row !== undefined && (outcome === "verified" || outcome === "altered"))
+    return { ...usual, sentence: words.row[outcome] };
   if (recording === undefined) return usual;
   if (outcome === "altered" && recording.isRemux) return words.remuxed;
   if (outcome === "incomplete" && hasNoOriginalPicture(recording)) return { ...usual, sentence: words.noPicture };

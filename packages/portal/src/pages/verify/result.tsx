@@ -50,10 +50,11 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         )}
       </Verdict>
       <Warnings words={words} answer={answer} />
+      {answer.row && <Row words={words.row} row={answer.row} />}
       <Summary
         words={verdictWords}
         answer={answer}
-        file={file}
+        file={answer.row === undefined ? file : undefined}
         proofName={proof === undefined && !answer.isProofInside ? name : undefined}
       />
       {answer.credential !== undefined && <Shown words={words} credential={answer.credential} />}
@@ -105,6 +106,24 @@ function Shown({ words, credential }: { words: VerifyWords; credential: ShownCre
         ))}
       </dl>
       {hidden > 0 && <p>{words.credential.hidden(hidden)}</p>}
+    </section>
+  );
+}
+
+/** The columns that the proof of a guarded row discloses. */
+function Row({ words, row }: { words: VerifyWords["row"]; row: NonNullable<Answer["row"]> }): VNode {
+  return (
+    <section class="shown-row">
+      <h3>{words.heading(row.table, row.guard, row.scan)}</h3>
+      <dl class="compared">
+        {Object.entries(row.values).map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>{name}</dt>
+            <dd>{value === null ? <em>{words.none}</em> : `“${value}”`}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      {row.hidden > 0 && <p>{words.hidden(row.hidden)}</p>}
     </section>
   );
 }

@@ -14,6 +14,7 @@ export const words = {
     status: "Status",
     notarize: "Notarize",
     vault: "Vault",
+    guards: "Guards",
     admin: "Administration",
     help: "Help",
   },
@@ -44,6 +45,7 @@ export const words = {
     heading: "What you see here may be out of date.",
     text: "This notary lacks its newest registrations. Ask the register before you rely on a record, an application or a search.",
   },
+  guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",
     text: "What differs from the log is neither shown nor acted on. The notary’s operator can mend it.",

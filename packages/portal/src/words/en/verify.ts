@@ -23,6 +23,13 @@ export const words = {
     others: "Other parts were changed too; they are shown below.",
     parts: "The recording differs from what was signed. The parts that differ are shown below.",
   },
+  row: {
+    verified: "The database had this row when its guard scanned it.",
+    altered: "The guard’s scan did not have the row as this file shows it. Do not rely on it.",
+    heading: (table: string, guard: string, scan: number): string => `Table ${table}, at scan ${scan} of ${guard}`,
+    hidden: (count: number): string => (count === 1 ? "One column is hidden." : `${count} columns are hidden.`),
+    none: "no value",
+  },
   credential: {
     heading: (register: string, record: string, version: number): string =>
       `Shown of ${register} ${record}, version ${version}`,

@@ -14,6 +14,7 @@ export const words: typeof en = {
     status: "Estado",
     notarize: "Certificar",
     vault: "Custodia",
+    guards: "Vigilantes",
     admin: "Administración",
     help: "Ayuda",
   },
@@ -44,6 +45,7 @@ export const words: typeof en = {
     heading: "Lo que ve aquí puede estar desactualizado.",
     text: "A este servicio le faltan sus asientos más recientes. Pregunte al registro antes de confiar en una inscripción, una solicitud o una búsqueda.",
   },
+  guardAlarm: "Un vigilante ha dado la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",
     text: "Lo que no concuerda con la bitácora no se muestra ni se tramita. Quien opera el servicio puede repararlo.",

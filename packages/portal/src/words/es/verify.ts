@@ -22,6 +22,13 @@ export const words: typeof en = {
     others: "También se cambiaron otras partes; se muestran abajo.",
     parts: "La grabación difiere de la que se firmó. Las partes distintas se muestran abajo.",
   },
+  row: {
+    verified: "La base de datos tenía esta fila cuando su vigilante la revisó.",
+    altered: "La revisión del vigilante no tenía la fila como la muestra este archivo. No se fíe de él.",
+    heading: (table, guard, scan) => `Tabla ${table}, en la revisión ${scan} de ${guard}`,
+    hidden: (count) => (count === 1 ? "Una columna está oculta." : `${count} columnas están ocultas.`),
+    none: "sin valor",
+  },
   credential: {
     heading: (register, record, version) => `Lo que se muestra de ${register} ${record}, versión ${version}`,
     hidden: (count) => (count === 1 ? "Una parte está oculta." : `${count} partes están ocultas.`),

@@ -61,6 +61,7 @@ test("every page's address returns the one document, with a policy against inlin
     "/notarize",
     "/vault",
     "/vault/7",
+    "/guards",
     "/admin",
   ]) {
     const { status, headers, body } = await get(server, path);

@@ -18,6 +18,7 @@ const pages = [
   "/notarize",
   "/vault",
   "/vault/*",
+  "/guards",
   "/admin",
   "/admin/*",
   "/status",

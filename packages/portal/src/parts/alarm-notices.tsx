@@ -1,7 +1,8 @@
 /**
- * A warning in the header that stored data needs repair, shown to staff and on the status page. The notary decides who
- * sees the list of what is damaged.
+ * Warnings in the header, shown to staff and on the status page: stored data needs repair, or a guard has an open alarm.
+ * The notary decides who sees the list of what is damaged.
  */
+import type { Alarm } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useRemote } from "../remote.ts";
 import { fetchStatus } from "../session.ts";
@@ -9,12 +10,27 @@ import { useShell } from "../shell.ts";
 
 const alarmsShown = 20;
 
-export function RepairNotice(): VNode | null {
+export function AlarmNotices({ showsGuards }: { readonly showsGuards: boolean }): VNode {
   const { words, page } = useShell();
   const { value: status } = useRemote(fetchStatus, page); // not on a timer, which would keep an idle session alive
-  if (status?.repairNeeded !== true) return null;
-  const { repair } = words;
-  const { alarms } = status;
+  return (
+    <>
+      {status?.repairNeeded === true && <RepairNotice alarms={status.alarms} />}
+      {status?.guardAlarm === true && showsGuards && (
+        <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
+          <div class="usa-alert__body">
+            <p class="usa-alert__text">
+              <a href="/guards">{words.guardAlarm}</a>
+            </p>
+          </div>
+        </div>
+      )}
+    </>
+  );
+}
+
+function RepairNotice({ alarms }: { readonly alarms: readonly Alarm[] | undefined }): VNode {
+  const { repair } = useShell().words;
   return (
     <div class="usa-alert usa-alert--error usa-alert--slim" role="alert">
       <div class="usa-alert__body">

@@ -1,0 +1,62 @@
+/** Guard a database that is not Attestry's: edit it behind its application's back, and see the row named. */
+import { existsSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { eleanorsHouse } from "../county/land.ts";
+import { castMember, nameOf } from "../county/people.ts";
+import { commandLine } from "../stage/scripts.ts";
+import { line } from "../stage/stage.ts";
+import { type Chapter, trusted } from "./chapter.ts";
+
+export interface GuardView {
+  /** The first rows of the assessor's table, as they are now. */
+  readonly rows: readonly { readonly account: number; readonly owner: string; readonly value: number }[];
+  /** The account that the visitor edits, and its lawful value. */
+  readonly account: number;
+  readonly value: number;
+}
+
+const [name, database, proof] = ["assessor", "files/assessor.db", "files/row.json"];
+const [account, value, lowered] = [3, 285_000, 28_500];
+const reason = "Not authorized. Reported to the county auditor.";
+
+export const guard: Chapter<GuardView> = {
+  name: "guard",
+  files: { [proof]: "application/json" },
+  async prepare(stage) {
+    const eleanor = await castMember(stage, "eleanor");
+    using db = new DatabaseSync(stage.path(database));
+    db.exec("BEGIN; CREATE TABLE assessments (account INTEGER PRIMARY KEY, owner TEXT, address TEXT, value INTEGER)");
+    const insert = db.prepare("INSERT INTO assessments VALUES (?, ?, ?, ?)");
+    for (let at = 1; at <= 200; at++)
+      if (at === account) insert.run(at, eleanor.name, eleanorsHouse.address, value);
+      else insert.run(at, nameOf(at), `${at} County Road`, 150_000 + ((at * 37) % 200) * 1000);
+    db.exec("COMMIT");
+  },
+  async read({ attestry, path, notary }) {
+    using db = new DatabaseSync(path(database), { readOnly: true, timeout: 5000 });
+    const first = db.prepare("SELECT account, owner, value FROM assessments ORDER BY account LIMIT 5");
+    const rows = first.all() as unknown as GuardView["rows"];
+    const isLowered = rows.some((row) => row.account === account && row.value === lowered);
+    const update = `UPDATE assessments SET value = ${isLowered ? lowered / 10 : lowered} WHERE account = ${account}`;
+    const edit = line(commandLine(["./sql", database, update]), () => {
+      using writing = new DatabaseSync(path(database), { timeout: 5000 });
+      return `Rows changed: ${writing.prepare(update).run().changes}`;
+    });
+    const source = ["--source", `sqlite:${database}`, "--table", "assessments"];
+    const add = attestry("guard", "add", name, ...source, "--rule", "assessments:fixed:value", "--vault", "general");
+    const scan = attestry("guard", "scan", name);
+    const row = [name, "assessments", String(account), "--scan", "1", "--columns", "value"];
+    const [isRunning, isAdded] = [notary.running() !== undefined, existsSync(path(`guards/${name}/state.db`))];
+    const steps = {
+      begin: isRunning && (isAdded ? [scan] : [add, scan]),
+      edit: isRunning && isAdded && [edit, scan],
+      acknowledge: isRunning && isAdded && [attestry("guard", "acknowledge", name, "--all", "--reason", reason)],
+      prove: isRunning &&
+        isAdded && [
+          attestry("guard", "prove", ...row, "--out", proof),
+          attestry("verify", proof, "--offline", ...trusted),
+        ],
+    };
+    return { view: { rows, account, value }, steps };
+  },
+};

@@ -1,0 +1,176 @@
+/** Guard a database that is not Attestry's: a row is edited, named and acknowledged, and proved as it was. */
+import type { VNode } from "preact";
+import type { GuardView } from "../../chapters/guard.ts";
+import type { RanLine } from "../../stage/protocol.ts";
+import { useWords } from "../parts/language.ts";
+import { Outcome, Unexpected } from "../parts/outcome.tsx";
+import { StaffLink } from "../parts/portal.tsx";
+import { type ChapterPage, Scene, Step } from "../parts/step.tsx";
+import { useChapter, useFinish } from "../parts/use-chapter.ts";
+
+const en = {
+  short: "Guard a database",
+  title: "Guard a database that you already have",
+  promise: "The assessor’s old system stays as it is. A guard only reads its tables, and names every row that changes.",
+  begin: { title: "Set a rule: no value may change", button: "Scan the table" },
+  edit: { title: "Lower a friend’s taxes", button: "Edit a row, and scan" },
+  acknowledge: { title: "Now be the officer on duty", button: "Acknowledge the alarm" },
+  prove: { title: "Prove what the row was", button: "Prove it, without the name" },
+  hint: "Scan the table first.",
+  scanned: (rows: number) => `${rows} rows, one statement`,
+  scannedHow: "The log has one hash for the whole table, and none of its values.",
+  alarm: "Alarm: the row is named",
+  alarmHow: (key: string, columns: string) =>
+    `Account ${key} changed in the column “${columns}”. The notary tells the people on duty.`,
+  acknowledged: "Acknowledged",
+  acknowledgedHow: "The log now has who looked into it, when, and the reason.",
+  calm: "No alarm is open",
+  verified: "Verified",
+  verifiedHow: (key: string, value: string) =>
+    `At the first scan, account ${key} had the value ${value}. The proof hides owner and address, and is checked offline.`,
+  save: "Save the proof, and drop it on the portal’s front page",
+  table: "The assessor’s own database, read as it is now",
+  columns: { account: "Account", owner: "Owner", value: "Value" },
+  portal: "See the guard in the portal",
+};
+const es: typeof en = {
+  short: "Vigile una base de datos",
+  title: "Vigile una base de datos que ya tiene",
+  promise:
+    "El viejo sistema del tasador queda como está. Un vigilante solo lee sus tablas, y señala cada fila que cambia.",
+  begin: { title: "Fije una regla: ningún valor puede cambiar", button: "Revisar la tabla" },
+  edit: { title: "Bájele los impuestos a una amiga", button: "Editar una fila y revisar" },
+  acknowledge: { title: "Ahora sea quien está de guardia", button: "Dar la alarma por atendida" },
+  prove: { title: "Pruebe cómo era la fila", button: "Probarlo, sin el nombre" },
+  hint: "Revise primero la tabla.",
+  scanned: (rows) => `${rows} filas, una declaración`,
+  scannedHow: "La bitácora tiene una huella de toda la tabla, y ninguno de sus valores.",
+  alarm: "Alarma: la fila queda señalada",
+  alarmHow: (key, columns) =>
+    `La cuenta ${key} cambió en la columna «${columns}». El servicio avisa al personal de guardia.`,
+  acknowledged: "Atendida",
+  acknowledgedHow: "La bitácora tiene ahora quién la examinó, cuándo, y el motivo.",
+  calm: "No hay ninguna alarma abierta",
+  verified: "Verificado",
+  verifiedHow: (key, value) =>
+    `En la primera revisión, la cuenta ${key} tenía el valor ${value}. La prueba oculta titular y dirección, y se comprueba sin conexión.`,
+  save: "Guarde la prueba, y suéltela en la portada del portal",
+  table: "La base de datos del tasador, tal como está ahora",
+  columns: { account: "Cuenta", owner: "Titular", value: "Valor" },
+  portal: "Ver el vigilante en el portal",
+};
+
+/** What the commands of this chapter print with `--json`. */
+interface Printed {
+  readonly rows?: number;
+  readonly alarms?: readonly { readonly key: string | null; readonly columns: readonly string[] }[];
+  readonly acknowledged?: object;
+  readonly verdict?: string;
+  readonly row?: { readonly values: Readonly<Record<string, string>> };
+}
+
+const printedBy = (lines: readonly RanLine[] | undefined): Printed => lines?.at(-1)?.value ?? {};
+const dollars = (value: number | string | undefined): string => `$${Number(value).toLocaleString("en-US")}`;
+
+function Body(): VNode {
+  const words = useWords({ en, es });
+  const chapter = useChapter<GuardView>("guard");
+  const { view, results } = chapter;
+  useFinish("guard", printedBy(results["prove"]).verdict === "verified");
+
+  function scanned(lines: readonly RanLine[]): VNode {
+    const { rows, alarms: [alarm] = [] } = printedBy(lines);
+    if (rows === undefined || alarm?.key === null) return <Unexpected lines={lines} />;
+    return (
+      <Outcome tone={alarm ? "bad" : "good"} title={alarm ? words.alarm : words.scanned(rows)}>
+        <p>{alarm ? words.alarmHow(alarm.key, alarm.columns.join(", ")) : words.scannedHow}</p>
+      </Outcome>
+    );
+  }
+
+  function acknowledged(lines: readonly RanLine[]): VNode {
+    if (lines.at(-1)?.code !== 0) return <Unexpected lines={lines} />;
+    if (printedBy(lines).acknowledged === undefined) return <Outcome tone="open" title={words.calm} />;
+    return (
+      <Outcome tone="good" title={words.acknowledged}>
+        <p>{words.acknowledgedHow}</p>
+      </Outcome>
+    );
+  }
+
+  function proved(lines: readonly RanLine[]): VNode {
+    const { row } = printedBy(lines);
+    if (row === undefined || lines.some(({ code }) => code !== 0)) return <Unexpected lines={lines} />;
+    return (
+      <Outcome tone="good" title={words.verified}>
+        <p>
+          {words.verifiedHow(row.values["account"] ?? "", dollars(row.values["value"]))}{" "}
+          <a href="/tour/api/files/row.json" download>
+            {words.save}
+          </a>
+        </p>
+      </Outcome>
+    );
+  }
+
+  const isEdited = (row: GuardView["rows"][number]): boolean =>
+    row.account === view?.account && row.value !== view.value;
+  const picture = view && (
+    <>
+      <div class="card database" data-edited={view.rows.some(isEdited)}>
+        <p class="database__head">
+          <code>assessor.db</code> {words.table}
+        </p>
+        <table class="assessments">
+          <thead>
+            <tr>
+              {Object.values(words.columns).map((label) => (
+                <th key={label} scope="col">
+                  {label}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {view.rows.map((row) => (
+              <tr key={row.account}>
+                <td>{row.account}</td>
+                <td>{row.owner}</td>
+                <td>
+                  {isEdited(row) ? (
+                    <>
+                      <del>{dollars(view.value)}</del> <ins>{dollars(row.value)}</ins>
+                    </>
+                  ) : (
+                    dollars(row.value)
+                  )}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <p class="aside">
+        <StaffLink href="/guards">{words.portal}</StaffLink>
+      </p>
+    </>
+  );
+  const { hint } = words;
+  return (
+    <Scene picture={picture}>
+      <Step chapter={chapter} name="begin" {...words.begin} outcome={scanned} />
+      <Step
+        chapter={chapter}
+        name="edit"
+        {...words.edit}
+        hint={hint}
+        outcome={scanned}
+        onTake={() => chapter.forget("acknowledge")}
+      />
+      <Step chapter={chapter} name="acknowledge" {...words.acknowledge} hint={hint} outcome={acknowledged} />
+      <Step chapter={chapter} name="prove" {...words.prove} hint={hint} outcome={proved} />
+    </Scene>
+  );
+}
+
+export const guard: ChapterPage = { name: "guard", words: { en, es }, Body };

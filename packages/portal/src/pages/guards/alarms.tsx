@@ -1,0 +1,156 @@
+/** A guard's open alarms, the form that acknowledges them, and those that were acknowledged. */
+import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { Failure } from "../../parts/failure.tsx";
+import { ChoiceField, TextField } from "../../parts/field.tsx";
+import { Time } from "../../parts/time.tsx";
+import { useAction } from "../../use-action.ts";
+import { type GuardWords, useNumber } from "./context.ts";
+
+export interface AlarmsProps {
+  readonly words: GuardWords;
+  readonly guard: GuardState;
+  /** Undefined for a user who may not. */
+  readonly acknowledge: GuardClient["acknowledge"] | undefined;
+}
+
+const mostShown = 20;
+
+export function Alarms({ words, guard, acknowledge }: AlarmsProps): VNode {
+  const open = guard.alarms.filter(({ acknowledged }) => acknowledged === undefined).slice(0, mostShown);
+  const ended = guard.alarms.filter(({ acknowledged }) => acknowledged !== undefined);
+  const [isDone, setDone] = useState(false);
+  const notice = useRef<HTMLParagraphElement>(null);
+  const onDone = (): void => {
+    setDone(true);
+    notice.current?.focus(); // the form may be gone
+  };
+  const ids = open.map(({ id }) => id);
+  return (
+    <>
+      {open.map((alarm) => (
+        <Alarm key={alarm.id} words={words} name={guard.name} alarm={alarm} />
+      ))}
+      {guard.openAlarms > open.length && <p>{words.alarm.more(guard.openAlarms - open.length)}</p>}
+      {open.length > 0 &&
+        (acknowledge === undefined ? (
+          <p>{words.acknowledge.others}</p>
+        ) : (
+          <Form key={ids.join()} words={words} ids={ids} acknowledge={acknowledge} onDone={onDone} />
+        ))}
+      <p class="mark mark--good guard__done" role="status" tabIndex={-1} ref={notice}>
+        {isDone && words.acknowledge.done}
+      </p>
+      {ended.length > 0 && (
+        <details>
+          <summary>{words.alarm.acknowledged(ended.length)}</summary>
+          {ended.map((alarm) => (
+            <Alarm key={alarm.id} words={words} name={guard.name} alarm={alarm} />
+          ))}
+        </details>
+      )}
+    </>
+  );
+}
+
+function Alarm({ words, name, alarm }: { words: GuardWords; name: string; alarm: GuardAlarm }): VNode {
+  const { id, time, entry, scan, findings, acknowledged } = alarm;
+  return (
+    <div class="alarm" data-open={acknowledged === undefined}>
+      <h3>{words.alarm.title(id)}</h3>
+      <p>
+        <a href={`/entry/${entry}`}>{scan === undefined ? words.alarm.logged : words.scan(String(scan))}</a>,{" "}
+        <Time at={time} />
+      </p>
+      <Findings words={words} findings={findings} />
+      {findings.some(({ rows }) => rows > 0) && (
+        <p>
+          {words.alarm.which} <code>{`attestry guard changes ${name} --from ${scan} --to ${scan} --alarms`}</code>
+        </p>
+      )}
+      {acknowledged && (
+        <p>
+          <a href={`/entry/${acknowledged.entry}`}>
+            {words.alarm.by} <bdi>{acknowledged.who}</bdi>
+          </a>
+          , <Time at={acknowledged.time} />:{" "}
+          <strong>
+            <bdi>{acknowledged.reason}</bdi>
+          </strong>
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function Findings({ words, findings }: { words: GuardWords; findings: readonly GuardFinding[] }): VNode {
+  const number = useNumber();
+  const reasons = new Map(Object.entries(words.reasons));
+  return (
+    <>
+      {findings.map(({ reason, table, columns, rows }) => (
+        <p key={`${reason} ${table} ${columns}`}>
+          <strong>{reasons.get(reason) ?? reason}</strong>{" "}
+          {table !== undefined && (
+            <>
+              {words.alarm.table} <bdi>{table}</bdi>
+              {rows > 0 && `, ${words.rows(number(rows))}`}.{" "}
+            </>
+          )}
+          {columns.length > 0 && (
+            <>
+              {words.alarm.columns} <bdi>{columns.join(", ")}</bdi>.
+            </>
+          )}
+        </p>
+      ))}
+    </>
+  );
+}
+
+interface FormProps {
+  readonly words: GuardWords;
+  /** The open alarms that the page shows. No other can be acknowledged here. */
+  readonly ids: readonly number[];
+  readonly acknowledge: GuardClient["acknowledge"];
+  onDone(): void;
+}
+
+function Form({ words, ids, acknowledge, onDone }: FormProps): VNode {
+  const said = words.acknowledge;
+  const [which, setWhich] = useState(String(ids[0]));
+  const [reason, setReason] = useState("");
+  const [isMissing, setMissing] = useState(false);
+  const { busy, error, run } = useAction();
+  const field = `reason-${ids[0]}`;
+  async function submit(event: Event): Promise<void> {
+    event.preventDefault();
+    setMissing(reason.trim() === "");
+    if (reason.trim() === "") return document.getElementById(field)?.focus();
+    if (!busy && (await run(() => acknowledge(which === "all" ? ids : [Number(which)], reason)))) onDone();
+  }
+  const options = [
+    ...ids.map((id) => [String(id), words.alarm.title(id)] as const),
+    ["all", said.all(ids.length)] as const,
+  ];
+  return (
+    <form class="guard__form" onSubmit={submit} aria-busy={busy}>
+      {ids.length > 1 && (
+        <ChoiceField id={`which-${ids[0]}`} label={said.which} options={options} value={which} onChange={setWhich} />
+      )}
+      <TextField
+        id={field}
+        label={said.reason}
+        hint={said.hint}
+        error={isMissing ? said.missing : undefined}
+        value={reason}
+        onInput={setReason}
+      />
+      {error && <Failure words={words} error={error} />}
+      <button type="submit" class="usa-button">
+        {said.button}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,99 @@
+// Staff see a guard's scans and alarms, a registrar acknowledges one, and anybody verifies a row without the network.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createNotaryClient } from "@attestry/core/client";
+import { maxRowProofLength, reasonCodes } from "@attestry/core/row";
+import { changedOwner, inventGuard, inventRowProof } from "../../../../server/test-kit/guard.ts";
+import { look, openBrowser, openPage, startPortal, widths } from "../../../test-kit/browser.ts";
+import { sessionOf } from "../../../test-kit/staff.ts";
+import { maxRowLength } from "../../verify/row.ts";
+import { words } from "../../words/en/guards.ts";
+import { verdicts } from "../../words/en/verdicts.ts";
+
+test("the page has words for every reason that reaches the notary, and core's size limit", () => {
+  assert.deepEqual(Object.keys(words.reasons).sort(), reasonCodes.filter((code) => code !== "undelivered").sort());
+  assert.equal(maxRowLength, maxRowProofLength);
+});
+
+test("a registrar sees an alarm and acknowledges it; an auditor only sees it, and a stranger nothing", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  let ahead = 0;
+  const server = await startPortal(t, { clock: () => Date.now() + ahead });
+  const [county, taxes] = [inventGuard("county", server.issuer), inventGuard("taxes", server.issuer)];
+  const notary = createNotaryClient({ url: server.url });
+  await notary.reportScans([await taxes(server)]);
+  const dropped = { reason: "column-removed", table: "<b>deeds</b>", columns: ["price"], rows: 0 };
+  for (const [at, changed] of [0, 4, 9, 2, 1, 6].entries()) {
+    const alarms = at === 4 ? [changedOwner] : at === 5 ? [dropped] : [];
+    await notary.reportScans([await county(server, { changed, alarms, every: 86_400 })]);
+  }
+
+  const page = await openPage(t, `${server.url}/search`, await sessionOf(server, "Ruth Chen", "registrar"));
+  assert.ok(page);
+  await page.getByRole("link", { name: "A guard has raised an alarm." }).click();
+  const first = page.locator(".guard").first();
+  await first.getByText("2 open alarms").waitFor();
+  const shown = await first.innerText();
+  assert.match(shown, /^county.*Scan 6,.*1 day.*deeds: 5,000 rows.*Table deeds, 1 row\. Columns: owner/s);
+  assert.match(shown, /guard changes county --from 5 --to 5.*Table <b>deeds<\/b>.*Changed: 22\./s);
+  assert.match(await page.locator('[data-guard="taxes"]').innerText(), /No open alarm.*nobody is told if it stops/s);
+  await look(page, "guards");
+  await page.getByRole("button", { name: "Acknowledge" }).click();
+  await page.locator("input:focus[aria-invalid=true]").fill("Corrected under order 88");
+  await page.keyboard.press("Enter");
+  await first.getByText("1 open alarm").waitFor();
+  await first.getByText("Acknowledged alarms (1)").click();
+  assert.match(await first.locator("details .alarm").innerText(), /owner.*by Ruth Chen.*Corrected under order 88/s);
+
+  const auditor = await openPage(t, `${server.url}/guards?lang=es`, {
+    ...(await sessionOf(server, "Olga Reyes", "auditor")),
+    width: "phone",
+  });
+  assert.ok(auditor);
+  await auditor.getByText("Alarmas atendidas (1)").click();
+  assert.equal(await auditor.locator("main form").count(), 0);
+  await look(auditor, "guards-phone");
+
+  await page.context().clearCookies();
+  await page.reload();
+  await page.getByText("Sign in first").waitFor();
+  assert.doesNotMatch(await page.locator("body").innerText(), /county|deeds|raised an alarm/);
+
+  ahead = 86_400_000;
+  await notary.reportScans([await county(server, { changed: 3 })]);
+  ahead = 0;
+  await auditor.reload();
+  await auditor.getByRole("img", { name: /^Cambios por día.*Cambiadas: 25/ }).waitFor();
+});
+
+test("the proof of a row verifies without the notary, and shows its columns only if it is unaltered", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const text = await inventRowProof(server, { id: "42", owner: "<b>Ada</b> Moreau", lien: null });
+  const page = await openPage(t, server.url, { serviceWorker: true });
+  assert.ok(page);
+  async function verdictOn(content: string, title: string): Promise<void> {
+    const file = { name: "row.json", mimeType: "application/json", buffer: Buffer.from(content) };
+    await page?.locator(".file-drop input").first().setInputFiles(file);
+    await page?.locator(".verdict").getByRole("heading", { name: title }).waitFor();
+  }
+  await verdictOn(text.replace("Ada", "Eve"), "Altered");
+  assert.doesNotMatch(await page.locator("main").innerText(), /Eve/);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await server.close();
+  await page.reload();
+  await verdictOn(text, "Verified");
+  const row =
+    /^Table deeds, at scan 1 of rows\s+id\s+“42”\s+owner\s+“<b>Ada<\/b> Moreau”\s+lien\s+no value\s+One column is/;
+  assert.match(await page.locator(".shown-row").innerText(), row);
+  await look(page, "verify-row");
+  await page.setViewportSize(widths.phone);
+  await page.getByRole("button", { name: "Español" }).click();
+  await page.getByText("Una columna está oculta.").waitFor();
+  await look(page, "verify-row-phone");
+  await page.getByRole("button", { name: "English" }).click();
+  await page.getByRole("button", { name: "Start over" }).click();
+  await page.locator(".intro").waitFor();
+  await verdictOn(text.replace('"guard"', '"note": "paid", "guard"'), verdicts.outcomes.invalid.title);
+  assert.equal(await page.locator(".shown-row").count(), 0);
+});

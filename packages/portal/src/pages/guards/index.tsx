@@ -1,0 +1,137 @@
+/** The page `guards`: each guard's last scan, its alarms, and its changes over time. Those with an alarm come first. */
+import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
+import type { VNode } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import type { PageProps } from "../../page.ts";
+import { Failure } from "../../parts/failure.tsx";
+import { Icon } from "../../parts/icons.tsx";
+import { Staff } from "../../parts/staff.tsx";
+import { Time } from "../../parts/time.tsx";
+import { useRemote } from "../../remote.ts";
+import { fetchAs, may, type Session } from "../../session.ts";
+import { useShell } from "../../shell.ts";
+import { Alarms, Findings } from "./alarms.tsx";
+import { Changes } from "./changes.tsx";
+import { type GuardWords, useNumber } from "./context.ts";
+import "../../style/marks.scss";
+import "../../style/guards.scss";
+
+export function Page({ words }: PageProps<GuardWords>): VNode {
+  return (
+    <Staff words={words} needs={["guard:read"]} name="guards">
+      {(session) => <Guards words={words} session={session} />}
+    </Staff>
+  );
+}
+
+function Guards({ words, session }: { readonly words: GuardWords; readonly session: Session }): VNode {
+  const client = useMemo(() => createGuardClient({ url: location.origin, fetch: fetchAs(session) }), [session]);
+  const [reloads, setReloads] = useState(0);
+  // Not on a timer, which would keep an idle session alive.
+  const { value, problem } = useRemote(client.list, String(reloads));
+  const last = useRef(value);
+  last.current = value ?? last.current;
+  const guards = last.current?.toSorted((one, other) => Math.sign(other.openAlarms) - Math.sign(one.openAlarms));
+  const acknowledge: GuardClient["acknowledge"] = async (alarms, reason) => {
+    const done = await client.acknowledge(alarms, reason);
+    setReloads((count) => count + 1);
+    return done;
+  };
+  return (
+    <div class="guards">
+      <h1>{words.title}</h1>
+      <p class="intro">{words.intro}</p>
+      {problem && <Failure words={words} error={problem} />}
+      {guards?.length === 0 && (
+        <p>
+          {words.none} <a href="/manual/guard">{words.manual}</a>
+        </p>
+      )}
+      {guards?.map((guard) => (
+        <section class="guard" key={`${guard.name} ${guard.issuer}`} data-guard={guard.name}>
+          <header>
+            <h2>{guard.name}</h2>
+            <State words={words} guard={guard} />
+          </header>
+          <Facts words={words} guard={guard} />
+          <Findings words={words} findings={guard.notices} />
+          <Alarms
+            words={words}
+            guard={guard}
+            acknowledge={may(session, "guard:acknowledge") ? acknowledge : undefined}
+          />
+          <Changes words={words} guard={guard} />
+        </section>
+      ))}
+    </div>
+  );
+}
+
+interface GuardProps {
+  readonly words: GuardWords;
+  readonly guard: GuardState;
+}
+
+function State({ words: { states }, guard: { openAlarms, isOverdue, unreported } }: GuardProps): VNode {
+  const doubt = unreported > 0 ? states.unreported : isOverdue ? states.overdue : undefined;
+  const tone = openAlarms > 0 ? "bad" : doubt === undefined ? "good" : "warn";
+  return (
+    <p class={`mark mark--${tone}`}>
+      <Icon name={tone === "good" ? "check" : "warning"} size={20} />{" "}
+      {openAlarms > 0 ? states.alarms(openAlarms) : (doubt ?? states.calm)}
+    </p>
+  );
+}
+
+const units = [
+  ["day", 86_400],
+  ["hour", 3600],
+  ["minute", 60],
+  ["second", 1],
+] as const;
+
+function formatInterval(seconds: number, language: string): string {
+  const [unit, length] = units.find(([, one]) => seconds % one === 0) ?? units[3];
+  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(seconds / length);
+}
+
+function Facts({ words, guard: { scans, every, tables, issuer } }: GuardProps): VNode {
+  const { language } = useShell();
+  const number = useNumber();
+  const last = scans.at(-1);
+  return (
+    <dl class="guard__facts">
+      <div>
+        <dt>{words.facts.last}</dt>
+        <dd>
+          {last === undefined ? (
+            words.facts.noScan
+          ) : (
+            <>
+              <a href={`/entry/${last.entry}`}>{words.scan(String(last.number))}</a>, <Time at={last.time} />
+            </>
+          )}
+        </dd>
+      </div>
+      <div>
+        <dt>{words.facts.pace}</dt>
+        <dd>{every === undefined ? words.facts.noPace : formatInterval(every, language)}</dd>
+      </div>
+      <div>
+        <dt>{words.facts.tables}</dt>
+        {tables.length === 0 && <dd>{words.facts.noScan}</dd>}
+        {tables.map(({ name, rows }) => (
+          <dd key={name}>
+            <bdi>{name}</bdi>: {words.rows(number(rows))}
+          </dd>
+        ))}
+      </div>
+      <div>
+        <dt>{words.facts.signer}</dt>
+        <dd>
+          <bdi>{issuer}</bdi>
+        </dd>
+      </div>
+    </dl>
+  );
+}

@@ -1,0 +1,26 @@
+/** The proof of a guarded row: one JSON file, which has both the values and the proof file of their scan. */
+import { decodeSavedText, isAttestryError } from "@attestry/core";
+import type { ReadRowProof } from "@attestry/core/row";
+import type { RemoteContent } from "./recording.ts";
+
+/** Core's `maxRowProofLength`, copied because importing it would add the rows' code to the first load of the page. */
+export const maxRowLength: number = 32 * 1024 * 1024;
+
+/** Undefined for other files. A damaged one has no row, and its proof is one that the verifier calls invalid. */
+export async function findRow(content: Blob | RemoteContent | undefined): Promise<Partial<ReadRowProof> | undefined> {
+  if (!(content instanceof Blob) || content.size > maxRowLength) return undefined;
+  if (!(await textOf(content.slice(0, 32))).trimStart().startsWith("{")) return undefined;
+  const text = await textOf(content);
+  if (!text.includes('"attestry-row/')) return undefined;
+  const { isRowProof, readRowProof } = await import("@attestry/core/row");
+  try {
+    return isRowProof(text) ? readRowProof(text) : undefined;
+  } catch (error) {
+    if (isAttestryError(error)) return { proof: Uint8Array.of(0) };
+    throw error;
+  }
+}
+
+async function textOf(blob: Blob): Promise<string> {
+  return decodeSavedText(new Uint8Array(await blob.arrayBuffer()), "replace");
+}
