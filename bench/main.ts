@@ -27,6 +27,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
+  guard: async () => (await import("./guard.ts")).benchGuard,
   growth: async () => (await import("./growth.ts")).benchGrowth,
   status: async () => (await import("./status.ts")).benchStatus,
   queries: async () => (await import("./queries.ts")).benchQueries,

@@ -24,6 +24,10 @@ export interface TestPostgres {
   /** The whole server dies at once, as in a power cut; `start` brings it back. */
   kill(): Promise<void>;
   start(): Promise<void>;
+  /** Stops the server in order, lets `edit` change its files, makes their checksums fit, and starts it again. */
+  whileStopped(edit: () => void): Promise<void>;
+  /** The folder with its programs. */
+  readonly binaries: string;
 }
 
 export interface PostgresForTests {
@@ -185,6 +189,14 @@ async function run(cluster: Cluster): Promise<Running> {
     password,
     sql,
     start,
+    binaries,
+    async whileStopped(edit): Promise<void> {
+      await end("SIGINT");
+      edit();
+      for (const change of ["--disable", "--enable"])
+        execFileSync(join(binaries, "pg_checksums"), [change, "--no-sync", "-D", data], { ...user, stdio: "pipe" });
+      await start();
+    },
     async createDatabase(): Promise<string> {
       const name = `test${databases++}`;
       await sql("postgres://x/postgres", `CREATE ROLE ${name} LOGIN PASSWORD '${password}'`);

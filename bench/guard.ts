@@ -1,0 +1,140 @@
+/**
+ * A guard's scans of a table of ten columns, as whole commands, beside a program that only reads the rows with the same
+ * driver. The source is PostgreSQL if it is installed, and SQLite otherwise.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { drivers } from "../packages/cli/src/guard/drivers.ts";
+import { openSnapshot } from "../packages/guard/src/sources/open.ts";
+import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
+import { type Bench, type Figure, seconds } from "./figure.ts";
+import { startNotary } from "./notary.ts";
+
+const attestry = join(import.meta.dirname, "../node_modules/.bin/attestry");
+
+interface Source {
+  readonly kind: string;
+  readonly source: string;
+  readonly passwordFile?: string;
+  sql(text: string): Promise<unknown>;
+  stop(): Promise<void>;
+}
+
+async function openSource(folder: string): Promise<Source> {
+  const server = await startPostgres();
+  if (server === undefined) {
+    const db = new DatabaseSync(join(folder, "guarded.db"));
+    db.exec("PRAGMA journal_mode = WAL");
+    return {
+      kind: "SQLite",
+      source: `sqlite:${db.location()}`,
+      sql: async (text) => db.exec(text),
+      stop: async () => db.close(),
+    };
+  }
+  const url = new URL(await server.createDatabase());
+  const passwordFile = join(folder, "guard.password");
+  writeFileSync(passwordFile, url.password);
+  url.password = "";
+  const sql = (text: string): Promise<unknown> => server.sql(url.href, `SET ROLE ${url.username}; ${text}`);
+  return { kind: "PostgreSQL", source: url.href, passwordFile, sql, stop: server.stop };
+}
+
+function tableOf(name: string, rows: number): string {
+  return `CREATE TABLE ${name} (id integer PRIMARY KEY, parcel text, owner text, street text, town text, price numeric(12, 2),
+      area double precision, signed timestamptz DEFAULT '2020-02-01 10:00:00+00', book integer, note text);
+    WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${rows})
+    INSERT INTO ${name} (id, parcel, owner, street, town, price, area, book, note)
+    SELECT i, '02-022-' || i, 'Owner of the parcel ' || i, i % 9000 || ' Orchard Street', 'Town ' || i % 40, i * 1.25,
+      i / 7.0, i % 500, 'Subject to the easement that is recorded under the number ' || i FROM n`;
+}
+
+/** Runs a command to its end. @returns its seconds, and its most resident memory in MB */
+async function measure(args: readonly string[]): Promise<{ readonly time: number; readonly memory: number }> {
+  const child = spawn(attestry, args, { stdio: ["ignore", "ignore", "inherit"] });
+  let memory = 0;
+  const watch = setInterval(() => {
+    const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1];
+    memory = Math.max(memory, (Number(peak ?? 0) * 1024) / 1e6);
+  }, 50);
+  const time = await seconds(() => once(child, "exit"));
+  clearInterval(watch);
+  if (child.exitCode !== 0) throw new Error(`attestry ${args.join(" ")} ended with code ${child.exitCode}`);
+  return { time, memory };
+}
+
+async function readOnly({ source, passwordFile }: Source, name: string, scratch: string): Promise<void> {
+  const snapshot = await openSnapshot({ source, passwordFile, tables: [{ name, rules: [] }] }, drivers, scratch);
+  for (const layout of snapshot.layouts) for await (const _ of snapshot.rows(layout, 2000));
+  await snapshot.close();
+}
+
+/** A tenth of the rows, or in the long run ten times as many, shows how a scan grows. That takes 20 GB of disk. */
+export const benchGuard: Bench = async ({ folder, quick }) => {
+  const data = join(folder, "guard");
+  const [notary, from] = [await startNotary(data, ["--no-ledger"]), await openSource(folder)];
+  const guard = (...args: string[]): ReturnType<typeof measure> =>
+    measure(["guard", ...args, "--server", notary.url, "--data", data]);
+  const login = from.passwordFile === undefined ? [] : ["--password-file", from.passwordFile];
+  async function firstScan(name: string, rows: number): Promise<{ time: number; memory: number; reading: number }> {
+    await from.sql(tableOf(name, rows));
+    await readOnly(from, name, folder); // the server's first reading also writes
+    const reading = await seconds(() => readOnly(from, name, folder));
+    await guard("add", name, "--source", from.source, ...login, "--table", name);
+    return { ...(await guard("scan", name)), reading };
+  }
+  try {
+    const rows = 1_000_000;
+    const million = await firstScan("deeds", rows);
+    await from.sql("UPDATE deeds SET owner = 'A buyer' WHERE id % 1000 = 0");
+    const second = await guard("scan", "deeds");
+    const proof = join(folder, "row.json");
+    await guard("prove", "deeds", "deeds", "4711", "--out", proof);
+    await measure(["verify", proof, "--offline", "--data", data]);
+    const other = await firstScan("others", quick ? rows / 10 : rows * 10);
+    const [small, large] = quick ? [other, million] : [million, other];
+    const limit = { name: "only reading them", value: rows / million.reading };
+    const tenfold = `guard: first scan of ${quick ? "a million" : "ten million"} rows`;
+    const atMost = (value: number): NonNullable<Figure["target"]> => ({ of: "value", atMost: value });
+    return [
+      {
+        name: `guard: first scan of a million rows of ten columns, ${from.kind}`,
+        ...{ value: rows / million.time, unit: "rows/s", limit, target: { of: "value", atLeast: 30_000 } },
+      },
+      { name: "guard: its memory", value: million.memory, unit: "MB", target: atMost(300) },
+      { name: "guard: next scan, a thousand rows changed", value: rows / second.time, unit: "rows/s", limit },
+      { name: "guard: its memory, next scan", value: second.memory, unit: "MB", target: atMost(300) },
+      {
+        name: `${tenfold}, time`,
+        ...{
+          value: large.time,
+          unit: "s",
+          limit: { name: "a tenth of them", value: small.time },
+          target: { of: "ratio", atMost: 12 },
+        },
+      },
+      {
+        name: `${tenfold}, memory`,
+        ...{
+          value: large.memory,
+          unit: "MB",
+          limit: { name: "a tenth of them", value: small.memory },
+          target: { of: "ratio", atMost: 1.2 },
+        },
+      },
+      {
+        name: "guard: the proof of a row, all columns",
+        value: statSync(proof).size / 1000,
+        unit: "kB",
+        target: atMost(20),
+      },
+    ];
+  } finally {
+    await notary.stop();
+    await from.stop();
+    rmSync(data, { recursive: true, force: true });
+  }
+};

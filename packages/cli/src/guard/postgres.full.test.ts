@@ -1,0 +1,316 @@
+/** A guard on a real PostgreSQL, with the least role that it needs. */
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import pg from "pg";
+import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
+import { until } from "../../../server/test-kit/postgres/until.ts";
+import { describeAlarm, guardOf, type TestGuard } from "../../test-kit/guard.ts";
+import { type Json, launch, runJson, startSuite } from "../../test-kit/program.ts";
+
+const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
+const needs = { skip: postgres.skip ?? false };
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
+
+interface Agency {
+  readonly guard: TestGuard;
+  /** The options that name the database, for a role that may only read. */
+  readonly source: string[];
+  /** The address for its owner. */
+  readonly url: string;
+  /** Runs each text in a session of its own as the superuser. @returns the last one's first value */
+  sql(...texts: string[]): Promise<unknown>;
+}
+
+async function agency(name: string, ...tables: string[]): Promise<Agency> {
+  const server = await postgres.server();
+  const url = await server.createDatabase();
+  async function sql(...texts: string[]): Promise<unknown> {
+    let value: unknown;
+    for (const text of texts) value = (await server.sql(url, text))?.[0]?.[0];
+    return value;
+  }
+  await sql("ALTER SYSTEM SET max_slot_wal_keep_size = '1GB'", "SELECT pg_reload_conf()", ...tables);
+  await sql(
+    `CREATE ROLE ${name} LOGIN REPLICATION PASSWORD 'p@ss/%41 ${name}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${name}`,
+  );
+  writeFileSync(join(home, `${name}.password`), `p@ss/%41 ${name}\n`);
+  const address = `postgres://${name}@127.0.0.1:${server.port}${new URL(url).pathname}`;
+  const source = ["--source", address, "--password-file", `${name}.password`];
+  return { guard: guardOf(name, home, notaryArgs), source, url, sql };
+}
+
+async function connect(url: string): Promise<pg.Client> {
+  const client = new pg.Client(url.replace(/\/\/\w+:/, "//admin:"));
+  await client.on("error", () => {}).connect();
+  return client;
+}
+
+const deeds = `CREATE TABLE deeds (id int PRIMARY KEY, owner text, price int, signed timestamptz, scan text);
+  INSERT INTO deeds SELECT i, 'owner ' || i, i, '2020-01-01Z', NULL FROM generate_series(1, 300) i`;
+
+test("what would harm the database is refused with the cure, and nothing is created in it", needs, async () => {
+  const { guard, source, sql } = await agency("harm", deeds, "CREATE TABLE notes (line text)");
+  const add = [...source, "--table", "deeds", "--stream", "guard"];
+  await guard.fails(2, /notes has no primary key/, "add", ...source, "--table", "notes");
+  await guard.fails(2, /makes its updates fail/, "add", ...add, "--table", "notes", "--row-key", "notes:line");
+  await guard.fails(2, /CREATE PUBLICATION "guard" FOR TABLE "public"."deeds"/, "add", ...add);
+  await sql("CREATE PUBLICATION guard FOR ALL TABLES");
+  await guard.fails(2, /FOR ALL TABLES makes updates fail/, "add", ...add);
+  await sql("DROP PUBLICATION guard; CREATE PUBLICATION guard FOR TABLE deeds WITH (publish = 'insert')");
+  await guard.fails(2, /leaves out/, "add", ...add);
+  await sql("ALTER SYSTEM RESET max_slot_wal_keep_size", "SELECT pg_reload_conf()");
+  await until(async () => (await sql("SHOW max_slot_wal_keep_size")) === "-1");
+  await guard.fails(2, /could fill the server's disk/, "add", ...add);
+  writeFileSync(join(home, "wrong"), "s3cret");
+  await guard.fails(2, /^(?!.*s3cret)PostgreSQL refuses the login/, "add", ...add, "--password-file", "wrong");
+  assert.equal(await sql("SELECT count(*) FROM pg_replication_slots"), "0");
+});
+
+test(
+  "scans need SELECT alone, stop no writer, and outlast other settings, row security and a lost connection",
+  needs,
+  async () => {
+    const odd = `"a ""b""; drop.c"`;
+    const { guard, source, sql } = await agency(
+      "plain",
+      deeds,
+      `CREATE TABLE ${odd} ("x y" text, "k""" date, f float8, b bytea, i interval, m money, PRIMARY KEY ("k""", "x y"));
+     INSERT INTO ${odd} VALUES ('é,', '2020-02-01', 0.1 + 0.2::float8, '\\x00ff', '1 day 2 hours', 5)`,
+    );
+    await sql("ALTER ROLE plain NOREPLICATION");
+    const add = [...source, "--table", "deeds", "--table", 'a "b"; drop.c', "--rule", "deeds:append-only"];
+    await guard.begin(...add);
+    const settings = [
+      "TimeZone = 'Asia/Tokyo'",
+      "DateStyle = German",
+      "IntervalStyle = iso_8601",
+      "bytea_output = escape",
+    ];
+    await sql(
+      [...settings, "extra_float_digits = -5", "client_encoding = LATIN1"]
+        .map((one) => `ALTER ROLE plain SET ${one}`)
+        .join(";"),
+    );
+    assert.equal((await guard.scan()).changed, 0);
+    await guard.call("prove", 'a "b"; drop.c', '["2020-02-01","é,"]', "--columns", "f,b", "--out", "odd.json");
+    const [{ verdict, row }] = (await runJson(["verify", "odd.json", "--offline", "--data", notary.data], { home }))
+      .values;
+    assert.deepEqual(
+      [verdict, row.values],
+      ["verified", { "x y": "é,", 'k"': "2020-02-01", f: "0.30000000000000004", b: "\\x00ff" }],
+    );
+
+    await sql("ALTER TABLE deeds ALTER price TYPE numeric(9, 2)");
+    assert.deepEqual((await guard.scan()).said, ["column-retyped deeds price"]);
+    await sql("ALTER TABLE deeds ENABLE ROW LEVEL SECURITY");
+    await guard.fails(2, /has row security.*BYPASSRLS/, "scan");
+    await sql("ALTER TABLE deeds DISABLE ROW LEVEL SECURITY");
+
+    // At one row a second these scans would take five minutes, so each is under way until it is ended.
+    await guard.call("add", ...add, "--replace", "--rate", "1");
+    const reader = "FROM pg_stat_activity WHERE usename = 'plain' AND query LIKE 'FETCH%'";
+    for (const [interruption, message] of [
+      ["ALTER TABLE deeds ALTER owner SET DEFAULT ''", /the scan gave way/],
+      [
+        `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'plain'`,
+        /connection to PostgreSQL failed or was lost/,
+      ],
+    ] as const) {
+      const failing = guard.fails(3, message, "scan");
+      await until(async () => (await sql(`SELECT count(*) ${reader}`)) === "1");
+      await sql("SET lock_timeout = 1; UPDATE deeds SET owner = 'thief' WHERE id = 1", interruption);
+      await failing;
+      await until(async () => (await sql("SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain'")) === "0");
+    }
+    await guard.call("add", ...add, "--replace");
+    assert.deepEqual((await guard.scan()).said, ["append-only deeds 1 owner"]);
+  },
+);
+
+test("each way to change a row is named, and what the stream cannot show is a gap", needs, async () => {
+  const server = await postgres.server();
+  const large = "(SELECT string_agg(md5(i::text), '') FROM generate_series(1, 500) i)";
+  const { guard, source, sql, url } = await agency("ways", deeds, `UPDATE deeds SET scan = ${large} WHERE id = 9`);
+  await sql("CREATE PUBLICATION guard FOR TABLE deeds");
+  await guard.begin(...source, "--table", "deeds", "--stream", "guard", "--rule", "deeds:append-only", "--keep");
+  const set = (id: number, owner: string): string => `UPDATE deeds SET owner = '${owner}' WHERE id = ${id}`;
+  const [out, back] = ["ALTER PUBLICATION guard DROP TABLE deeds", "ALTER PUBLICATION guard ADD TABLE deeds"];
+  const slot = "FROM pg_replication_slots WHERE database = current_database()";
+  const named = (id: number): string => `append-only deeds ${id} owner`;
+  const ways: [string[], string[]][] = [
+    [[`SET session_replication_role = replica; ${set(1, "thief")}`], [named(1)]],
+    [
+      [set(2, "thief"), set(2, "owner 2")],
+      [named(2), named(2)],
+    ],
+    [[`SET synchronous_commit = off; ${set(2, "thief")}; ${set(2, "owner 2")}`], [named(2), named(2)]],
+    [[`BEGIN; ${set(2, "nobody")}; ROLLBACK`, set(2, "owner 2"), "VACUUM FULL deeds"], []],
+    [
+      [set(9, "the large value is not sent"), "UPDATE deeds SET id = 909 WHERE id = 9"],
+      [named(9), "append-only deeds 9 removed"],
+    ],
+    [
+      [out, set(3, "thief"), back],
+      ["append-only+unstreamed deeds 3 owner", "gap-publication"],
+    ],
+    [[out, set(4, "thief"), set(4, "owner 4"), back], ["gap-publication"]],
+    [
+      [
+        "ALTER PUBLICATION guard SET (publish = 'insert')",
+        set(4, "thief"),
+        set(4, "owner 4"),
+        "ALTER PUBLICATION guard SET (publish = 'insert, update, delete, truncate')",
+      ],
+      ["gap-publication"],
+    ],
+    [
+      ["DROP PUBLICATION guard", set(4, "thief"), "CREATE PUBLICATION guard FOR TABLE deeds"],
+      [named(4), "gap-publication"],
+    ],
+    [
+      ["ALTER TABLE deeds ALTER price TYPE int USING CASE id WHEN 5 THEN 0 ELSE price END"],
+      ["append-only+unstreamed deeds 5 price"],
+    ],
+    [
+      ["ALTER TABLE deeds ALTER price TYPE int8 USING CASE id WHEN 6 THEN 0 ELSE price END"],
+      ["append-only+unstreamed deeds 6 price", "column-retyped deeds price"],
+    ],
+    [
+      [
+        "ALTER TABLE deeds ADD twice int8 GENERATED ALWAYS AS (2 * price) STORED, ADD note text DEFAULT 'new'",
+        set(7, "thief"),
+      ],
+      [named(7)],
+    ],
+    [
+      ["UPDATE deeds SET price = 1 WHERE id = 7", "INSERT INTO deeds (id, price) VALUES (301, 1)"],
+      ["append-only deeds 7 price"],
+    ],
+    [
+      [set(8, "thief"), `SELECT pg_replication_slot_advance(slot_name, pg_current_wal_flush_lsn()) ${slot}`],
+      [named(8), "gap-slot-moved"],
+    ],
+    [
+      [`SELECT pg_drop_replication_slot(slot_name) ${slot}`, set(10, "thief")],
+      [named(10), "gap-slot-lost"],
+    ],
+  ];
+  for (const [statements, said] of ways) {
+    await sql(...statements);
+    assert.deepEqual((await guard.scan()).said, said, statements.join("; "));
+  }
+  await guard.call("prove", "deeds", "909", "--scan", "6", "--out", "large.json");
+  assert.equal(JSON.parse(readFileSync(join(home, "large.json"), "utf8")).values.scan.length, 16_000);
+
+  // A transaction that is open during a scan belongs to the next one, even if later ones are in this one.
+  const open = await connect(url);
+  await open.query(`BEGIN; ${set(11, "thief")}`);
+  await sql(set(12, "thief"));
+  assert.deepEqual((await guard.scan()).said, [named(12)]);
+  await open.query("COMMIT");
+  await open.end();
+  assert.deepEqual((await guard.scan()).said, [named(11)]);
+
+  await sql("CHECKPOINT");
+  const path = String(await sql("SELECT current_setting('data_directory') || '/' || pg_relation_filepath('deeds')"));
+  await server.whileStopped(() => {
+    writeFileSync(path, readFileSync(path, "latin1").replaceAll("owner 123", "THIEF 123"), "latin1");
+  });
+  assert.deepEqual((await guard.scan()).said, ["append-only+unstreamed deeds 123 owner"]);
+
+  await sql("TRUNCATE deeds");
+  const { removed, rows, alarms } = await guard.scan();
+  assert.deepEqual(
+    [removed, rows, new Set(alarms.map(({ reasons }: Json) => reasons.join()))],
+    [301, 0, new Set(["append-only"])],
+  );
+  await guard.call("release");
+  assert.equal(await sql(`SELECT count(*) ${slot}`), "0");
+});
+
+test(
+  "under pgbench there is no false alarm, and a guard that is killed at any moment loses no change",
+  needs,
+  async (t) => {
+    const server = await postgres.server();
+    const { guard, source, sql, url } = await agency("busy");
+    const pgbench = join(server.binaries, "pgbench");
+    await promisify(execFile)(pgbench, ["--initialize", "--init-steps=dtGp", url]);
+    await sql(
+      `DELETE FROM pgbench_accounts WHERE aid > 2000; ALTER TABLE pgbench_history ADD id serial PRIMARY KEY;
+     GRANT SELECT ON ALL TABLES IN SCHEMA public TO busy;
+     CREATE PUBLICATION guard FOR TABLE pgbench_accounts, pgbench_tellers, pgbench_branches, pgbench_history`,
+    );
+    const tables = ["accounts", "tellers", "branches", "history"].flatMap((name) => ["--table", `pgbench_${name}`]);
+    const rules = ["--rule", "pgbench_history:append-only", "--rule", "pgbench_accounts:fixed:bid"];
+    await guard.begin(...source, ...tables, ...rules, "--stream", "guard");
+
+    const load = spawn(pgbench, ["--no-vacuum", "--client=3", "--rate=150", "--time=600", url], { stdio: "ignore" });
+    const loaded = once(load, "exit");
+    t.after(() => void load.kill("SIGKILL"));
+    const sessions = "FROM pg_stat_activity WHERE usename = 'busy'";
+    const isAt = (query: string) => async (): Promise<boolean> =>
+      (await watcher.query(`SELECT 1 ${sessions} AND query ~ '${query}'`)).rows.length > 0;
+    const watcher = await connect(url);
+    t.after(() => watcher.end());
+    const entries = async (): Promise<number> =>
+      ((await (await fetch(`${notary.url}/v1/status`)).json()) as Json).treeSize;
+    const expected: string[] = [];
+    // While it reads tables, while it compares, once its state is durable, once the log has it, and at moments of chance.
+    const moments: (string | number)[] = ["^FETCH", "^COMMIT", "slot_advance", "registered", 30, 300, 1200];
+    for (const [round, moment] of moments.entries()) {
+      await sql(
+        `UPDATE pgbench_accounts SET bid = 2 WHERE aid = ${round + 1}`,
+        `UPDATE pgbench_accounts SET bid = 1 WHERE aid = ${round + 1}`,
+      );
+      expected.push(`fixed pgbench_accounts ${round + 1} bid`, `fixed pgbench_accounts ${round + 1} bid`);
+      const before = await entries();
+      const args = ["guard", "run", "busy", "--every", "2", "--poll", "1", "--json", ...notaryArgs];
+      const service = launch(args, { home, ownProcess: true });
+      t.after(() => void service.process.kill("SIGKILL"));
+      // A short query can be missed, so a few further entries end the wait too.
+      const isReached =
+        moment === "registered"
+          ? async () => (await entries()) > before
+          : isAt(typeof moment === "string" ? moment : "");
+      await until(
+        async () => service.process.exitCode !== null || (await isReached()) || (await entries()) > before + 3,
+      );
+      if (typeof moment === "number") await new Promise((resolve) => setTimeout(resolve, Math.random() * 2 * moment));
+      service.process.kill("SIGKILL");
+      const { code, stdout } = await service.ended;
+      assert.ok(code === null && !stdout.includes('"error"'), stdout.slice(-1000));
+      await until(async () => (await sql(`SELECT count(*) ${sessions}`)) === "0");
+    }
+    await guard.scan(); // one that is certain to be compared with the stream while pgbench writes
+    assert.equal(load.exitCode, null);
+    load.kill("SIGKILL");
+    await loaded;
+    await until(
+      async () => (await sql("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pgbench'")) === "0",
+    );
+    await guard.scan();
+
+    const changes = (await guard.call("changes", "--from", "1")).values;
+    assert.deepEqual(changes.filter(({ reasons }) => reasons.length > 0).map(describeAlarm), expected);
+    const seen = (table: string, column: string): number =>
+      changes.filter((change) => change.table === `pgbench_${table}` && change.columns.includes(column)).length;
+    const made = async (where: string): Promise<number> =>
+      Number(await sql(`SELECT count(*) FROM pgbench_history WHERE ${where}`));
+    assert.ok(seen("history", "id") > 0);
+    assert.deepEqual(
+      [seen("history", "id"), seen("branches", "bbalance"), seen("tellers", "tbalance"), seen("accounts", "abalance")],
+      [
+        await made("true"),
+        await made("delta <> 0"),
+        await made("delta <> 0"),
+        await made("delta <> 0 AND aid <= 2000"),
+      ],
+    );
+  },
+);
