@@ -21,16 +21,14 @@ export interface Issuer {
   explainRefusal?(error: AttestryError): AttestryError;
 }
 
-export async function signScan(
-  { notary, signer, issuer, chain }: Issuer,
+export function signScan(
+  { signer, issuer, chain }: Issuer,
   name: string,
   hash: string,
 ): Promise<Uint8Array> {
   const claims = { issuer, subject: guardSubject(name), digest: decodeHex(hash), contentType: scanContentType };
-  // A long scan must not be lost because the notary is away at its end.
-  const after = await notary.newestCheckpoint().catch(() => undefined);
   const issuedAt = Math.floor(Date.now() / 1000);
-  return signStatement({ ...claims, issuedAt, ...(after && { after }) }, signer, { ...(chain && { chain }) });
+  return signStatement({ ...claims, issuedAt }, signer, { ...(chain && { chain }) });
 }
 
 /** The hash of the newest scan that the log has of this issuer's guard. */

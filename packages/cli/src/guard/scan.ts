@@ -53,7 +53,7 @@ Exit codes: 0 no alarm · 1 alarms, or the guard's state differs from the log ·
     .description("Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.")
     .argument("<name>", "the guard's name")
     .option("--every <seconds>", "time from one scan to the next", "3600")
-    .option("--poll <seconds>", "time between two looks at the stream", "10")
+    .option("--poll <seconds>", "time between two looks at the stream", "60")
     .option("--host <address>", "with --vouch: the address at which the application reaches the guard", "127.0.0.1")
     .option("--port <number>", "with --vouch: its port", "8070")
     .option("--tls-cert <file>", "certificate (PEM); needed unless the address is this machine's alone")

@@ -5,14 +5,15 @@ import type { Row } from "../sources/source.ts";
 import { type CellSource, hasValue, isKnown, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
 import { prefixes } from "../state/tree.ts";
-import { keyReader, type Spilled } from "./spill.ts";
+import type { Sorter } from "./sorter.ts";
+import { keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
 
 /** @param by `missed` if the stream should have shown every difference */
 export async function compareTable(
   { number, keep }: Step,
   table: TableStep,
-  sorted: Iterable<Spilled>,
+  sorter: Sorter,
   { by, signal }: { readonly by: "scan" | "missed"; readonly signal: AbortSignal | undefined },
 ): Promise<void> {
   const { layout, columns, rows } = table;
@@ -55,7 +56,7 @@ export async function compareTable(
     return after;
   }
 
-  const found = sorted[Symbol.iterator]();
+  const found = sorter.sorted();
   try {
     let next = found.next();
     let paused = performance.now();
@@ -85,6 +86,6 @@ export async function compareTable(
       paused = performance.now();
     }
   } finally {
-    found.return?.();
+    found.return(undefined);
   }
 }

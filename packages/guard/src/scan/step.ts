@@ -14,7 +14,8 @@ import { openMatcher } from "../vouch/match.ts";
 import { compareTable } from "./compare.ts";
 import { follower } from "./follow.ts";
 import { makeReport } from "./report.ts";
-import { type Spilled, spillTable } from "./spill.ts";
+import { createSorter, type Sorter } from "./sorter.ts";
+import { spillTable } from "./spill.ts";
 import { openTableStep, type Step, type TableStep } from "./table.ts";
 
 export interface StepOptions {
@@ -54,7 +55,7 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     opened.defer(() => void (state.db.isTransaction && state.db.exec("ROLLBACK")));
     const [number, keep] = [(last?.number ?? 0) + 1, settings.keep === true];
     const step: Step = { state, number, keep, matcher, write: changeWriter(state), alarms: [], notices: [] };
-    const place = await examine(context, step, { settings, snapshot, stream }, options);
+    const place = await examine(context, step, { settings, snapshot, stream, opened }, options);
     state.write("place", place);
     state.db.exec("COMMIT");
     matcher?.forgetUsed(snapshot.time);
@@ -69,12 +70,14 @@ interface Opened {
   readonly settings: Settings;
   readonly snapshot: Snapshot;
   readonly stream: Stream | undefined;
+  /** Takes what else must be closed. */
+  readonly opened: AsyncDisposableStack;
 }
 
 async function examine(
   { state, last, sign }: StepContext,
   step: Step,
-  { settings, snapshot, stream }: Opened,
+  { settings, snapshot, stream, opened }: Opened,
   { kind: wanted, every, signal }: StepOptions,
 ): Promise<Place | undefined> {
   const { layouts, mark } = snapshot;
@@ -89,10 +92,12 @@ async function examine(
     const before = last?.tables.find(({ name }) => name === layout.name);
     return openTableStep(step, layout, settings.tables[at]?.rules ?? [], before);
   });
-  const spilled = new Map<TableStep, Iterable<Spilled>>();
-  if (kind === "scan")
-    for (const [at, table] of tables.entries())
-      spilled.set(table, await spillTable(state, at, snapshot, table, { rate: settings.rate, signal }));
+  const spilled = new Map<TableStep, Sorter>();
+  for (const table of kind === "scan" ? tables : []) {
+    const sorter = opened.adopt(createSorter(state.scratch), (one) => one.close());
+    await spillTable(snapshot, table, sorter, { rate: settings.rate, signal });
+    spilled.set(table, sorter);
+  }
   await snapshot.close();
 
   let read: StreamResult | undefined;
@@ -104,8 +109,8 @@ async function examine(
   const gap = read?.gap ?? (kind === "scan" && stream?.publication.fault !== undefined ? "publication" : null);
   if (gap !== null) note(step.alarms, `gap-${gap}`);
   if (stream?.isBounded === false) note(step.notices, "slot-unbounded");
-  for (const [table, rows] of spilled)
-    await compareTable(step, table, rows, { by: read?.isComplete ? "missed" : "scan", signal });
+  for (const [table, sorter] of spilled)
+    await compareTable(step, table, sorter, { by: read?.isComplete ? "missed" : "scan", signal });
 
   const described = tables.map((table) => table.finish());
   const first = new Set(tables.flatMap(({ layout, columns }) => (columns === undefined ? layout.name : [])));

@@ -63,8 +63,7 @@ export function openState(folder: string): State {
   const db = new DatabaseSync(join(folder, "state.db"), { timeout: 5000 });
   try {
     db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;
-      PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192;
-      PRAGMA temp_store_directory = '${scratch.replaceAll("'", "''")}'; PRAGMA temp_store = FILE`);
+      PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY`);
     const version = db.prepare("PRAGMA user_version").get()?.["user_version"];
     if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
     else if (version !== 1) throw new AttestryError("FATAL_VERSION");
