@@ -25,6 +25,7 @@ const image = "mcr.microsoft.com/mssql/server:2022-latest";
 const suites = [
   "packages/server/src/app/databases/sqlserver-contracts.full.test.ts",
   "packages/cli/src/backup/move.full.test.ts",
+  "packages/cli/src/guard/sql-server.full.test.ts",
 ];
 
 export const sqlServerStory: Play = async (story) => {

@@ -66,7 +66,7 @@ function install(cache, folder) {
 
 function runOn(node) {
   const args = process.argv.slice(2);
-  const isLong = ["up", "record", "demo"].includes(args[0]);
+  const isLong = ["up", "record", "demo", "guard"].includes(args[0]);
   const options = isLong
     ? readFileSync(join(here, `${args[0]}.options`), "utf8")
         .trim()

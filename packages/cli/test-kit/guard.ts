@@ -1,5 +1,8 @@
 /** A guard for tests, run through the program. */
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { type Json, runJson } from "./program.ts";
 
 export interface TestGuard {
@@ -43,4 +46,42 @@ export function guardOf(name: string, home: string, notaryArgs: readonly string[
       assert.equal(ran.code, code);
     },
   };
+}
+
+export interface SqliteKit {
+  /** Runs statements in a file of the home folder. */
+  sql(file: string, text: string): void;
+  /** Makes NAME.db with that many deeds, and gives the options that name it. */
+  deeds(name: string, count: number): string[];
+  /** What `verify --offline` says of a row's proof. */
+  verdictOf(row: Json): Promise<Json>;
+  /** Parses row.json. */
+  readRow(): Json;
+}
+
+/** @param data the folder with the log's pinned keys */
+export function sqliteIn(home: string, data: string): SqliteKit {
+  function sql(file: string, text: string): void {
+    const db = new DatabaseSync(join(home, file));
+    db.exec(`PRAGMA synchronous = OFF; ${text}`);
+    db.close();
+  }
+
+  function deeds(name: string, count: number): string[] {
+    sql(
+      `${name}.db`,
+      `CREATE TABLE deeds (id INTEGER PRIMARY KEY, owner TEXT, price TEXT, status TEXT);
+     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
+     INSERT INTO deeds SELECT i, 'owner ' || i, 'price ' || i, iif(i = 7, 'closed', NULL) FROM n`,
+    );
+    return ["--source", `sqlite:${name}.db`, "--table", "deeds"];
+  }
+
+  async function verdictOf(row: Json): Promise<Json> {
+    writeFileSync(join(home, "shown"), JSON.stringify(row));
+    return (await runJson(["verify", "shown", "--offline", "--data", data], { home })).values[0];
+  }
+
+  const readRow = (): Json => JSON.parse(readFileSync(join(home, "row.json"), "utf8"));
+  return { sql, deeds, verdictOf, readRow };
 }

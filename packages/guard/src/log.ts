@@ -21,11 +21,7 @@ export interface Issuer {
   explainRefusal?(error: AttestryError): AttestryError;
 }
 
-export function signScan(
-  { signer, issuer, chain }: Issuer,
-  name: string,
-  hash: string,
-): Promise<Uint8Array> {
+export function signScan({ signer, issuer, chain }: Issuer, name: string, hash: string): Promise<Uint8Array> {
   const claims = { issuer, subject: guardSubject(name), digest: decodeHex(hash), contentType: scanContentType };
   const issuedAt = Math.floor(Date.now() / 1000);
   return signStatement({ ...claims, issuedAt }, signer, { ...(chain && { chain }) });

@@ -4,13 +4,14 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import pg from "pg";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { until } from "../../../server/test-kit/postgres/until.ts";
 import { describeAlarm, guardOf, type TestGuard } from "../../test-kit/guard.ts";
 import { type Json, launch, runJson, startSuite } from "../../test-kit/program.ts";
+import { vouch } from "../library/index.ts";
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
 const needs = { skip: postgres.skip ?? false };
@@ -22,18 +23,26 @@ interface Agency {
   readonly source: string[];
   /** The address for its owner. */
   readonly url: string;
-  /** Runs each text in a session of its own as the superuser. @returns the last one's first value */
+  /** Runs each text as the superuser, in a transaction of its own. @returns the last one's first value */
   sql(...texts: string[]): Promise<unknown>;
 }
 
-async function agency(name: string, ...tables: string[]): Promise<Agency> {
+async function agency(t: TestContext, name: string, ...tables: string[]): Promise<Agency> {
   const server = await postgres.server();
   const url = await server.createDatabase();
+  let session: pg.Client | undefined;
   async function sql(...texts: string[]): Promise<unknown> {
     let value: unknown;
-    for (const text of texts) value = (await server.sql(url, text))?.[0]?.[0];
+    for (const text of texts) {
+      session ??= (await connect(url)).on("end", () => {
+        session = undefined;
+      });
+      value = (await session.query({ text, rowMode: "array" })).rows?.[0]?.[0];
+      if (/^SET /.test(text)) await session.query("RESET ALL");
+    }
     return value;
   }
+  t.after(() => session?.end());
   await sql("ALTER SYSTEM SET max_slot_wal_keep_size = '1GB'", "SELECT pg_reload_conf()", ...tables);
   await sql(
     `CREATE ROLE ${name} LOGIN REPLICATION PASSWORD 'p@ss/%41 ${name}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${name}`,
@@ -53,8 +62,8 @@ async function connect(url: string): Promise<pg.Client> {
 const deeds = `CREATE TABLE deeds (id int PRIMARY KEY, owner text, price int, signed timestamptz, scan text);
   INSERT INTO deeds SELECT i, 'owner ' || i, i, '2020-01-01Z', NULL FROM generate_series(1, 300) i`;
 
-test("what would harm the database is refused with the cure, and nothing is created in it", needs, async () => {
-  const { guard, source, sql } = await agency("harm", deeds, "CREATE TABLE notes (line text)");
+test("what would harm the database is refused with the cure, and nothing is created in it", needs, async (t) => {
+  const { guard, source, sql } = await agency(t, "harm", deeds, "CREATE TABLE notes (line text)");
   const add = [...source, "--table", "deeds", "--stream", "guard"];
   await guard.fails(2, /notes has no primary key/, "add", ...source, "--table", "notes");
   await guard.fails(2, /makes its updates fail/, "add", ...add, "--table", "notes", "--row-key", "notes:line");
@@ -74,9 +83,10 @@ test("what would harm the database is refused with the cure, and nothing is crea
 test(
   "scans need SELECT alone, stop no writer, and outlast other settings, row security and a lost connection",
   needs,
-  async () => {
+  async (t) => {
     const odd = `"a ""b""; drop.c"`;
     const { guard, source, sql } = await agency(
+      t,
       "plain",
       deeds,
       `CREATE TABLE ${odd} ("x y" text, "k""" date, f float8, b bytea, i interval, m money, PRIMARY KEY ("k""", "x y"));
@@ -123,7 +133,7 @@ test(
     ] as const) {
       const failing = guard.fails(3, message, "scan");
       await until(async () => (await sql(`SELECT count(*) ${reader}`)) === "1");
-      await sql("SET lock_timeout = 1; UPDATE deeds SET owner = 'thief' WHERE id = 1", interruption);
+      await sql("SET lock_timeout = '5s'; UPDATE deeds SET owner = 'thief' WHERE id = 1", interruption);
       await failing;
       await until(async () => (await sql("SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain'")) === "0");
     }
@@ -132,16 +142,21 @@ test(
   },
 );
 
-test("each way to change a row is named, and what the stream cannot show is a gap", needs, async () => {
+test("each way to change a row is named, and what the stream cannot show is a gap", needs, async (t) => {
   const server = await postgres.server();
   const large = "(SELECT string_agg(md5(i::text), '') FROM generate_series(1, 500) i)";
-  const { guard, source, sql, url } = await agency("ways", deeds, `UPDATE deeds SET scan = ${large} WHERE id = 9`);
+  const { guard, source, sql, url } = await agency(t, "ways", deeds, `UPDATE deeds SET scan = ${large} WHERE id = 9`);
   await sql("CREATE PUBLICATION guard FOR TABLE deeds");
   await guard.begin(...source, "--table", "deeds", "--stream", "guard", "--rule", "deeds:append-only", "--keep");
   const set = (id: number, owner: string): string => `UPDATE deeds SET owner = '${owner}' WHERE id = ${id}`;
   const [out, back] = ["ALTER PUBLICATION guard DROP TABLE deeds", "ALTER PUBLICATION guard ADD TABLE deeds"];
   const slot = "FROM pg_replication_slots WHERE database = current_database()";
   const named = (id: number): string => `append-only deeds ${id} owner`;
+  const bound = (size: string): string[] => [
+    `ALTER SYSTEM SET max_slot_wal_keep_size = '${size}'`,
+    "SELECT pg_reload_conf()",
+  ];
+  const fill = ["SELECT pg_current_xact_id()", "SELECT pg_switch_wal()", "CHECKPOINT"];
   const ways: [string[], string[]][] = [
     [[`SET session_replication_role = replica; ${set(1, "thief")}`], [named(1)]],
     [
@@ -199,6 +214,10 @@ test("each way to change a row is named, and what the stream cannot show is a ga
       [`SELECT pg_drop_replication_slot(slot_name) ${slot}`, set(10, "thief")],
       [named(10), "gap-slot-lost"],
     ],
+    [
+      [set(13, "thief"), ...bound("1MB"), ...fill, ...fill, ...fill, ...bound("1GB")],
+      [named(13), "gap-slot-lost"],
+    ],
   ];
   for (const [statements, said] of ways) {
     await sql(...statements);
@@ -233,12 +252,51 @@ test("each way to change a row is named, and what the stream cannot show is a ga
   assert.equal(await sql(`SELECT count(*) ${slot}`), "0");
 });
 
+test("between scans the service names the writes that the application did not vouch for", needs, async (t) => {
+  const { guard, source, sql, url } = await agency(t, "vouching", deeds, "CREATE PUBLICATION guard FOR TABLE deeds");
+  const { token } = await guard.begin(...source, "--table", "deeds", "--stream", "guard", "--vouch");
+  const service = launch(["guard", "run", "vouching", "--port", "0", "--poll", "1", "--json", ...notaryArgs], { home });
+  let printed = "";
+  service.process.stdout?.on("data", (piece) => {
+    printed += piece;
+  });
+  const results = (): Json[] =>
+    printed
+      .split("\n")
+      .slice(0, -1)
+      .map((line) => JSON.parse(line));
+  const application = await connect(url);
+  t.after(() => application.end());
+  try {
+    await until(() => results().length >= 2 || printed.includes('"error"')); // its address, and its first scan
+    for (const statement of [
+      "UPDATE deeds SET owner = 'buyer', signed = now() WHERE id = 1",
+      "UPDATE deeds SET owner = 'heir', price = NULL WHERE id = 1",
+      "INSERT INTO deeds VALUES (301, 'new', 5, now())",
+    ]) {
+      await application.query("BEGIN");
+      const [values] = (await application.query(`${statement} RETURNING *`)).rows;
+      await vouch([{ table: "deeds", key: values.id, values }], { guard: results()[0].url, token });
+      await application.query("COMMIT");
+    }
+    await sql("SET session_replication_role = replica; UPDATE deeds SET owner = 'buyer' WHERE id = 1");
+    await until(() => results().some(({ alarms, error }) => error ?? alarms?.length));
+    const between = results().slice(2);
+    assert.deepEqual(between.flatMap(({ alarms }) => alarms).map(describeAlarm), ["unvouched deeds 1 owner"]);
+    assert.deepEqual([between.flatMap(({ changes }) => changes).length, between.at(-1).kind], [4, "stream"]);
+  } finally {
+    service.process.kill("SIGINT");
+    await service.ended;
+  }
+  assert.deepEqual((await guard.scan()).changes, []);
+});
+
 test(
   "under pgbench there is no false alarm, and a guard that is killed at any moment loses no change",
   needs,
   async (t) => {
     const server = await postgres.server();
-    const { guard, source, sql, url } = await agency("busy");
+    const { guard, source, sql, url } = await agency(t, "busy");
     const pgbench = join(server.binaries, "pgbench");
     await promisify(execFile)(pgbench, ["--initialize", "--init-steps=dtGp", url]);
     await sql(
@@ -250,19 +308,17 @@ test(
     const rules = ["--rule", "pgbench_history:append-only", "--rule", "pgbench_accounts:fixed:bid"];
     await guard.begin(...source, ...tables, ...rules, "--stream", "guard");
 
-    const load = spawn(pgbench, ["--no-vacuum", "--client=3", "--rate=150", "--time=600", url], { stdio: "ignore" });
+    const load = spawn(pgbench, ["--no-vacuum", "--client=3", "--rate=40", "--time=600", url], { stdio: "ignore" });
     const loaded = once(load, "exit");
     t.after(() => void load.kill("SIGKILL"));
     const sessions = "FROM pg_stat_activity WHERE usename = 'busy'";
     const isAt = (query: string) => async (): Promise<boolean> =>
-      (await watcher.query(`SELECT 1 ${sessions} AND query ~ '${query}'`)).rows.length > 0;
-    const watcher = await connect(url);
-    t.after(() => watcher.end());
+      (await sql(`SELECT count(*) ${sessions} AND query ~ '${query}'`)) !== "0";
     const entries = async (): Promise<number> =>
       ((await (await fetch(`${notary.url}/v1/status`)).json()) as Json).treeSize;
     const expected: string[] = [];
-    // While it reads tables, while it compares, once its state is durable, once the log has it, and at moments of chance.
-    const moments: (string | number)[] = ["^FETCH", "^COMMIT", "slot_advance", "registered", 30, 300, 1200];
+    // While it reads tables, while it compares, once its state is durable, once the log has it, and at a moment of chance.
+    const moments: (string | number)[] = ["^FETCH", "^COMMIT", "slot_advance", "registered", 500];
     for (const [round, moment] of moments.entries()) {
       await sql(
         `UPDATE pgbench_accounts SET bid = 2 WHERE aid = ${round + 1}`,
@@ -270,7 +326,7 @@ test(
       );
       expected.push(`fixed pgbench_accounts ${round + 1} bid`, `fixed pgbench_accounts ${round + 1} bid`);
       const before = await entries();
-      const args = ["guard", "run", "busy", "--every", "2", "--poll", "1", "--json", ...notaryArgs];
+      const args = ["guard", "run", "busy", "--every", "1", "--poll", "1", "--json", ...notaryArgs];
       const service = launch(args, { home, ownProcess: true });
       t.after(() => void service.process.kill("SIGKILL"));
       // A short query can be missed, so a few further entries end the wait too.

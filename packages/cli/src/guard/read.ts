@@ -28,7 +28,7 @@ export function configureProve(guard: Command): void {
     )
     .option("--scan <number>", "as of this scan (default: the newest)")
     .option("--purpose <text>", "for values in the vault: why they are read, which it records", "proof of a row")
-    .requiredOption("--out <file>", "the file to write; its name ends in .json");
+    .requiredOption("--out <file>", "the JSON file to write");
   addGuardOptions(
     addTokenOption(prove, "reader", "for values in the vault: "),
     "print one JSON object with the row and the file",

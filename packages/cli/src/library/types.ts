@@ -4,6 +4,7 @@
  */
 import type { Check, PublicKey, Report, SegmentsReport, Signer, Trust, Verdict } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
+import type { ShownRow } from "@attestry/core/row";
 
 /** Where the notary is, and where this machine keeps its own files. */
 export interface NotaryOptions {
@@ -134,6 +135,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly checks: readonly (Omit<Check, "name"> & { readonly name: Check["name"] | "proof" })[];
   /** Set if the verdict is `verified`, but the notary did not say whether the record was revoked or replaced. */
   readonly unanswered?: true | undefined;
+  /** For the verified proof of a guarded row: its table, its scan, and the values that it shows. */
+  readonly row?: ShownRow | undefined;
   /** For a recording: which of its segments the file holds. */
   readonly segments?: SegmentsReport | undefined;
   /** Show these whatever the verdict. */

@@ -1,15 +1,25 @@
 /** The proof of a guarded row is one JSON file, which has both the values and the proof file of their scan. */
-import { readFileSync, statSync } from "node:fs";
+import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { ReadRowProof } from "@attestry/core/row";
 import { type FileReport, type VerifyContext, verifyWithProof } from "./verification.ts";
 
+function beginsLikeRow(path: string): boolean {
+  const [file, beginning] = [openSync(path, "r"), Buffer.alloc(64)];
+  try {
+    readSync(file, beginning);
+    return beginning.includes('"attestry-row/');
+  } finally {
+    closeSync(file);
+  }
+}
+
 /** Undefined for every other file. */
 export async function verifyIfRow(path: string | undefined, context: VerifyContext): Promise<FileReport | undefined> {
-  if (path === undefined || !/\.json$/i.test(path)) return undefined;
+  if (path === undefined || !statSync(path).isFile() || !(/\.json$/i.test(path) || beginsLikeRow(path)))
+    return undefined;
   const { isRowProof, maxRowProofLength, readRowProof } = await import("@attestry/core/row");
-  const found = statSync(path);
-  const text = found.isFile() && found.size <= maxRowProofLength ? decodeSavedText(readFileSync(path), "replace") : "";
+  const text = statSync(path).size <= maxRowProofLength ? decodeSavedText(readFileSync(path), "replace") : "";
   if (!isRowProof(text)) return undefined;
   let read: ReadRowProof;
   try {

@@ -1,6 +1,7 @@
 /** A SQLite file as a source. */
+import { isUtf8 } from "node:buffer";
 import { randomUUID } from "node:crypto";
-import { closeSync, constants, openSync, readSync, rmSync, statSync } from "node:fs";
+import { closeSync, constants, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
@@ -22,16 +23,14 @@ import {
 /** @param scratch a private folder for a copy of the file */
 export async function openSqlite(path: string, tables: readonly TableSettings[], scratch: string): Promise<Snapshot> {
   const time = Date.now();
-  // With a write-ahead log a reader stops nobody. Without one it stops every writer, so a copy is read.
-  const copy = readHeader(path)[18] === 2 ? undefined : join(scratch, `${randomUUID()}.db`);
+  const copy = join(scratch, `${randomUUID()}.db`);
   let db: DatabaseSync | undefined;
   async function close(): Promise<void> {
     if (db?.isOpen) db.close();
-    if (copy !== undefined) rmSync(copy, { force: true });
+    for (const ending of ["", "-wal", "-shm"]) rmSync(`${copy}${ending}`, { force: true });
   }
   try {
-    if (copy !== undefined) await copyAtRest(path, copy);
-    const opened = new DatabaseSync(copy ?? path, { readOnly: true, timeout: 5000 });
+    const opened = new DatabaseSync(await readableFile(path, copy), { readOnly: true, timeout: 5000 });
     db = opened;
     opened.exec("BEGIN");
     return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
@@ -42,9 +41,13 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
 }
 
 function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
+  const isUtf8Database = db.prepare("PRAGMA encoding").get()?.["encoding"] === "UTF-8";
+  // SQLite stores any bytes as text, and the driver would read all letters of an old code page as one and the same.
+  const exactly = (name: string): string => `CASE typeof(${name}) WHEN 'blob' THEN '\\x' || lower(hex(${name}))
+    WHEN 'text' THEN iif(${isUtf8Database} AND ${name} GLOB '*[^ -~]*', CAST(${name} AS BLOB), ${name}) ELSE ${name} END`;
   function* select({ name, columns }: Layout, where = "", values: SQLInputValue[] = []): Generator<Row> {
     try {
-      const names = columns.map((column) => quoteName(column.name)).join(", ");
+      const names = columns.map((column) => exactly(quoteName(column.name))).join(", ");
       const statement = db.prepare(`SELECT ${names} FROM ${quoteName(name)} ${where}`);
       statement.setReadBigInts(true);
       statement.setReturnArrays(true);
@@ -75,7 +78,9 @@ function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
 
 function textOf(value: unknown): string | null {
   if (typeof value === "string" || value === null) return value;
-  return value instanceof Uint8Array ? `\\x${Buffer.from(value).toString("hex")}` : String(value);
+  if (!(value instanceof Uint8Array)) return String(value);
+  const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
+  return isUtf8(bytes) ? bytes.toString() : `\\x${bytes.toString("hex")}`;
 }
 
 function describe(db: DatabaseSync, table: TableSettings): Layout {
@@ -107,13 +112,21 @@ function readHeader(path: string): Buffer {
   throw new AttestryError("USAGE_FILE", `${path} is not a SQLite database.`);
 }
 
-/** Copies without a lock, until no transaction wrote to the file in the meantime. */
-async function copyAtRest(path: string, copy: string): Promise<void> {
+/**
+ * The file itself while its write-ahead log is in use, since a reader then stops nobody. Otherwise a reader would stop
+ * every writer, or create a log that the application's user cannot write. So it is then a copy, made without a lock
+ * while no transaction wrote.
+ */
+async function readableFile(given: string, copy: string): Promise<string> {
+  readHeader(given);
+  const path = realpathSync(given); // the journal is beside the file, not beside a link to it
   for (let attempt = 0; attempt < 50; attempt++) {
+    if (readHeader(path)[18] === 2 && existsSync(`${path}-wal`)) return path;
     const before = restingState(path);
     if (before !== undefined) {
+      rmSync(copy, { force: true }); // it has the file's mode, which may not allow writing
       await copyFile(path, copy, constants.COPYFILE_FICLONE);
-      if (restingState(path) === before) return;
+      if (restingState(path) === before) return copy;
     }
     await sleep(100);
   }

@@ -90,7 +90,7 @@ export function openState(folder: string): State {
   };
 }
 
-const [busy, notADatabase] = [5, 26];
+const [busy, corrupt, full, notADatabase] = [5, 11, 13, 26];
 
 /** Runs `work` while no other process changes this guard. The system frees the lock when a process dies. */
 export async function withLock<T>(folder: string, work: () => Promise<T>): Promise<T> {
@@ -104,6 +104,13 @@ export async function withLock<T>(folder: string, work: () => Promise<T>): Promi
       throw new AttestryError("CONFLICT_LOCKED", "Another process is scanning for this guard. Wait until it is done.");
     }
     return await work();
+  } catch (cause) {
+    const { errcode, code } = cause as { errcode?: number; code?: string };
+    if (errcode === corrupt) throw damaged("state.db is damaged");
+    if (errcode !== full && code !== "ENOSPC") throw cause;
+    throw new AttestryError("UNAVAILABLE_STORAGE", `The disk of ${folder} is full. Make room; nothing was lost.`, {
+      cause,
+    });
   } finally {
     lock.close();
   }

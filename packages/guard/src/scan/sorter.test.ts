@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { hash } from "node:crypto";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { createSorter } from "./sorter.ts";
+
+test("texts of any length come back in the order of their keys, also from parts that are divided again", (t) => {
+  const folder = temporaryFolder(t);
+  const pairs = Array.from({ length: 3000 }, (_, at) => {
+    const key = hash("sha256", String(at));
+    // Two parts are crowded, one with keys that differ only at their ends.
+    const common = at % 3 === 0 ? "ab" : at % 3 === 1 ? "cd".repeat(30) : "";
+    const rest = at % 3 === 1 ? (9999 - at).toString(16) : key.slice(common.length);
+    return [common + rest, `é${"✓".repeat(at % 500 === 0 ? 40_000 : at % 50)}${at}`] as const;
+  });
+  const sorter = createSorter(folder, 100_000);
+  for (const [key, text] of pairs) sorter.add(key, text);
+  sorter.end();
+  assert.deepEqual(readdirSync(folder), [], "no value outlasts the process");
+  assert.deepEqual(
+    [...sorter.sorted()],
+    pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)),
+  );
+  sorter.close();
+});
