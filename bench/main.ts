@@ -26,6 +26,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   county: async () => (await import("./county.ts")).benchCounty,
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
+  video: async () => (await import("./video.ts")).benchVideo,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
   guard: async () => (await import("./guard.ts")).benchGuard,
   growth: async () => (await import("./growth.ts")).benchGrowth,
