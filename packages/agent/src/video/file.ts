@@ -1,10 +1,13 @@
 /** Reads a finished video file for signing: its hash and its frames, side by side. */
 import { once } from "node:events";
 import { type FileHandle, open } from "node:fs/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { AttestryError, fingerprintOf, type SegmentMark } from "@attestry/core";
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
-import { type HashedPrefixes, type HashRequest, hashPrefixes } from "./prefixes.ts";
+import type { HashRequest } from "./hash-thread.ts";
+import { type HashedPrefixes, hashPrefixes } from "./prefixes.ts";
+import { createRing, release, take } from "./ring.ts";
 
 export interface VideoFile {
   /** The whole file as one segment, with its true duration. */
@@ -12,8 +15,14 @@ export interface VideoFile {
   readonly video: IndexedVideo;
 }
 
-/** Bytes from which a thread saves more time than its start takes. */
-const large = 32 * 1024 * 1024;
+/** Bytes from which a thread saves more time than its start takes. A smaller file is read at once. */
+const large = 16 * 1024 * 1024;
+
+interface Reading extends AsyncDisposable {
+  readonly read: Read;
+  /** Called when the frames were read. */
+  prefixes(): Promise<HashedPrefixes>;
+}
 
 /**
  * Undefined if the file is no video whose frames can be read.
@@ -21,45 +30,76 @@ const large = 32 * 1024 * 1024;
  */
 export async function readVideoFile(path: string, stop?: AbortSignal): Promise<VideoFile | undefined> {
   await using file = await open(path, "r");
-  const before = await file.stat();
-  const { size } = before;
-  const request: HashRequest = { descriptor: file.fd, size };
-  await using thread =
-    size < large
-      ? undefined
-      : new Worker(new URL("./prefix-thread.ts", import.meta.url), { execArgv: [], workerData: request });
-  const hashing = thread && (once(thread, "message") as Promise<[HashedPrefixes]>);
-  hashing?.catch(() => {}); // awaited below, unless the file is no video
-  const read = readerOf(file, size, stop);
-  const indexed = await indexVideo(read);
-  if (indexed === undefined) return undefined;
-  const [prefixes] = (await hashing) ?? [hashPrefixes(request)];
-  const fingerprint = fingerprintOf(await read(0, 1024), size);
-  const after = await file.stat();
-  if (after.size !== size || after.ctimeMs !== before.ctimeMs)
+  const { size, ctimeMs } = await file.stat();
+  const checkUnchanged = async (): Promise<void> => {
+    const now = await file.stat();
+    if (now.size === size && now.ctimeMs === ctimeMs) return;
     throw new AttestryError(
       "CONFLICT_FILE_CHANGED",
       `${path} changed while it was read. Try again when it is finished.`,
     );
+  };
+  try {
+    await using reading = size < large ? inMemory(await readRange(file, 0, size)) : inThread(file, size, stop);
+    const indexed = await indexVideo(reading.read);
+    if (indexed === undefined) return undefined;
+    const prefixes = await reading.prefixes();
+    const fingerprint = fingerprintOf(await reading.read(0, 1024), size);
+    return {
+      segment: { duration: indexed.duration, length: size, fingerprint, digest: prefixes.digest },
+      video: { ...indexed, marks: (room) => indexed.marks(room, prefixes) },
+    };
+  } finally {
+    await checkUnchanged(); // also explains an error in reading
+  }
+}
+
+function inMemory(bytes: Uint8Array): Reading {
   return {
-    segment: { duration: indexed.duration, length: size, fingerprint, digest: prefixes.digest },
-    video: { ...indexed, marks: (room) => indexed.marks(room, prefixes) },
+    read: async (from, to) => bytes.subarray(from, to),
+    prefixes: async () => hashPrefixes([bytes], bytes.length),
+    async [Symbol.asyncDispose]() {},
   };
 }
 
-/** Frames are read into one buffer again and again, which keeps memory flat. */
-function readerOf(file: FileHandle, size: number, stop: AbortSignal | undefined): Read {
-  const reused = new Uint8Array(1024 * 1024);
-  return async (from, to, isBrief) => {
-    stop?.throwIfAborted();
-    const length = Math.max(0, Math.min(to, size) - from);
-    const bytes = isBrief && length <= reused.length ? reused : new Uint8Array(length);
-    let at = 0;
-    while (at < length) {
-      const { bytesRead } = await file.read(bytes, at, length - at, from + at);
-      if (bytesRead === 0) break;
-      at += bytesRead;
-    }
-    return bytes.subarray(0, at);
+function inThread(file: FileHandle, size: number, stop: AbortSignal | undefined): Reading {
+  const ring = createRing();
+  const workerData: HashRequest = { ring, descriptor: file.fd, size };
+  const options = { execArgv: [], workerData, resourceLimits: { maxYoungGenerationSizeMb: 2 } };
+  const thread = new Worker(new URL("./hash-thread.ts", import.meta.url), options);
+  const hashed = once(thread, "message") as Promise<[HashedPrefixes]>;
+  hashed.catch(() => {}); // awaited later, unless the file is no video
+  const spare = new Uint8Array(1024 * 1024);
+  return {
+    async read(from, wanted, isBrief) {
+      stop?.throwIfAborted();
+      const to = Math.min(wanted, size);
+      if (from >= to) return new Uint8Array();
+      if (!isBrief) return readRange(file, from, to);
+      await nextTurn(); // other sources of the same recorder must not wait for this file
+      return (
+        (await take(ring, from, to, hashed)) ?? readRange(file, from, to, to - from <= spare.length ? spare : undefined)
+      );
+    },
+    async prefixes() {
+      release(ring);
+      return (await hashed)[0];
+    },
+    [Symbol.asyncDispose]: () => thread[Symbol.asyncDispose](),
   };
+}
+
+async function readRange(
+  file: FileHandle,
+  from: number,
+  to: number,
+  into: Uint8Array = new Uint8Array(to - from),
+): Promise<Uint8Array> {
+  let at = 0;
+  while (at < to - from) {
+    const { bytesRead } = await file.read(into, at, to - from - at, from + at);
+    if (bytesRead === 0) break;
+    at += bytesRead;
+  }
+  return into.subarray(0, at);
 }

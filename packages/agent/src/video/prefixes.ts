@@ -1,11 +1,5 @@
 /** The SHA-256 of a file, and of its beginnings. It imports only the runtime, so that a thread with it starts fast. */
 import { createHash } from "node:crypto";
-import { readSync } from "node:fs";
-
-export interface HashRequest {
-  readonly descriptor: number;
-  readonly size: number;
-}
 
 export interface HashedPrefixes {
   readonly digest: Uint8Array;
@@ -14,15 +8,20 @@ export interface HashedPrefixes {
   readonly digests: readonly Uint8Array[];
 }
 
-export function hashPrefixes({ descriptor, size }: HashRequest): HashedPrefixes {
-  const step = Math.max(512, Math.ceil(size / 16_384));
-  const [hash, buffer] = [createHash("sha256"), Buffer.allocUnsafeSlow(Math.min(step, 512 * 1024))];
+/** @param blocks the file's content, of `size` bytes */
+export function hashPrefixes(blocks: Iterable<Uint8Array>, size: number): HashedPrefixes {
+  const step = Math.max(512, Math.ceil(size / 8192));
+  const hash = createHash("sha256");
   const digests: Uint8Array[] = [];
-  for (let at = 0; ; ) {
-    const count = readSync(descriptor, buffer, 0, Math.min(buffer.length, step - (at % step), size - at), at);
-    if (count === 0) return { digest: new Uint8Array(hash.digest()), step, digests };
-    hash.update(buffer.subarray(0, count));
-    at += count;
-    if (at % step === 0) digests.push(new Uint8Array(hash.copy().digest()));
+  let offset = 0;
+  for (const block of blocks) {
+    for (let at = 0; at < block.length; ) {
+      const part = block.subarray(at, at + step - (offset % step));
+      hash.update(part);
+      at += part.length;
+      offset += part.length;
+      if (offset % step === 0) digests.push(new Uint8Array(hash.copy().digest()));
+    }
   }
+  return { digest: new Uint8Array(hash.digest()), step, digests };
 }

@@ -1,7 +1,7 @@
 /** The hash and time of each frame of a video. Signing, comparing and clipping all begin with them. */
 import { concatBytes } from "../bytes.ts";
-import { createSha256, sha256 } from "../crypto/index.ts";
-import { type Entry, type Frame, type Interval, type Media, numbers, type Track } from "../media/media.ts";
+import { createSha256, type Hasher, sha256 } from "../crypto/index.ts";
+import type { Entry, Frame, Interval, Media, Track } from "../media/media.ts";
 import { withoutCut } from "../media/nal.ts";
 
 /** A track's frames in decoding order. Times are the file's own, in milliseconds. */
@@ -69,26 +69,29 @@ function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): voi
   };
 }
 
-/** Frames up to this size are copied and hashed in one call, which costs less than a hash with a state. */
-const scratch = new Uint8Array(64 * 1024);
+/** Short parts are gathered here, since each call of the hash costs as much as two kilobytes of content. */
+const scratch = new Uint8Array(2048);
 const scratchView = new DataView(scratch.buffer);
 
 /** SHA-256 of the prefix, and of each unit after its length in four bytes. */
 function hashUnits(prefix: ArrayLike<number>, units: readonly Uint8Array[]): Uint8Array {
-  let length = prefix.length;
-  for (const unit of units) length += 4 + unit.length;
-  if (length > scratch.length) {
-    const hash = createSha256();
-    hash.update(Uint8Array.from(prefix));
-    for (const unit of units) for (const part of [numbers(4, [unit.length]), unit]) hash.update(part);
-    return hash.digest();
-  }
-  scratch.set(prefix);
+  let hash: Hasher | undefined;
   let at = prefix.length;
+  scratch.set(prefix);
   for (const unit of units) {
     scratchView.setUint32(at, unit.length);
-    scratch.set(unit, at + 4);
-    at += 4 + unit.length;
+    at += 4;
+    if (at + unit.length + 4 <= scratch.length) {
+      scratch.set(unit, at);
+      at += unit.length;
+      continue;
+    }
+    hash ??= createSha256();
+    hash.update(scratch.subarray(0, at));
+    hash.update(unit);
+    at = 0;
   }
-  return sha256(scratch.subarray(0, at));
+  if (hash === undefined) return sha256(scratch.subarray(0, at));
+  if (at > 0) hash.update(scratch.subarray(0, at));
+  return hash.digest();
 }

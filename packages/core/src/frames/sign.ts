@@ -42,8 +42,8 @@ export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> 
   const tracks = await hashFrames(video);
   const filled = (kind: string) => tracks.find(({ track, times }) => track.kind === kind && times.length > 0);
   const main = filled("picture") ?? filled("sound");
-  const cuts = tracks.map((one) => (one.track.kind === "data" ? [] : cutsOf(one.times)));
-  if (main === undefined || cuts.includes(undefined)) return undefined;
+  const cuts = tracks.map((one) => (one.track.kind === "picture" ? cutsOf(one.times) : []));
+  if (main === undefined || cuts.includes(undefined) || tracks.some(runsBackwards)) return undefined;
   const origin = Math.max(0, Math.round(main.times.reduce((least, time) => Math.min(least, time))));
   const duration = Math.max(0, ...tracks.map((one) => Math.round(shownUntil(one) - origin)));
   const head = { origin, duration, tracks: video.tracks.map((track) => ({ ...track, view: sha256(track.view) })) };
@@ -87,6 +87,11 @@ function inOrder(runs: readonly Run[]): Run[] {
   return timed.sort((a, b) => a.latest - b.latest).map(({ run }) => run);
 }
 
+function runsBackwards({ track, times }: HashedTrack): boolean {
+  const reordering = track.kind === "picture" ? 60 * second : second;
+  return track.kind !== "data" && times.some((time, at) => time < (times[at - 1] ?? time) - reordering);
+}
+
 interface Cut {
   readonly position: number;
   /** The earliest time of the frames from here on. */
@@ -103,7 +108,7 @@ function cutsOf(times: readonly number[]): Cut[] | undefined {
   for (let position = 0; position < times.length; position++) {
     const time = earliest[position] as number;
     if (latest < time) [last] = [position, cuts.push({ position, time })];
-    if (position - last > maxReordered || time < latest - 10 * second) return undefined;
+    if (position - last > maxReordered) return undefined;
     latest = Math.max(latest, times[position] as number);
   }
   return cuts;

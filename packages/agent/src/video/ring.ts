@@ -1,0 +1,70 @@
+/**
+ * The latest blocks of a file in memory that two threads share, so that the file is read once: one thread reads it
+ * from its beginning to its end, and the other takes what it needs on the way.
+ */
+import { readSync } from "node:fs";
+
+export interface Ring {
+  readonly bytes: Uint8Array;
+  /** The number of blocks that were read, and the number of the first block that is still needed. */
+  readonly counts: Int32Array;
+}
+
+const [blockLength, slots] = [512 * 1024, 12];
+const [filled, needed] = [0, 1];
+const all = 2 ** 31 - 1;
+
+export function createRing(): Ring {
+  const bytes = new Uint8Array(new SharedArrayBuffer(slots * blockLength));
+  return { bytes, counts: new Int32Array(new SharedArrayBuffer(8)) };
+}
+
+function publish({ counts }: Ring, which: number, value: number): void {
+  Atomics.store(counts, which, value);
+  Atomics.notify(counts, which);
+}
+
+/** Reads the file through the ring. It blocks its thread while the ring is full. */
+export function* fill(ring: Ring, descriptor: number, size: number): Generator<Uint8Array> {
+  const { bytes, counts } = ring;
+  for (let block = 0; block * blockLength < size; block++) {
+    for (let first = Atomics.load(counts, needed); block - first >= slots; first = Atomics.load(counts, needed))
+      Atomics.wait(counts, needed, first);
+    const slot = bytes
+      .subarray((block % slots) * blockLength)
+      .subarray(0, Math.min(blockLength, size - block * blockLength));
+    for (let at = 0; at < slot.length; ) {
+      const count = readSync(descriptor, slot, at, slot.length - at, block * blockLength + at);
+      if (count === 0) throw new RangeError("The file has become shorter.");
+      at += count;
+    }
+    publish(ring, filled, block + 1);
+    yield slot;
+  }
+}
+
+/**
+ * The bytes from `from` up to `to`, valid until the next call; earlier ones are given up. Undefined if the ring no
+ * longer has them, or does not hold them in one piece.
+ * @param failure rejects if the thread that fills the ring fails
+ */
+export async function take(
+  ring: Ring,
+  from: number,
+  to: number,
+  failure: Promise<unknown>,
+): Promise<Uint8Array | undefined> {
+  const { bytes, counts } = ring;
+  const [first, end] = [Math.floor(from / blockLength), Math.ceil(to / blockLength)];
+  if (first < Atomics.load(counts, needed) || end - first > slots) return undefined;
+  publish(ring, needed, first);
+  for (let count = Atomics.load(counts, filled); count < end; count = Atomics.load(counts, filled))
+    await Promise.race([Atomics.waitAsync(counts, filled, count).value, failure]);
+  const start = from % bytes.length;
+  return start + to - from > bytes.length ? undefined : bytes.subarray(start, start + to - from);
+}
+
+/** Lets the reading thread run to the end of the file. */
+export function release(ring: Ring): void {
+  publish(ring, needed, all);
+}
