@@ -174,6 +174,7 @@ export { compareRecording, compareRedacted } from "./recording/compare.ts";
 export type { Content } from "./recording/content.ts";
 export type { SegmentsReport, Span } from "./recording/differences.ts";
 export { fingerprintOf, windowOf } from "./recording/fingerprint.ts";
+export type { RecordingHead } from "./recording/head.ts";
 export {
   type EndReason,
   encodeMark,
@@ -188,11 +189,11 @@ export {
   maxMarks,
   type PlacedMark,
   type Recording,
-  type RecordingHead,
   segmentsOf,
   selectMarks,
   startOf,
 } from "./recording/recording.ts";
+export { hasNoOriginalPicture } from "./recording/redaction.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
@@ -241,7 +242,6 @@ export {
   type TrustedLog,
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
-export { hasNoOriginalPicture } from "./verify/content.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,

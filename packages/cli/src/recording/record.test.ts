@@ -16,6 +16,7 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { test } from "node:test";
 import { noise } from "../../../core/test-kit/recording.ts";
+import { framesOf, videoOf } from "../../../core/test-kit/video.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -128,6 +129,35 @@ test("for an existing file only the proof is written, and no excerpt is cut from
   const { code, stderr } = await run(clip, { home });
   assert.deepEqual([code, existsSync(join(home, "no.bin"))], [1, false]);
   assert.match(stderr, /was changed in this part/);
+});
+
+test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; cut short, it is signed as bytes", async () => {
+  const frames = framesOf(10).filter(({ track }) => track === 0);
+  const at = (name: string): string => join(home, name);
+  const record = (name: string) =>
+    run(["record", at(name), "--name", "unit-3", "--out", home, ...notaryArgs], { home });
+  writeFileSync(at("body.mp4"), videoOf(frames));
+  assert.equal((await record("body.mp4")).stderr, "");
+  const clipped = await run(["clip", "body.mp4", "--from", "3s", "--to", "6s", "--out", "body-part.mp4"], { home });
+  assert.match(clipped.stderr, /widened to whole groups of frames, from a key frame on: it is 0:02 to 0:06\./);
+  assert.match(
+    (await verified(at("body-part.mp4"))).summary,
+    /nothing in it was changed\. It is 0:02 to 0:06 of unit-3\/body\.mp4/,
+  );
+  writeFileSync(at("body.ts"), videoOf(frames, "transport"));
+  const remux = await run(["verify", "body.ts", "--proof", "body.mp4.proof", ...notaryArgs], { home });
+  assert.match(
+    remux.stdout,
+    /ANOTHER CONTAINER\. This is not the file that was signed\. It has the same pictures and sound/,
+  );
+  assert.equal(remux.code, 1);
+  writeFileSync(at("short.mp4"), videoOf(frames).subarray(0, -100));
+  assert.match(
+    (await record("short.mp4")).stderr,
+    /short\.mp4 is damaged, cut short, .* signed as bytes, not by frames\./,
+  );
+  const { verdict, segments } = await verified(at("short.mp4"));
+  assert.deepEqual([verdict, segments.unit], ["verified", "bytes"]);
 });
 
 test("a file that is copied into the folder is timed by its own timestamps, not by the time of copying", async (t) => {

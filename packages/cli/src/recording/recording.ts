@@ -31,7 +31,7 @@ export function fragmentsOf(
 ): AsyncIterable<Piece> {
   return splitFragments(pieces, isTimed, isApart, () =>
     note(
-      "The tracks are not in separate fragments, so they are signed together, and none can be removed later. ffmpeg can " +
+      "The tracks are not in separate fragments, so they are signed together, and a channel that is replaced later is encoded again. ffmpeg can " +
         "separate them: ffmpeg -i VIDEO -map 0 -c copy -movflags frag_keyframe+empty_moov+default_base_moof+separate_moof APART.mp4",
     ),
   );

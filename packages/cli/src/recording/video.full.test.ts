@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, describe, test } from "node:test";
-import type { Span } from "@attestry/core";
+import { parseProofFile, type Span } from "@attestry/core";
+import { proofOfPart } from "@attestry/core/frames";
 import { type Camera, decode, ffmpeg, film, withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
@@ -12,8 +13,10 @@ const at = (name: string): string => join(home, name);
 const camera: Camera = { container: "mp4", codec: "h264", keys: 1, hasBFrames: true, isVariable: false, sound: "aac" };
 const reason = ["--reason", "a minor, and a medical detail"];
 
-async function record(name: string): Promise<void> {
-  const { code, stderr } = await run(["record", name, "--name", "unit-12", "--out", home, ...notaryArgs], { home });
+async function record(name: string, ...options: string[]): Promise<void> {
+  const { code, stderr } = await run(["record", name, "--name", "unit-12", "--out", home, ...options, ...notaryArgs], {
+    home,
+  });
   assert.deepEqual([code, stderr], [0, ""]);
 }
 
@@ -49,6 +52,7 @@ const rounded = (spans: readonly Span[]): string[] =>
 describe("a camera's own file", { skip: withoutFfmpeg }, () => {
   before(async () => {
     film(at("body.mp4"), camera, 12);
+    film(at("long.mp4"), { ...camera, keys: 5 }, 12);
     await record("body.mp4");
     const blur = "boxblur=8:enable='between(t,2,4.95)'";
     ffmpeg("-i", at("body.mp4"), "-vf", blur, "-preset", "ultrafast", "-c:a", "copy", at("edited.mp4"));
@@ -160,7 +164,6 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
   }
 
   test("a remux of a fragmented file or of a stream is told as that, and their clips begin at key frames", async () => {
-    film(at("long.mp4"), { ...camera, keys: 5 }, 12);
     const fragments = ["-movflags", "frag_keyframe+empty_moov+default_base_moof", "-frag_duration", "700000"];
     ffmpeg("-i", at("long.mp4"), "-c", "copy", ...fragments, at("stream.mp4"), "-c", "copy", at("stream.ts"));
     for (const name of ["stream.mp4", "stream.ts"]) {
@@ -174,5 +177,22 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
       assert.equal((await verify(`part-${name}`)).verdict, "verified");
       assert.equal(decode(at(`part-${name}`))[0]?.hash, decode(at(name))[50]?.hash);
     }
+  });
+
+  test("a recording of an earlier version, without frames, is clipped at key frames, also with muted sound", async () => {
+    const flags = "frag_keyframe+empty_moov+default_base_moof+separate_moof";
+    ffmpeg("-i", at("long.mp4"), "-c", "copy", "-movflags", flags, "-frag_duration", "1000000", at("apart.mp4"));
+    await record("apart.mp4", "--channels");
+    const proof = parseProofFile(readFileSync(at("apart.mp4.proof")));
+    writeFileSync(at("apart.mp4.proof"), proofOfPart(proof, { recording: proof.recording }));
+    await release("apart.mp4", "old-part.mp4", "--from", "2s", "--without", "3.5s-4s");
+    const pictures = decode(at("apart.mp4")).map(({ hash }) => hash);
+    const shown = decode(at("old-part.mp4")).map(({ hash }) => pictures.indexOf(hash));
+    assert.deepEqual([shown[0], shown.includes(-1), shown.find((position) => position >= 35)], [0, false, 50]);
+    ffmpeg("-i", at("apart.mp4"), "-c:v", "copy", "-af", "volume=0", at("silent.mp4"));
+    await release("apart.mp4", "old-muted.mp4", "--redacted", "silent.mp4", "--from", "5.5s", "--to", "9s");
+    const { verdict, segments } = await verify("old-muted.mp4");
+    assert.deepEqual([verdict, segments.channels, segments.altered.length], ["verified", ["picture", "sound"], 1]);
+    assert.ok(segments.altered[0].from > 4.4 && segments.altered[0].to < 10.1, JSON.stringify(segments.altered));
   });
 });

@@ -26,7 +26,7 @@ const drift = 300;
 /** Containers round times, and may compute those of sound from its length. */
 const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : 50);
 
-export function findChanges(signed: SignedFrames, { tracks }: Examined): SegmentsReport {
+export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): SegmentsReport {
   const unused = new Set(tracks.filter(({ times }) => times.length > 0));
   const pairs = signed.runs.flatMap((runs, at) => {
     const kind = signed.tracks[at]?.kind;
@@ -71,7 +71,12 @@ export function findChanges(signed: SignedFrames, { tracks }: Examined): Segment
     moved: [...all("moved"), ...outOfStep.map(({ whole }) => whole)],
     added: [...all("added"), ...strange.map((_, at) => ({ from: 0, to: 0, channel: signed.tracks.length + 1 + at }))],
     channels: [...signed.tracks.map(({ kind }) => kind), ...strange],
-    isRemux: shown.length > 0 && isUnchanged && outOfStep.length === 0 && strange.every((kind) => kind === "data"),
+    isRemux:
+      !flaws.isDamaged &&
+      shown.length > 0 &&
+      isUnchanged &&
+      outOfStep.length === 0 &&
+      strange.every((kind) => kind === "data"),
   };
 }
 

@@ -3,7 +3,7 @@ import { sha256 } from "../crypto/index.ts";
 import type { Read } from "../media/media.ts";
 import { openVideo } from "../media/open.ts";
 import type { FrameTree } from "../recording/frame-tree.ts";
-import type { RecordingHead } from "../recording/recording.ts";
+import type { RecordingHead } from "../recording/head.ts";
 import { rootOf } from "../recording/tree.ts";
 import { type HashedTrack, hashFrames } from "./hashes.ts";
 import { encodeHead, encodeMilestones, encodeRun, type Milestone, type Run } from "./marks.ts";

@@ -71,7 +71,7 @@ export interface Interval {
   readonly to: number;
 }
 
-/** About ten hours of picture and sound. The bound keeps a crafted index from exhausting memory. */
+/** More than a day of picture and sound. The bound keeps a crafted index from exhausting memory. */
 export const maxFrames = 8_000_000;
 export const maxTracks = 64;
 

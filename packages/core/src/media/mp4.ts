@@ -8,6 +8,7 @@ import {
   type Media,
   maxFrames,
   maxTracks,
+  numberAt,
   type Payload,
   type Read,
   Unreadable,
@@ -50,7 +51,8 @@ export async function openMp4(read: Read): Promise<Mp4> {
       type === "trak" ? [parseTrack(body, header, extension !== undefined)] : [],
     );
     if (tracks.length > maxTracks || new Set(tracks.map(({ id }) => id)).size < tracks.length) break;
-    flaws.hasExtras ||= !isPlain({ type: "moov", body: movie });
+    const rate = numberAt(header, header[0] === 1 ? 32 : 20, 4);
+    flaws.hasExtras ||= rate !== 0x1_0000 || !isPlain({ type: "moov", body: movie });
     async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
       const framesOf = createFrameReader(read, tracks, flaws, within);
       yield* framesOf(inFileOrder(tracks.map(tableSamples)));
@@ -124,6 +126,7 @@ function createFrameReader(
     for (const sample of samples) {
       count += 1;
       if (count > maxFrames || sample.size > largest || sample.offset < 0) throw new Unreadable();
+      flaws.hasExtras ||= sample.duration < 0; // players differ in what they make of it
       if (!isWanted(sample)) continue;
       if (batch.length > 0 && (sample.offset < end || sample.offset + sample.size > start + mebibyte)) {
         yield await framesOf(batch);

@@ -85,6 +85,7 @@ export function createStream(track: TransportTrack, position: number, around: Su
     endUnit();
     // Data without times, such as a drone's positions, belongs to the picture that it follows.
     const at = time ?? clock.latest;
+    flaws.hasExtras ||= Number.isNaN(at) || (time === undefined && track.kind !== "data");
     if (Number.isNaN(at)) return;
     if (track.kind !== "data" || Number.isNaN(clock.latest)) clock.latest = clock.latest > at ? clock.latest : at;
     unit = { time: at, isRandomAccess, parts: [payload], end: reach };

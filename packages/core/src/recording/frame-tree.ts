@@ -4,7 +4,7 @@
  */
 import { asArray, asInteger, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
-import type { RecordingHead } from "./recording.ts";
+import type { RecordingHead } from "./head.ts";
 import { type Tree, treeFromCbor, treeToCbor } from "./tree.ts";
 
 /** Where a clip has the recording's tracks and times. It is not signed: each frame must be found where it says. */

@@ -3,18 +3,11 @@
  * statement signs the tree's size and root hash (RFC 9162 §2.1.1), so nothing here is believed that the issuer did not
  * sign.
  */
-import { asArray, asBytes, asInteger, type CborValue } from "../cose/cbor.ts";
-import { AttestryError, type ErrorCode } from "../errors.ts";
+import { asArray, type CborValue } from "../cose/cbor.ts";
+import { AttestryError } from "../errors.ts";
+import type { RecordingHead } from "./head.ts";
 import { encodeMark, type Mark, parseMark, type SegmentMark, type StartMark } from "./mark.ts";
 import { selectLeaves, type Tree, treeFromCbor, treeToCbor } from "./tree.ts";
-
-/** A recording's tree as a statement signs it. */
-export interface RecordingHead {
-  /** Number of marks, at least 1. */
-  readonly size: number;
-  /** 32 bytes. */
-  readonly rootHash: Uint8Array;
-}
 
 export interface PlacedMark {
   /** Its number in the recording, from 0 on. */
@@ -46,25 +39,6 @@ export function segmentsOf({ marks }: Recording): SegmentMark[] {
 
 export function isWhole({ size, marks }: Recording): boolean {
   return marks.length === size;
-}
-
-/** @throws MALFORMED_STATEMENT */
-export function checkRecordingHead({ size, rootHash }: RecordingHead): void {
-  if (Number.isSafeInteger(size) && size >= 1 && rootHash.length === 32) return;
-  throw new AttestryError(
-    "MALFORMED_STATEMENT",
-    "A recording's tree has at least one mark, and a root hash of 32 bytes.",
-  );
-}
-
-/** @throws the given code */
-export function recordingHeadFromCbor(value: CborValue, errorCode: ErrorCode): RecordingHead {
-  const [size, rootHash, ...more] = asArray(value, "The recording's tree", errorCode);
-  if (more.length > 0) throw new AttestryError(errorCode, "A recording's tree is [size, root hash].");
-  return {
-    size: asInteger(size, "The recording's size", errorCode),
-    rootHash: asBytes(rootHash, "The recording's root hash", errorCode),
-  };
 }
 
 export function recordingToCbor(recording: Recording): CborValue {

@@ -1,6 +1,7 @@
 /** What the signer of a redacted file states about it (docs/format/recording.md, "Redacted file"). */
 import { asArray, asBytes, asText, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
+import type { SegmentsReport, Span } from "./differences.ts";
 
 export interface Redaction {
   /** The leaf hash of the recording's statement: 32 bytes. */
@@ -25,4 +26,10 @@ export function redactionFromCbor(value: CborValue): Redaction {
     subject: asText(subject, "The redaction's subject", code),
     reason: reason === null ? undefined : asText(reason, "The redaction's reason", code),
   };
+}
+
+/** Whether a redacted file has pictures, and all of them are its signer's: then it might be any video. */
+export function hasNoOriginalPicture({ parts, altered, added, channels }: SegmentsReport): boolean {
+  const isPicture = ({ channel = 0 }: Span): boolean => channels?.[channel - 1] === "picture";
+  return [...altered, ...added].some(isPicture) && parts?.some(isPicture) === false;
 }

@@ -10,7 +10,7 @@ import { encodeSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
 import { type Algorithm, type Signer, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { type QuotedCheckpoint, quotedFromCbor, quotedToCbor } from "../note/quoted.ts";
-import { checkRecordingHead, type RecordingHead, recordingHeadFromCbor } from "../recording/recording.ts";
+import { checkRecordingHead, type RecordingHead, recordingHeadFromCbor } from "../recording/head.ts";
 import { type Redaction, redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
 import { isAllSeen } from "../unseen.ts";
 import { type Evidence, encodeEvidence } from "./evidence.ts";

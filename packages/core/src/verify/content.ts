@@ -1,8 +1,9 @@
 /** Checks that a file is the signed content, or consists of signed segments of a recording. */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
-import type { SegmentsReport, Span } from "../recording/differences.ts";
+import type { SegmentsReport } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
+import { hasNoOriginalPicture } from "../recording/redaction.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import { type Finding, mathematics } from "./step.ts";
 import { missing } from "./tree.ts";
@@ -45,10 +46,4 @@ export function checkOriginalSegments(segments: SegmentsReport | undefined): Fin
   if (hasNoOriginalPicture(segments))
     return missing("None of its pictures can be shown to be from the recording: they may show anything.");
   return { detail: "Segments whose SHA-256 hashes were signed are in the file.", trust: mathematics };
-}
-
-/** Whether a redacted file has pictures, and all of them are its signer's: then it might be any video. */
-export function hasNoOriginalPicture({ parts, altered, added, channels }: SegmentsReport): boolean {
-  const isPicture = ({ channel = 0 }: Span): boolean => channels?.[channel - 1] === "picture";
-  return [...altered, ...added].some(isPicture) && parts?.some(isPicture) === false;
 }

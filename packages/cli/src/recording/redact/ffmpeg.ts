@@ -27,6 +27,8 @@ export async function outputOf({ output, ended }: Running): Promise<Buffer> {
 export interface Probed {
   readonly codec_type: string;
   readonly codec_name?: string;
+  /** Seconds. */
+  readonly start_time?: string;
   readonly width?: number;
   readonly height?: number;
   readonly pix_fmt?: string;

@@ -16,7 +16,7 @@ export interface SecondsToRedact {
   /** The recording, or a clip of it. */
   readonly path: string;
   readonly tracks: readonly SignedTrack[];
-  /** The editor's video; without it, the whole picture is blurred and the sound is silenced. */
+  /** The editor's video; without it, the whole picture is blurred. */
   readonly edited: string | undefined;
   readonly blur: readonly Span[];
   readonly mute: readonly Span[];
@@ -37,6 +37,13 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
   const probed = await probeTracks(path);
   const sources = edited === undefined ? probed : await probeTracks(edited);
   const format = containerOf(await content.read(0, Math.min(1024, content.size))) === "transport" ? "mpegts" : "mov";
+  if (edited !== undefined && blur.length + mute.length > 0 && blur.length * mute.length === 0) {
+    const [kind, option] = blur.length === 0 ? ["picture", "--blur"] : ["sound", "--mute"];
+    if (tracks.some((track) => track.kind === kind))
+      given.note(
+        `The ${kind} is the recording's throughout. If you changed it too, name those seconds with ${option}.`,
+      );
+  }
   const checkedOnce = new Set<number>();
   const stack = new AsyncDisposableStack();
   const folder = await mkdtemp(join(dirname(out), ".redacting-")).catch((error: unknown) => {
@@ -56,7 +63,7 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
     const original = ofKind(probed)[own];
     if (original === undefined)
       throw new AttestryError("USAGE_FILE", `ffmpeg cannot read channel ${channel} of ${path}.`);
-    const isEdited = edited !== undefined && (kind === "picture" || mute.length === 0 || ofKind(sources).length > 0);
+    const isEdited = edited !== undefined && (kind === "picture" || mute.length === 0);
     if (isEdited && taken >= ofKind(sources).length)
       throw new AttestryError(
         "USAGE_FILE",
@@ -66,30 +73,42 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
       checkedOnce.add(channel);
       await checkEdit({ path, track: own }, { path: edited, track: taken }, { blur, shift: from - at }, given.note);
     }
-    const during = (list: readonly Span[]): string =>
-      list.map((span) => `between(t,${span.from - from - 0.002},${Math.min(span.to, to) - from - 0.002})`).join("+");
+    // The frame that is shown when a span begins may have begun before it.
+    const during = (list: readonly Span[], margin: number): string =>
+      list.map((span) => `between(t,${span.from - from - margin},${span.to - from - 0.002})`).join("+");
+    const begins = startOf(isEdited ? sources : probed) + at;
     const filters =
       kind === "picture"
-        ? pictureFilters(original, isEdited ? undefined : during(blur))
-        : soundFilters(original, mute.length === 0 ? undefined : during(mute));
+        ? [
+            `trim=start=${begins - 0.002}:duration=${to - from + 1},setpts=PTS-STARTPTS`,
+            ...pictureFilters(original, isEdited ? undefined : during(blur, 0.099)),
+          ]
+        : [
+            `atrim=start=${begins},asetpts=PTS-STARTPTS`,
+            ...soundFilters(original, mute.length === 0 ? undefined : during(mute, 0.002)),
+            `atrim=duration=${to - from + 1}`,
+          ];
     const file = join(folder, `${channel}-${from}`);
-    // A transport stream has no index, so ffmpeg may find the key frame before the position only from further back.
-    const seek = Math.max(0, at - 30);
-    const trim = kind === "picture" ? "trim" : "atrim";
-    const begins = Math.max(0, at - seek - (kind === "picture" ? 0.002 : 0));
-    const cut = `${trim}=start=${begins}:duration=${to - from + 1},${kind === "picture" ? "" : "a"}setpts=PTS-STARTPTS`;
     const options = [
-      ...["-map", `0:${letters[kind]}:${isEdited ? taken : own}`, "-filter", [cut, ...filters].join(",")],
-      ...(kind === "picture"
-        ? pictureEncoder(original)
-        : ["-c:a", original.codec_name ?? "aac", "-t", `${to - from + 1}`]),
+      ...["-map", `0:${letters[kind]}:${isEdited ? taken : own}`, "-filter", filters.join(",")],
+      ...(kind === "picture" ? pictureEncoder(original) : ["-c:a", original.codec_name ?? "aac"]),
       ...["-map_metadata", "-1", "-map_chapters", "-1", "-f", format, `file:${file}`],
     ];
-    await outputOf(startFfmpeg(isEdited ? edited : path, options, seek > 0 ? ["-ss", `${seek}`] : []));
+    // A transport stream has no index, so ffmpeg may find the key frame before the position only from further back.
+    const seek = at > 30 ? ["-ss", `${at - 30}`] : [];
+    await outputOf(startFfmpeg(isEdited ? edited : path, options, ["-copyts", ...seek]));
     const handle = stack.use(await open(file, "r"));
     return contentOf(handle, (await handle.stat()).size);
   }
   return { spans, replacement, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+}
+
+/** The file's own time of the recording's second 0. */
+function startOf(streams: readonly Probed[]): number {
+  const first =
+    streams.find(({ codec_type }) => codec_type === "video") ??
+    streams.find(({ codec_type }) => codec_type === "audio");
+  return Math.max(0, Number(first?.start_time) || 0);
 }
 
 /** Without named seconds, the tracks that the editor changed are replaced as a whole. */
@@ -146,7 +165,6 @@ function pictureEncoder({ codec_name: codec = "h264", pix_fmt: format = "yuv420p
   return ["-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...own, ...timing];
 }
 
-/** The named seconds are silenced also in an editor's video, unless it is taken as a whole. */
 function soundFilters({ sample_rate: rate = "48000", channels = 1 }: Probed, muted: string | undefined): string[] {
   const format = `aformat=sample_rates=${rate}:channel_layouts=${channels}c`;
   // The filter acts on whole frames, so they are made shorter than the margin of the times.

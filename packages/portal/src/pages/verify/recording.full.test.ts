@@ -5,9 +5,12 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
-import { encodeProofFile, type ProofFileParts, parseProofFile, withTreeEvidence } from "@attestry/core";
+import { encodeProofFile, leafHash, type ProofFileParts, parseProofFile, withTreeEvidence } from "@attestry/core";
+import { type ClipChoice, clipRecording, type Redacting } from "@attestry/core/frames";
 import type { Page } from "playwright-core";
+import { contentOf } from "../../../../core/test-kit/recording.ts";
 import { good, head, kept, original } from "../../../../core/test-kit/redacted.ts";
+import { framesOf, signVideo, videoOf } from "../../../../core/test-kit/video.ts";
 import {
   checkAccessibility,
   checkNoSideways,
@@ -159,6 +162,63 @@ test("of a redacted recording the page says what is original, and who changed th
   assert.match(text, /Changed by .*, who signed this file:\s+0:00 to 0:03 of channel 2/);
   await checkAccessibility(page);
   await screenshot(page, "verify-recording-redacted");
+
+  // A video that was signed by its frames: its remux, its clip, and releases of it.
+  const frames = framesOf(10);
+  const video = videoOf(frames);
+  const { statement, recording, frames: tree } = await signVideo(video);
+  const claims = {
+    subject: "unit-12/a.mp4",
+    recording: statement.recording ?? assert.fail(),
+    frames: statement.frames ?? assert.fail(),
+  };
+  const signed = withParts(await register(server, { name: "a.mp4", content: video, claims }), {
+    recording,
+    frames: tree,
+  });
+  const shown = async (content: Uint8Array, proof: Uint8Array): Promise<string> => {
+    await page.getByRole("button", { name: "Start over" }).click();
+    await drop(page, testFile("b.mp4", content), testFile("b.mp4.proof", proof));
+    const verdict = page.locator(".verdict");
+    return `${await verdict.getAttribute("data-outcome")} ${await verdict.innerText()} ${await page.locator(".recording").innerText()}`;
+  };
+  const clipOf = async (choice: ClipChoice, redacting?: Redacting): Promise<[Uint8Array, Uint8Array]> => {
+    const clip = await clipRecording(parseProofFile(signed), contentOf(video), choice, redacting);
+    return [Buffer.concat(await Array.fromAsync(clip.bytes())), clip.proof];
+  };
+  const release = async (from: number, to: number): Promise<string> => {
+    const replacement = async () => contentOf(videoOf(framesOf(10, 2)));
+    const [content, bytes] = await clipOf({}, { spans: [{ from, to, channel: 1 }], replacement });
+    const redaction = {
+      source: leafHash(parseProofFile(signed).statement.entry),
+      subject: claims.subject,
+      reason: "a <b>minor",
+    };
+    return shown(
+      content,
+      withParts(await register(server, { name: "b.mp4", content, claims: { redaction } }), { source: { bytes } }),
+    );
+  };
+  const remux = videoOf(frames.toSorted((a, b) => a.track - b.track));
+  assert.match(
+    await shown(remux, signed),
+    /^altered The same pictures and sound, in another file.*in another container/s,
+  );
+  const cut = videoOf(frames.filter(({ time }) => time < 360_000 || time >= 540_000));
+  assert.match(
+    await shown(cut, signed),
+    /^altered Altered: 2 seconds are missing.*picture 0:04 to 0:06, sound 0:04 to 0:06/s,
+  );
+  assert.match(
+    await shown(...(await clipOf({ from: 2, to: 5 }))),
+    /^verified .*This is 0:02 to 0:05 of the recording/s,
+  );
+  assert.match(
+    await release(2, 4),
+    /^verified .*Picture 0:00 to 0:02.*Changed by .*Picture 0:02 to 0:04.*signed: a <b>minor/s,
+  );
+  await checkAccessibility(page);
+  assert.match(await release(0, 10), /^incomplete .*none of its pictures can be shown to be from the recording/s);
 });
 
 test("a part of a flight log shows its track, and the selected position", async (t) => {
