@@ -116,9 +116,13 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         if (begins < choice.from - 0.05) assert.ok(clip.isWidened);
       }
 
+      const adts = camera.sound === "aac" ? ["-bsf:a", "aac_adtstoasc"] : [];
       // MP4 cannot hold uncompressed sound, and other containers pack it and MP2 in other frames.
-      const others = camera.sound === "other" ? [camera.container] : ["mp4", "ts", "mkv"];
-      const remuxes = others.flatMap((other) => ["-c", "copy", "-metadata", "title=copy", path("remux", other)]);
+      const others = camera.sound === "other" ? [camera.container] : ["mp4", "ts", "mkv", "fragments.mp4"];
+      const remuxes = others.flatMap((other) => [
+        ...(other === "fragments.mp4" ? ["-movflags", "frag_keyframe+empty_moov", ...adts] : []),
+        ...["-c", "copy", "-metadata", "title=copy", path("remux", other)],
+      ]);
       const keyAfter = (time: number): number => keys.find((key) => key >= time) ?? Number.NaN;
       const [a, b, c] = [keyAfter(2), keyAfter(keyAfter(2) + 1.5), keyAfter(keyAfter(keyAfter(2) + 1.5) + 1.5)];
       const lost = { from: from + 0.05, to: from + 2.05 };

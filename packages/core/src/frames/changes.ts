@@ -93,10 +93,12 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     const run = runs[at ?? -1];
     if (run?.fingerprint !== track.fingerprintAt(position) || effort <= 0) return false;
     effort -= run.times.length;
-    // A remuxer may lengthen the first frame of sound, to begin all tracks together.
-    const isFirst = position === 0 && track.track.kind !== "picture";
-    if (!hasRun(track, position, run, shiftFor(position, run), isFirst ? drift : toleranceOf(track))) return false;
-    return !hidesFrames(track, { run, position }, duration) || (isFirst && run.number === 0);
+    const own = shiftFor(position, run);
+    // A remuxer may lengthen a track's first frame, so that all tracks begin together.
+    const early = position === 0 ? (run.times[0] as number) - own - (track.times[0] as number) : 0;
+    const times = early > 0 && early <= drift ? run.times.with(0, (run.times[0] as number) - early) : run.times;
+    if (!hasRun(track, position, { ...run, times }, own, toleranceOf(track))) return false;
+    return !hidesFrames(track, { run, position }, duration) || (run.number === 0 && track.track.kind !== "picture");
   };
   for (let position = 0; position < track.times.length; ) {
     const same = known.get(track.fingerprintAt(position)) ?? [];
