@@ -16,9 +16,11 @@ import {
   startOf,
 } from "@attestry/core";
 import { contentOf, noise } from "../../core/test-kit/recording.ts";
+import { framesOf, videoOf } from "../../core/test-kit/video.ts";
 import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { logTime, piecesOf, type TestDevice, testDevice } from "../test-kit/device.ts";
 import { killRecorders } from "../test-kit/kill-recorders.ts";
+import { timeTransport } from "./sources/transport.ts";
 
 const running = new AbortController().signal;
 
@@ -150,6 +152,35 @@ test("content too long for one proof continues in a new recording that names its
   const frontier = createFrontier();
   for (const { mark } of before.recording.marks) frontier.append(leafHash(encodeMark(mark)));
   assert.deepEqual(startOf(after.recording).previous, frontier.root());
+});
+
+test("a video that continues in a new recording counts its seconds from there, and both have frames", async (t) => {
+  const folder = temporaryFolder(t);
+  let elapsed = 0;
+  const made = testDevice({ folder, clock: { now: () => 1000 * logTime + elapsed, elapsed: () => elapsed } });
+  const pictures = framesOf(10).filter(({ track }) => track === 0);
+  const content = videoOf(pictures, "transport");
+  async function* arriving(): AsyncGenerator<{ bytes: Uint8Array }> {
+    for (let at = 0; at < content.length; at += 1000) {
+      elapsed = (10_000 * at) / content.length;
+      yield { bytes: content.subarray(at, at + 1000) };
+    }
+  }
+  await made.device.record(
+    { pieces: timeTransport(arriving()), segment: { unit: "seconds", size: 2000 }, longest: 5000 },
+    running,
+  );
+  await finish(made);
+  const proofs = readdirSync(folder).filter((name) => name.endsWith(".proof"));
+  const told = proofs.map((name) => {
+    const { recording, frames } = parseProofFile(readFileSync(join(folder, name)));
+    const end = recording?.marks.at(-1)?.mark;
+    return [end?.kind === "end" && Math.round(end.from / 1000), frames !== undefined];
+  });
+  assert.deepEqual(told, [
+    [5, true],
+    [5, true],
+  ]);
 });
 
 test("a file of any length is one recording", async (t) => {

@@ -216,6 +216,8 @@ export function openDevice(options: DeviceOptions): Device {
       let began = clock.elapsed();
       let isWithin = false;
       let header: Piece | undefined;
+      // The stream's own time so far, and where the current recording began in it.
+      let [reached, base] = [0, 0];
       const timer = setInterval(() => recorder.tick(), tickEvery);
       const end = (reason: EndReason): Promise<void> => recorder.end(reason);
       if (source.video !== undefined) recorder.writeVideo(source.video);
@@ -227,11 +229,12 @@ export function openDevice(options: DeviceOptions): Device {
             if ((recorder.isFull || isLong) && source.path === undefined) {
               await end("continued");
               recorder = await begin(source);
-              began = clock.elapsed();
+              [began, base] = [clock.elapsed(), reached];
               // Without the header, what follows could not be played.
               if (header !== undefined) await recorder.write(header);
             }
-            await recorder.write(part);
+            reached = part.notBefore ?? reached;
+            await recorder.write(part.notBefore === undefined ? part : { ...part, notBefore: reached - base });
             isWithin = part.isPartial === true;
           }
           if (stop.aborted) break;

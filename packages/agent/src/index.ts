@@ -23,6 +23,7 @@ export { readGrowing } from "./sources/growing.ts";
 export { packetFormatOf, splitPackets } from "./sources/packets.ts";
 export { type ContentKind, kindOf, type Peeked, peek } from "./sources/pieces.ts";
 export { type MqttLibrary, parseTopics, readTopics, type Topics } from "./sources/topics.ts";
+export { timeTransport } from "./sources/transport.ts";
 export type { Upload } from "./spool.ts";
 export type { DeviceStatus } from "./status.ts";
 export { withinBandwidth } from "./upload/bandwidth.ts";

@@ -1,5 +1,12 @@
 /** One source that is being recorded. */
-import { type Device, type FolderHealth, type MqttLibrary, type Piece, splitFragments } from "@attestry/agent";
+import {
+  type Device,
+  type FolderHealth,
+  type MqttLibrary,
+  type Piece,
+  splitFragments,
+  timeTransport,
+} from "@attestry/agent";
 import type { SourceSettings } from "./settings.ts";
 
 export interface Recording extends SourceSettings {
@@ -29,10 +36,11 @@ export function fragmentsOf(
   isTimed: boolean,
   { isApart, note }: Pick<Recording, "isApart" | "note">,
 ): AsyncIterable<Piece> {
-  return splitFragments(pieces, isTimed, isApart, () =>
+  const split = splitFragments(pieces, isTimed, isApart, () =>
     note(
       "The tracks are not in separate fragments, so they are signed together, and a channel that is replaced later is encoded again. ffmpeg can " +
         "separate them: ffmpeg -i VIDEO -map 0 -c copy -movflags frag_keyframe+empty_moov+default_base_moof+separate_moof APART.mp4",
     ),
   );
+  return isTimed ? split : timeTransport(split);
 }

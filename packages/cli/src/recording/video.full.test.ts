@@ -172,6 +172,8 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
       await run(["record", "-", "--name", "cam", "--out", out, ...notaryArgs], { home, input: readFileSync(at(name)) });
       const file = join(out, readdirSync(out).find((one) => /Z\.\w+$/.test(one)) ?? "");
       assert.match((await verify("long.mp4", "--proof", `${file}.proof`)).summary, /same pictures and sound/);
+      const end = parseProofFile(readFileSync(`${file}.proof`)).recording?.marks.at(-1)?.mark;
+      assert.ok(end?.kind === "end" && end.from > 11_000, "its segments have the stream's own times");
       const clipped = await run(["clip", file, "--from", "7s", "--to", "9s", "--out", `part-${name}`], { home });
       assert.match(clipped.stderr, /widened .* it is 0:05 to 0:(09|10)/);
       assert.equal((await verify(`part-${name}`)).verdict, "verified");

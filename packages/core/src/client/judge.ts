@@ -32,7 +32,7 @@ import { askRecordStatus, type NotaryContact, type Withdrawal } from "./record-s
 export interface Question {
   /** SHA-256 of the file: 32 bytes; left out when there is none to compare. */
   readonly digest?: Uint8Array | undefined;
-  /** What `compareRecording` found, where the content may be a part of a recording. */
+  /** What `compareContent` found, where the content may be a part of a recording. */
   readonly segments?: SegmentsReport | undefined;
   /** Bytes of the given proof file. */
   readonly proof?: Uint8Array | undefined;

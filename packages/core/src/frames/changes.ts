@@ -94,9 +94,9 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     if (run?.fingerprint !== track.fingerprintAt(position) || effort <= 0) return false;
     effort -= run.times.length;
     const own = shiftFor(position, run);
-    // A remuxer may lengthen a track's first frame, so that all tracks begin together.
+    // In one of the two files, the first frame may have been lengthened, so that all tracks begin together.
     const early = position === 0 ? (run.times[0] as number) - own - (track.times[0] as number) : 0;
-    const times = early > 0 && early <= drift ? run.times.with(0, (run.times[0] as number) - early) : run.times;
+    const times = Math.abs(early) <= drift ? run.times.with(0, (run.times[0] as number) - early) : run.times;
     if (!hasRun(track, position, { ...run, times }, own, toleranceOf(track))) return false;
     return !hidesFrames(track, { run, position }, duration) || (run.number === 0 && track.track.kind !== "picture");
   };

@@ -45,7 +45,7 @@ function unreadable(): never {
 }
 
 /** The field after the two dates of `mvhd`, `tkhd` and `mdhd`. */
-export function afterDates(body: Uint8Array): number {
+function afterDates(body: Uint8Array): number {
   return numberAt(body, body[0] === 1 ? 20 : 12, 4);
 }
 

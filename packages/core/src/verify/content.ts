@@ -37,7 +37,7 @@ function checkPart(segments: SegmentsReport | undefined, pieces: string): Findin
 
 /**
  * Checks that a redacted file contains signed segments of the recording that it was made from.
- * @param segments the result of `compareRedacted`
+ * @param segments the result of `compareContent`
  */
 export function checkOriginalSegments(segments: SegmentsReport | undefined): Finding {
   if (segments === undefined)

@@ -10,8 +10,8 @@ export interface VerifyOptions {
   /** SHA-256 of the file: 32 bytes. Left out when there is no file to compare; the verdict is then at best `incomplete`. */
   readonly digest?: Uint8Array | undefined;
   /**
-   * For a part of a recording, whose own hash was never signed: the result of `compareRecording`. For a redacted file:
-   * the result of `compareRedacted`.
+   * For a part of a recording, whose own hash was never signed, and for a redacted file: the result of
+   * `compareContent`.
    */
   readonly segments?: SegmentsReport | undefined;
   /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
