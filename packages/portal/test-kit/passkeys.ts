@@ -21,6 +21,19 @@ export async function openPhone(
 ): Promise<Page> {
   const page = await openPage(t, url, { width: "phone", ...options });
   assert.ok(page);
+  await (await addAuthenticator(page)).hold(passkey);
+  return page;
+}
+
+export interface Authenticator {
+  /** Replaces its passkeys by this one, or by none. */
+  hold(passkey: KeyObject | undefined): Promise<void>;
+  /** Of its first passkey: PKCS #8, in base64. */
+  privateKey(): Promise<string>;
+}
+
+/** Gives the open page an authenticator whose user always confirms. */
+export async function addAuthenticator(page: Page): Promise<Authenticator> {
   const device = await page.context().newCDPSession(page);
   await device.send("WebAuthn.enable");
   const { authenticatorId } = await device.send("WebAuthn.addVirtualAuthenticator", {
@@ -33,18 +46,23 @@ export async function openPhone(
       automaticPresenceSimulation: true,
     },
   });
-  if (passkey !== undefined) {
-    const credential = {
-      credentialId: randomBytes(16).toString("base64"),
-      isResidentCredential: true,
-      rpId: new URL(url).hostname,
-      privateKey: passkey.export({ type: "pkcs8", format: "der" }).toString("base64"),
-      userHandle: randomBytes(16).toString("base64"),
-      signCount: 1,
-    };
-    await device.send("WebAuthn.addCredential", { authenticatorId, credential });
-  }
-  return page;
+  return {
+    async hold(passkey) {
+      await device.send("WebAuthn.clearCredentials", { authenticatorId });
+      if (passkey === undefined) return;
+      const credential = {
+        credentialId: randomBytes(16).toString("base64"),
+        isResidentCredential: true,
+        rpId: new URL(page.url()).hostname,
+        privateKey: passkey.export({ type: "pkcs8", format: "der" }).toString("base64"),
+        userHandle: randomBytes(16).toString("base64"),
+        signCount: 1,
+      };
+      await device.send("WebAuthn.addCredential", { authenticatorId, credential });
+    },
+    privateKey: async () =>
+      (await device.send("WebAuthn.getCredentials", { authenticatorId })).credentials[0]?.privateKey ?? "",
+  };
 }
 
 /** A person whose passkey can sign both in the browser and directly in the test. */
@@ -52,8 +70,9 @@ export interface PasskeyHolder extends Person {
   readonly passkey: KeyObject;
 }
 
-export function passkeyHolder(): PasskeyHolder {
-  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+export function passkeyHolder(
+  privateKey: KeyObject = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey,
+): PasskeyHolder {
   const signer = signerOf(privateKey);
   const party = partyOf(signer.publicKey);
   return { party, sign: (hash) => signApproval(hash, signer), passkey: privateKey };

@@ -83,7 +83,9 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
   const change = [
     ...(record.version === 0
       ? readOpened(options, hashed)
-      : readMove(options, rule.replaces ? asReplaceable(record) : record, hashed)),
+      : rule.checks.includes("survivors") && options.from !== undefined && options.to === undefined
+        ? toSurvivors(record, options.from)
+        : readMove(options, rule.replaces ? asReplaceable(record) : record, hashed)),
     ...(closes ? readSuccession(options, [record, ...others]) : []),
     ...readAdded(options, hashed),
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
@@ -226,6 +228,17 @@ function readMove(
     return give("--and", key, parseShare(part), called);
   });
   return [...give("--to", to, share === undefined ? giver.share : parseShare(share), name), ...others];
+}
+
+/** The share of a joint holder who has died goes to the others in equal parts, and stays joint. */
+function toSurvivors(record: RecordNow, dead: string): Change[] {
+  const { holding: from, share } = findHolder(record, dead);
+  const { joint } = from;
+  const others = record.holders.filter((one) => one.joint === joint && one.party !== from.party);
+  if (joint === undefined || others.length === 0)
+    throw new AttestryError("USAGE", `--from: "${dead}" holds nothing jointly with others. Apply for an inheritance.`);
+  const part = parseShare(`${share[0]}/${share[1] * others.length}`) as Share;
+  return others.map(({ party }) => ({ verb: "move", from, to: { party, joint }, share: part }));
 }
 
 function readAdded(options: ChangeOptions, hashed: Hashed): Change[] {

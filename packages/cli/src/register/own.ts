@@ -16,11 +16,13 @@ export function addOwn(command: Command): void {
   const mine = addSigner(common(command.command("mine")));
   mine.description("Lists the records in which your key has a share or an entry.");
   action<ReadingOptions>(mine, async ({ output }, options, register) => {
-    const records = await (await readerWithPass(options, output)).ownRecords(register as string);
-    output.value({ records });
+    const { records, incomplete } = await (await readerWithPass(options, output)).ownRecords(register as string);
+    output.value({ records, ...(incomplete && { incomplete }) });
     for (const { number, state, parcels } of records)
       output.line(plain([number, state, ...parcels.map((parcel) => `parcel ${parcel.number}`)].join("  ")));
-    if (records.length === 0) output.line("No records found.");
+    if (incomplete)
+      output.line("The notary is still indexing this register, so entries may be missing. Ask again in a minute.");
+    else if (records.length === 0) output.line("No records found.");
     return records.length === 0 ? 1 : 0;
   });
 

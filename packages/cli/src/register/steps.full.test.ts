@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { landRules } from "@attestry/core/register";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
 
 const { suite, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -84,7 +85,7 @@ test("a part of a charged title is sold, both parts keep the charge, and a court
 });
 
 test("a birth is declared, registered and noted on, and an applicant takes an application back", async () => {
-  await register("appoint", "births", "clerk=surveyor.pem", "officer=officer.pem", "senior=senior.pem");
+  await register("appoint", "births", "clerk=surveyor.pem=Olga Reyes", "officer=officer.pem", "senior=senior.pem");
   const about = (step: string): string[] => ["births", "B17", step];
   const declared = ["--set", "name=Ana Diaz", "date-of-birth=2026-11-02", "--add", "entitled", "--to", "owner.pem"];
   assert.equal((await apply(about("declare"), ["owner", "surveyor"], ...declared)).state, "registered");
@@ -160,4 +161,50 @@ test("from imported records: a sale pays off the old loan, two heirs inherit, an
   await register("import", "births", "births.csv");
   await apply(["births", "B50", "entitle"], ["surveyor"], "--add", "entitled", "--to", "buyer.pem");
   assert.equal((await apply(["births", "B50", "certify"], ["buyer", "surveyor"])).state, "registered");
+  const own = ["--key", "buyer.pem"];
+  assert.deepEqual(
+    (await register("mine", "births", ...own)).records.map(({ number }: Json) => number),
+    ["B50"],
+  );
+  assert.equal((await register("certificate", "births", "B50", "--out", "birth.pdf", ...own)).file, "birth.pdf");
+  assert.equal((await register("extract", "land", "2", "--out", "title.pdf", ...own)).error.code, "POLICY_FORBIDDEN");
+  assert.match(
+    (await run(["register", "rules", "births", ...notaryArgs], { home })).stdout,
+    /clerk +\w+ \(Olga Reyes\)/,
+  );
+});
+
+test("one person alone is told why nothing can be approved, and can keep a register whose rules allow that", async () => {
+  const rules = { ...JSON.parse(landRules), register: "plots" };
+  const propose = (changed: object): Promise<Json> => {
+    writeFileSync(join(home, "plots.json"), JSON.stringify({ ...rules, ...changed }));
+    return register("rules", "plots", "--propose", "plots.json");
+  };
+  const alone = ["appoint", "plots", "officer=officer.pem", "senior=officer.pem"];
+  const inherit = (number: string, heir: string): Promise<Json> =>
+    apply(
+      ["plots", number, "inherit"],
+      [heir, "officer"].slice(heir === "officer" ? 1 : 0),
+      "--from",
+      number === "1" ? "A. Moreau" : "B. Diaz",
+      "--to",
+      "owner.pem",
+    );
+  await propose({});
+  assert.match((await register(...alone)).error.message, /could never be changed again/);
+  await register("appoint", "plots", "officer=officer.pem");
+  await register("import", "plots", "titles.csv", "--mapping", "columns.json");
+  assert.match((await inherit("1", "owner")).message, /Nobody can approve as senior.*must appoint somebody/);
+
+  await propose({ apart: [], amend: ["officer"] });
+  await register(...alone);
+  assert.equal((await inherit("2", "officer")).state, "registered");
+});
+
+test("a table of 10,000 titles is imported whole", async () => {
+  const rows = Array.from({ length: 10_000 }, (_, at) => `KT${at},Holder ${at},1`);
+  writeFileSync(join(home, "county.csv"), ["number,holder,share", ...rows].join("\n"));
+  const imported = await run(["register", "import", "land", "county.csv", ...notaryArgs], { home });
+  assert.equal(imported.code, 0, imported.stderr);
+  assert.equal((await register("show", "land", "KT9999")).holders[0].name, "Holder 9999");
 });

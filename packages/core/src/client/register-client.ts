@@ -120,8 +120,8 @@ export interface RegisterClient extends CaseworkClient {
     number: string,
     language?: "en" | "es",
   ): Promise<{ readonly pdf: Uint8Array; readonly proof: Uint8Array }>;
-  /** The records in which the key of the pass has a share or an entry; a thousand at most. */
-  ownRecords(register: string): Promise<readonly FoundRecord[]>;
+  /** The records in which the key of the pass has a share or an entry; a thousand at most. `incomplete`: ask again soon. */
+  ownRecords(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
   /** A sealed PDF of a public record in which the key of the pass has a right, with what that party may see. */
   ownExtract(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
   /** A birth certificate as a sealed PDF, while the record's last step is `certify`; for its signers, and for staff. */
@@ -154,8 +154,7 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       decodeBase64((await postJson<{ pdf: string }>(send, `${recordAt(register, number)}/${kind}`, { language })).pdf);
   return {
     ...casework,
-    ownRecords: async (register) =>
-      (await getJson<{ records: FoundRecord[] }>(send, at(register, "/own-records"), ["records"])).records,
+    ownRecords: (register) => getJson(send, at(register, "/own-records"), ["records"]),
     ownExtract: document("own-extract"),
     certificate: document("certificate"),
     registers: async () =>

@@ -133,7 +133,7 @@ export const words: HelpWords = {
         },
         registers: {
           heading: "Registers",
-          text: "Names, addresses and prices are stored encrypted, and each register’s rules say who sees them. They can be erased on a lawful order. The steps of a record, the parties’ public keys, and the texts of objections and refusals are kept forever.",
+          text: "Names, addresses and prices are stored encrypted, and each register’s rules say who sees them. They can be erased on a lawful order. The steps of a record, the parties’ public keys, and the texts of objections and refusals are kept forever. An email address for alerts is stored encrypted, until you stop them.",
           link: "What registers store, in detail",
         },
         visits: {

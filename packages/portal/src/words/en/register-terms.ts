@@ -242,6 +242,9 @@ export const terms = {
     judge: "The judge",
     appeal: "The court of appeal",
     restriction: "The holder of the restriction",
+    entitled: "Somebody who is entitled to certificates",
+    creditor: "The creditor",
+    server: "The process server",
   },
   fields: {
     place: "Place",
@@ -290,7 +293,6 @@ export const terms = {
   },
   byRegister: {
     births: {
-      people: { none: "" },
       change: { opened: (_number: string): string => "A new record of a birth" },
       steps: {
         notify: "Hospital’s report of a birth",
@@ -298,7 +300,8 @@ export const terms = {
         certify: "Birth certificate",
       },
       uses: {
-        notify: "The hospital reports that a child was born. The parents then declare the birth.",
+        notify:
+          "The hospital reports that a child was born. The clerk then completes the declaration with the parents.",
         declare:
           "Tell the office about your child’s birth. A clerk checks it, a registrar registers it, and then you can order certificates.",
         register: "The registrar confirms a declared birth.",

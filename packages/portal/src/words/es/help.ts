@@ -110,7 +110,7 @@ export const words: typeof en = {
         },
         registers: {
           heading: "Registros",
-          text: "Los nombres, las direcciones y los precios se guardan cifrados, y las reglas de cada registro dicen quién los ve. Se pueden borrar por orden legal. Los pasos de una inscripción, las claves públicas de las partes y los textos de objeciones y denegaciones se conservan para siempre.",
+          text: "Los nombres, las direcciones y los precios se guardan cifrados, y las reglas de cada registro dicen quién los ve. Se pueden borrar por orden legal. Los pasos de una inscripción, las claves públicas de las partes y los textos de objeciones y denegaciones se conservan para siempre. La dirección de correo para los avisos se guarda cifrada hasta que usted los cancele.",
           link: "Qué guardan los registros, en detalle (en inglés)",
         },
         visits: {

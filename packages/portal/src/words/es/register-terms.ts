@@ -240,6 +240,9 @@ export const terms: typeof en = {
     judge: "El juez",
     appeal: "El tribunal de apelación",
     restriction: "Aquel de quien es la restricción",
+    entitled: "Alguien con derecho a certificados",
+    creditor: "El acreedor",
+    server: "El notificador",
   },
   fields: {
     place: "Lugar",
@@ -290,7 +293,6 @@ export const terms: typeof en = {
   },
   byRegister: {
     births: {
-      people: { none: "" },
       change: { opened: () => "Una nueva inscripción de nacimiento" },
       steps: {
         notify: "Parte de nacimiento del hospital",
@@ -298,7 +300,7 @@ export const terms: typeof en = {
         certify: "Certificado de nacimiento",
       },
       uses: {
-        notify: "El hospital comunica un nacimiento. Después lo declaran los progenitores.",
+        notify: "El hospital comunica un nacimiento. Después, la oficina completa la declaración con los progenitores.",
         declare:
           "Comunique a la oficina el nacimiento de su hijo o hija. Un funcionario lo comprueba, un registrador lo inscribe y después usted puede pedir certificados.",
         register: "El registrador confirma un nacimiento declarado.",

@@ -36,7 +36,7 @@ export interface MailAlerts {
   /**
    * Subscribes the address, unless it is subscribed already.
    * @param network the IP address that asks
-   * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE
+   * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE, PUSHBACK
    */
   confirm(link: string, network?: string): Promise<void>;
   /** Ends the subscriptions, and deletes the address with them. @throws NOT_FOUND if there are none */
@@ -68,7 +68,10 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   /** What the subscription follows in that register, and whether the subscriber has a right or an office there. */
   async function findTargets(register: string, { parties, record }: Mailbox): Promise<[string[], boolean]> {
     if (record !== undefined) return [record.register === register ? [record.number] : [], false];
-    const own = (await findOwnRecords(context, register, parties)).map(({ number }) => number);
+    const { records, isComplete } = await findOwnRecords(context, register, parties);
+    if (!isComplete)
+      throw new AttestryError("PUSHBACK", "The notary is still looking for your records. Try again in a minute.");
+    const own = records.map(({ number }) => number);
     if (isOfficial(context.rules.current(register).rules, { parties })) own.push(wholeRegister);
     return [[...parties.map(partyTarget), ...own], own.length > 0];
   }

@@ -6,14 +6,14 @@ import { findRecordsOf } from "./search-words.ts";
 /** The most records of one person in one register. */
 const mostOwn = 1000;
 
-/** By number. Closed titles are left out. */
+/** By number. Closed titles are left out. Incomplete while the index of a large register is being built. */
 export async function findOwnRecords(
   context: ReadContext,
   register: string,
   parties: readonly Party[],
-): Promise<RecordState[]> {
-  if (parties.length === 0) return [];
+): Promise<{ readonly records: RecordState[]; readonly isComplete: boolean }> {
+  if (parties.length === 0) return { records: [], isComplete: true };
   const { held } = context.rules.current(register).rules;
-  const { records } = await findRecordsOf(context, register, parties, mostOwn);
-  return records.filter(({ state }) => held.length === 0 || held.includes(state));
+  const { records, isComplete } = await findRecordsOf(context, register, parties, mostOwn);
+  return { records: records.filter(({ state }) => held.length === 0 || held.includes(state)), isComplete };
 }

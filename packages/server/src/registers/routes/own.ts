@@ -38,9 +38,7 @@ export function addOwnRecords(app: FastifyInstance, registers: Registers, { publ
       params: registerParams,
       response: { 200: searchAnswer, ...failures },
     },
-    handler: async (request) => ({
-      records: await registers.ownRecords(request.params.register, await viewerOf(registers, request)),
-    }),
+    handler: async (request) => registers.ownRecords(request.params.register, await viewerOf(registers, request)),
   });
 
   for (const { path, operation, ...about } of documents)

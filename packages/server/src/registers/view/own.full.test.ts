@@ -37,10 +37,10 @@ test("an owner and a parent get their own records and documents", { skip: noScan
     }));
     await county.admin.importRecords("land", { records: [{ number: "2", holders, fields: { price: "77,000" } }] });
     const numbersOf = async (who: typeof owner, register: string): Promise<string[]> =>
-      (await clientOf(server, who).ownRecords(register)).map(({ number }) => number);
+      (await clientOf(server, who).ownRecords(register)).records.map(({ number }) => number);
     assert.deepEqual(await numbersOf(owner, "land"), ["1", "2"]);
     assert.deepEqual(await numbersOf(stranger, "land"), []);
-    assert.deepEqual(await county.anybody.ownRecords("land"), []);
+    assert.deepEqual(await county.anybody.ownRecords("land"), { records: [] });
 
     const pdf = await clientOf(server, owner).ownExtract("land", "2");
     assert.match(textOf(pdf), /In force.*Heir 0/);

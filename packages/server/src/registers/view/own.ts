@@ -16,7 +16,10 @@ type Issue = (register: string, number: string, options: DocumentOptions, viewer
 
 export interface OwnRecords {
   /** The records in which the viewer's keys have a share or an entry, by number. Closed titles are left out. */
-  ownRecords(register: string, viewer: Viewer): Promise<Shown<FoundRecord>[]>;
+  ownRecords(
+    register: string,
+    viewer: Viewer,
+  ): Promise<{ readonly records: Shown<FoundRecord>[]; readonly incomplete?: true }>;
   /**
    * A sealed extract with what the viewer may see of a record in which they have a right.
    * @throws POLICY_FORBIDDEN for anybody else, and in a register that is not public
@@ -37,10 +40,9 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   return {
     async ownRecords(register, viewer) {
       const view = viewFor(context, register, viewer);
-      const found = await Promise.all(
-        (await findOwnRecords(context, register, viewer.parties)).map((one) => view.found(one)),
-      );
-      return found.filter((one) => one !== undefined);
+      const { records, isComplete } = await findOwnRecords(context, register, viewer.parties);
+      const found = await Promise.all(records.map((record) => view.found(record)));
+      return { records: found.filter((one) => one !== undefined), ...(!isComplete && { incomplete: true as const }) };
     },
 
     async ownExtract(register, number, options, viewer) {

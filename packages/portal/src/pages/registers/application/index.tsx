@@ -140,7 +140,11 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const after = isOpen ? lookAhead(shown) : undefined;
   const needed = after?.decision === "possible" ? after.missing : [];
   const missing = application.missing ?? needed;
-  const asked = (need: Missing): readonly Party[] => askedFor(need, rules, step.applicant);
+  const holdersOf = ({ as, party, entry }: Missing): Party[] =>
+    (record?.entries ?? []).flatMap((one) =>
+      (party ?? entry) === undefined && one.kind === as ? (one.party ?? []) : [],
+    );
+  const asked = (need: Missing): readonly Party[] => [...askedFor(need, rules, step.applicant), ...holdersOf(need)];
   const isYours = (needs: readonly Missing[]): boolean => needs.flatMap(asked).some(people.isYou);
   const concerned = new Set([...[...needed, ...missing].flatMap(asked), step.applicant]);
   const isBarred = people.isYou(step.applicant) && barsApplicant(missing, rules, step.applicant);

@@ -127,7 +127,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     <>
       {Object.hasOwn(terms.uses, form.name) && <p class="intro">{terms.uses[form.name as keyof typeof terms.uses]}</p>}
       <form class="apply" onSubmit={send}>
-        {form.opens && (
+        {form.opens && !isParent && (
           <TextField id="number" label={apply.number} hint={apply.numberHint} value={number} onInput={setNumber} />
         )}
         {form.holds && <HoldersPart {...part} />}

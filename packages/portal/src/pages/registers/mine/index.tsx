@@ -74,19 +74,26 @@ export function Page({ words }: PageProps<ApplicationWords>): VNode {
 }
 
 function Recognized({ words }: { readonly words: ApplicationWords }): VNode {
-  const { value: all, problem } = useRemote(async () => {
-    const own = (await registers.registers()).map(async (register) => ({
-      register,
-      records: await registers.ownRecords(register.name),
-    }));
-    return Promise.all(own);
-  }, "own");
+  const [isPartial, setPartial] = useState(false);
+  const { value: all, problem } = useRemote(
+    async () => {
+      const own = (await registers.registers()).map(async (register) => ({
+        register,
+        ...(await registers.ownRecords(register.name)),
+      }));
+      const found = await Promise.all(own);
+      setPartial(found.some(({ incomplete }) => incomplete));
+      return found;
+    },
+    "own",
+    isPartial ? 5000 : undefined,
+  );
   return (
     <>
       {problem && <Problem error={problem} />}
       <p role="status">
         {!all && !problem && words.loading}
-        {all?.every(({ records }) => records.length === 0) && words.mine.none}
+        {isPartial ? words.mine.partial : all?.every(({ records }) => records.length === 0) && words.mine.none}
       </p>
       {all?.map((own) => own.records.length > 0 && <OwnRecords key={own.register.name} words={words} {...own} />)}
     </>

@@ -13,7 +13,7 @@ import { applicationHref, applyHref, recordHref } from "../hrefs.ts";
 import { Next } from "../next.tsx";
 import { ownPasskeys } from "../passkeys.ts";
 import { createPeople } from "../people.ts";
-import { Entries, Holders, landText } from "../state.tsx";
+import { Entries, Holders, landText, type StateProps } from "../state.tsx";
 import { inRegister, say, titleOf } from "../terms.ts";
 
 export interface OwnRecordsProps {
@@ -74,8 +74,7 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
       {problem && <Problem error={problem} />}
       {record && (
         <>
-          {record.holders.length > 0 && <Holders terms={terms} people={people} state={recordStateOf(record)} />}
-          <Entries terms={terms} people={people} state={recordStateOf(record)} />
+          <Rights terms={terms} people={people} state={recordStateOf(record)} />
           {record.applications.map((application) => (
             <div key={application.application}>
               <p>
@@ -98,5 +97,18 @@ function OwnRecord({ words, rules, found: { number, state, parcels } }: OwnRecor
         </>
       )}
     </li>
+  );
+}
+
+/** Other people appear only where the reader may see their names; the record's page has them all. */
+function Rights({ terms, people, state }: StateProps): VNode {
+  const isKnown = (party = ""): boolean => people.isYou(party) || people.nameOf(party) !== undefined;
+  const holders = state.holders.filter(({ party }) => isKnown(party));
+  const entries = state.entries.map(({ party, ...entry }) => (isKnown(party) ? { ...entry, party } : entry));
+  return (
+    <>
+      {holders.length > 0 && <Holders terms={terms} people={people} state={{ holders }} />}
+      <Entries terms={terms} people={people} state={{ ...state, entries }} />
+    </>
   );
 }

@@ -1,0 +1,73 @@
+/** The day of a register of births: a parent's declaration on a phone, up to the certificate. */
+import assert from "node:assert/strict";
+import { words as en } from "../../src/words/en/register-application.ts";
+import { words as es } from "../../src/words/es/register-application.ts";
+import {
+  approve,
+  approveAtDesk,
+  approveAwaiting,
+  attach,
+  type Day,
+  fill,
+  follow,
+  heading,
+  press,
+  save,
+  sees,
+  verify,
+} from "./day.ts";
+import { applicationOn } from "./device.ts";
+
+/** @param language the parent's; the staff work in English */
+export async function declareBirth(day: Day, language: "en" | "es"): Promise<void> {
+  const { phone, people, look } = day;
+  const { page } = phone;
+  const words = { en, es }[language];
+  const { births } = words.terms.byRegister;
+  const send = async (): Promise<void> => {
+    await press(page, words.apply.send);
+    await press(page, words.sign.go);
+    await heading(page, words.sign.done.heading);
+  };
+  await phone.open(undefined, `/?lang=${language}`);
+  await follow(page, words.mine.declare);
+  await page.getByLabel(births.fields.name).fill("Lucía Díaz Núñez");
+  await fill(page, "set-date-of-birth", new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10));
+  await fill(page, "set-place-of-birth", "Kent General Hospital");
+  await fill(page, "set-sex", "female");
+  await page.getByLabel(births.fields.mother).fill("Inés Núñez");
+  await page.getByLabel(births.fields.father).fill("Ben Díaz");
+  await page.getByLabel(words.declarant.name).fill("Inés Núñez");
+  assert.equal(await page.locator("#number").count(), 0, "the office assigns the number");
+  assert.doesNotMatch(await page.locator("main").innerText(), /deed|mortgage|escritura|hipoteca/i);
+  await look(page, `birth-form-${language}`);
+  await press(page, words.terms.passkey.make);
+  await send();
+  await look(page, `birth-declared-${language}`);
+  const mother = await phone.created();
+  const { record } = await day.registrar.application("births", applicationOn(page));
+
+  await approveAwaiting(day, people.clerk, "Declaration of a birth", "Accepted");
+  await follow(page, `Record ${record}`);
+  await follow(page, "Apply for a change");
+  await follow(page, "Registration of the birth");
+  await press(page, "Apply");
+  await approve(page);
+  await approveAtDesk(day, "births", "Registration of the birth", "Accepted");
+
+  const showOwn = async (): Promise<void> => {
+    await phone.open(mother, `/registers/mine?lang=${language}`);
+    await press(page, words.terms.identify.go);
+  };
+  await showOwn();
+  await follow(page, words.mine.order);
+  await attach(page);
+  await look(page, `birth-order-${language}`);
+  await send();
+  await approveAwaiting(day, people.clerk, "Birth certificate", "Accepted");
+  await showOwn();
+  const certificate = await save(page.getByRole("button", { name: words.terms.documents.certificate }));
+  await sees(page, words.terms.documents.done);
+  await look(page, `birth-certificate-${language}`);
+  await verify(day, [certificate], "verified");
+}

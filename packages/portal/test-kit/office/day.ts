@@ -1,0 +1,100 @@
+/** What the chapters of the office's day share. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "playwright-core";
+import type { Mail } from "../../../server/test-kit/mail.ts";
+import type { PasskeyHolder } from "../passkeys.ts";
+import { type TestFile, testFile } from "../records.ts";
+import type { Device } from "./device.ts";
+import type { Office } from "./office.ts";
+
+export interface Day extends Office {
+  /** Has no account. */
+  readonly phone: Device;
+  /** Has the session of the officer, whose only role is registrar. */
+  readonly desk: Device;
+  /** Whether to do also what is the same in every office, such as verifying documents. */
+  readonly isThorough: boolean;
+  /** Checks a page's accessibility and width. */
+  look(page: Page, name: string): Promise<void>;
+}
+
+export const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole("button", { name, exact: true }).click();
+export const follow = (page: Page, name: string): Promise<void> =>
+  page.getByRole("link", { name, exact: true }).first().click();
+export const heading = (page: Page, name: string): Promise<void> =>
+  page.getByRole("heading", { name }).first().waitFor();
+export const sees = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+
+/** Approves the application whose page is open. */
+export async function approve(page: Page, becomes = "You have approved"): Promise<void> {
+  await press(page, "Approve with your passkey");
+  await heading(page, becomes);
+}
+
+/** Finds the application under "My titles", as somebody without an account does, and approves it. */
+export async function approveAwaiting(
+  { phone }: Day,
+  who: PasskeyHolder,
+  step: string,
+  becomes?: string,
+): Promise<void> {
+  await phone.open(who, "/registers/mine");
+  await press(phone.page, "Show with your passkey");
+  await phone.page
+    .getByRole("region", { name: "What awaits you" })
+    .getByRole("link", { name: step, exact: true })
+    .click();
+  await approve(phone.page, becomes);
+}
+
+/** The officer finds the application on her work list, and approves it. */
+export async function approveAtDesk(
+  { desk, people }: Day,
+  register: string,
+  step: string,
+  becomes = "Registered",
+): Promise<void> {
+  await desk.open(people.officer, `/registers/${register}/work?mine`);
+  await follow(desk.page, step);
+  await approve(desk.page, becomes);
+}
+
+/** What a link or button downloads. */
+export async function save(control: Locator): Promise<TestFile> {
+  const [download] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
+  return testFile(download.suggestedFilename(), readFileSync(await download.path()));
+}
+
+/** The first address in a mail that has this text in it. */
+export function linkIn({ body }: Mail, part: string): string {
+  const link = body.split("\n").find((line) => line.startsWith("http") && line.includes(part));
+  assert.ok(link, body);
+  return link;
+}
+
+/** Drops files on the front page, and waits for that verdict. */
+export async function verify({ phone, isThorough }: Day, files: readonly TestFile[], outcome: string): Promise<void> {
+  if (!isThorough) return;
+  await phone.open(undefined, "/");
+  await phone.page
+    .locator(".file-drop input")
+    .first()
+    .setInputFiles([...files]);
+  await phone.page.locator(`.verdict[data-outcome="${outcome}"]`).waitFor();
+}
+
+/** Types into a field, or chooses in it. */
+export async function fill(page: Page, id: string, value: string): Promise<void> {
+  const field = page.locator(`[id="${id}"]`);
+  await ((await field.evaluate(({ tagName }) => tagName)) === "SELECT" ? field.selectOption(value) : field.fill(value));
+}
+
+const paper = testFile("paper.txt", new TextEncoder().encode("signed and sealed\n"));
+
+/** Drops the supporting document on the open form, and waits until it is read. */
+export async function attach(page: Page, file: TestFile = paper): Promise<void> {
+  await page.locator("form.apply input[type=file]").last().setInputFiles(file);
+  await page.locator(".files").getByText(file.name).first().waitFor();
+}

@@ -1,0 +1,114 @@
+/** A registry office: a notary with its portal and mail server, and staff who have one role or office each. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { isAttestryError } from "@attestry/core";
+import { type ApplicationState, createRegisterClient, type RegisterClient } from "@attestry/core/client";
+import { shippedRules } from "@attestry/core/register";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { localLedger } from "../../../server/src/anchoring/evm/local.ts";
+import { type MailServer, startMailServer } from "../../../server/test-kit/mail.ts";
+import { type TestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { hashOf, tokenWith } from "../../../server/test-kit/register.ts";
+import { startPortal } from "../browser.ts";
+import { type PasskeyHolder, passkeyHolder } from "../passkeys.ts";
+
+const officials = ["officer", "senior", "deputy", "surveyor", "clerk", "hospital", "judge", "server"] as const;
+const citizens = ["owner", "buyer", "bank", "lender", "heir", "mother"] as const;
+export type Who = (typeof officials)[number] | (typeof citizens)[number];
+
+export interface Office {
+  readonly server: TestServer;
+  /** The address at which passkeys work. */
+  readonly site: string;
+  readonly smtp: MailServer;
+  /** Has each person's key as `NAME.pem`, and the registrar's token as `registrar.token`. */
+  readonly home: string;
+  readonly people: Readonly<Record<Who, PasskeyHolder>>;
+  readonly anybody: RegisterClient;
+  readonly registrar: RegisterClient;
+  readonly administrator: RegisterClient;
+  /** The application, once it is not on its way to the ledger. */
+  settled(register: string, application: number): Promise<ApplicationState>;
+  /** Moves the clocks of the notary and its ledger past every period of notice. Sessions expire. */
+  passNotices(): Promise<void>;
+  /** Has the notary decide again now, as it does by itself every quarter of an hour. */
+  reconsider(register: string, application: number, signer: PasskeyHolder): Promise<ApplicationState>;
+}
+
+export interface OfficeOptions {
+  /** The address of a PostgreSQL database. Default: the embedded storage. */
+  readonly database?: string | undefined;
+  readonly isOnLedger: boolean;
+}
+
+export async function openOffice(t: TestContext, { database, isOnLedger }: OfficeOptions): Promise<Office> {
+  const [data, home, smtp] = [temporaryFolder(t), temporaryFolder(t), await startMailServer(t)];
+  smtp.configure(data, { alerts: true });
+  let ahead = 0;
+  const ledgerRegisters = isOnLedger ? [...shippedRules.keys()] : [];
+  const server = await startPortal(t, {
+    data,
+    agency: { name: "Kent County Recorder" },
+    clock: () => Date.now() + ahead * 1000,
+    ...(database !== undefined && { database }),
+    ...(isOnLedger && { anchoring: [localLedger({ folder: join(data, "ledger") })], ledgerRegisters }),
+  });
+  const { url } = server;
+  const token = await tokenWith(server, "registrar");
+  const [anybody, registrar] = [createRegisterClient({ url }), createRegisterClient({ url, token })];
+  const administrator = createRegisterClient({ url, token: await tokenWith(server, "administrator") });
+  const people = Object.fromEntries(
+    [...officials, ...citizens].map((who) => [who, passkeyHolder()]),
+  ) as Office["people"];
+  writeFileSync(join(home, "registrar.token"), token, { mode: 0o600 });
+  for (const [who, { passkey }] of Object.entries(people))
+    writeFileSync(join(home, `${who}.pem`), passkey.export({ type: "pkcs8", format: "pem" }), { mode: 0o600 });
+
+  const appoint = async (register: string, offices: Readonly<Record<string, readonly Who[]>>): Promise<void> => {
+    if (isOnLedger)
+      await eventually(
+        () => anybody.rules(register),
+        ({ text }) => text.includes('"ledger"'),
+      );
+    const parties = Object.entries(offices).map(([office, held]) => [office, held.map((who) => people[who].party)]);
+    await administrator.proposeOfficials(register, Object.fromEntries(parties), {
+      [people.clerk.party]: "Carmen Vega",
+    });
+    await eventually(
+      () => anybody.proposals(register),
+      (open) => open.length === 0,
+    );
+  };
+  const common = { senior: ["senior"], clerk: ["clerk"], court: ["judge"] } as const;
+  await appoint("land", { ...common, officer: ["officer"], surveyor: ["surveyor"] });
+  await appoint("births", { ...common, officer: ["officer", "deputy"], hospital: ["hospital"] });
+  await appoint("court-orders", { judge: ["judge"], clerk: ["clerk"], server: ["server"] });
+
+  const settled: Office["settled"] = (register, application) =>
+    eventually(
+      () => registrar.application(register, application),
+      ({ state, reason }) => state !== "waiting" || reason !== undefined,
+    );
+  return {
+    ...{ server, site: url.replace("127.0.0.1", "localhost"), smtp, home, people },
+    ...{ anybody, registrar, administrator, settled },
+    async passNotices() {
+      const seconds = 50 * 86_400;
+      for (const { about } of server.notary.status.anchoring.places)
+        for (const [method, ...params] of [["evm_increaseTime", seconds], ["evm_mine"]]) {
+          const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
+          await fetch(String(about["url"]), { method: "POST", headers: { "content-type": "application/json" }, body });
+        }
+      ahead += seconds;
+    },
+    async reconsider(register, application, { sign }) {
+      const approval = await sign(hashOf(await registrar.application(register, application)));
+      await anybody.approve(register, application, approval).catch((error: unknown) => {
+        // Another decision may have led the notary to decide this one too.
+        if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+      });
+      return settled(register, application);
+    },
+  };
+}

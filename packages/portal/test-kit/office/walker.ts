@@ -1,0 +1,77 @@
+/** Takes the moves of `walks.ts` in one way, and checks after each that the register has it. */
+import assert from "node:assert/strict";
+import type { RegisterRecord } from "@attestry/core/client";
+import { type Party, parseRules, type StepRule, shippedRules } from "@attestry/core/register";
+import type { Office } from "./office.ts";
+import { type Move, walks } from "./walks.ts";
+
+/** A move, with what it refers to looked up. */
+export interface Task extends Move {
+  readonly register: string;
+  readonly rule: StepRule;
+  /** Puts the walk's prefix before a record's number. */
+  numbered(number: string): string;
+  /** Undefined if the move opens it. */
+  readonly record: RegisterRecord | undefined;
+  readonly giver: Party | undefined;
+}
+
+/** By command, or in the browser. */
+export interface Way {
+  /** Begins the numbers of its records. */
+  readonly prefix: string;
+  importTable(register: string, csv: string): Promise<void>;
+  /** Applies, and has everybody approve. Resolves to the application's number. */
+  take(task: Task): Promise<number>;
+  /** Called after a series of moves. */
+  rest?(): Promise<void>;
+}
+
+/** Goes as far as it can before periods of notice end. The result does the rest, and checks that no step was left out. */
+export async function walk(office: Office, way: Way): Promise<() => Promise<void>> {
+  const { registrar, people } = office;
+  const numbered = (number: string): string => way.prefix + number;
+  const noticed: (readonly [register: string, application: number, move: Move])[] = [];
+  const done = new Set<string>();
+  const rulesOf = (register: string) => parseRules(shippedRules.get(register) ?? "");
+
+  async function take(register: string, move: Move): Promise<void> {
+    const what = `${register} ${move.step}`;
+    const rule = rulesOf(register).steps[move.step];
+    assert.ok(rule, what);
+    const record = await registrar.record(register, numbered(move.on)).catch(() => undefined);
+    const named = [...(record?.holders ?? []), ...(record?.entries ?? [])].find(({ name }) => name === move.from);
+    const giver = move.from && (Object.entries(people).find(([who]) => who === move.from)?.[1] ?? named)?.party;
+    const application = await way.take({ ...move, register, rule, numbered, record, giver }).catch((cause: unknown) => {
+      throw new Error(`${what} could not be completed`, { cause });
+    });
+    const { state, reason, message } = await office.settled(register, application);
+    assert.equal(reason ?? state, rule.notice > 0 ? "NOTICE" : "registered", `${what}: ${message}`);
+    if (rule.notice > 0) noticed.push([register, application, move]);
+    else done.add(what);
+  }
+
+  for (const { register, table, moves } of walks) {
+    await way.importTable(register, table.replaceAll("#", way.prefix));
+    done.add(`${register} ${(await registrar.record(register, numbered("1"))).steps[0]?.name}`);
+    for (const move of moves) await take(register, move);
+  }
+  await way.rest?.();
+  return async () => {
+    for (const [register, application, { step, by }] of noticed) {
+      const { state, message } = await office.reconsider(register, application, people[by[0]]);
+      assert.equal(state, "registered", `${register} ${step}: ${message}`);
+      done.add(`${register} ${step}`);
+    }
+    for (const { register, later } of walks) for (const move of later) await take(register, move);
+    await way.rest?.();
+    const all = [...shippedRules.keys()].flatMap((register) =>
+      Object.keys(rulesOf(register).steps).map((step) => `${register} ${step}`),
+    );
+    assert.deepEqual(
+      all.filter((step) => !done.has(step)),
+      [],
+      "steps without a move in walks.ts",
+    );
+  };
+}

@@ -1,0 +1,137 @@
+/**
+ * Ways through the shipped rule files that begin with imported records and together take every step. They say what people
+ * want, and `by-command.ts` and `in-browser.ts` how it is typed. A new step of a rule file needs a move here.
+ */
+import type { Who } from "./office.ts";
+
+export interface Move {
+  readonly step: string;
+  /** The first applies; all approve, in this order. */
+  readonly by: readonly [Who, ...Who[]];
+  /** The record's number, without the walk's prefix. */
+  readonly on: string;
+  /** Who gives a share or is replaced: a person, or the name in the imported record. */
+  readonly from?: string;
+  /** Who receives the share or the new record. */
+  readonly to?: Who;
+  /** The kind of a new entry, and whose it is. */
+  readonly add?: readonly [kind: string, whose?: Who];
+  /** The kind of the entry that ends; the first, if there are several. */
+  readonly end?: string;
+  readonly set?: Readonly<Record<string, string>>;
+  /** The two mortgages change places. */
+  readonly swapsRanks?: true;
+  /** The new records of a split or merge, with the area of each. */
+  readonly into?: Readonly<Record<string, number>>;
+  /** The record that is merged with this one. */
+  readonly with?: string;
+  /** The record that replaces this one. */
+  readonly successor?: string;
+}
+
+export interface Walk {
+  readonly register: string;
+  /** The older register as CSV. The walk's prefix replaces "#". */
+  readonly table: string;
+  readonly moves: readonly Move[];
+  /** Those that follow a step with a period of notice. */
+  readonly later: readonly Move[];
+}
+
+const both = ["officer", "senior"] as const;
+
+const land: Walk = {
+  register: "land",
+  table: `number,holder,share,joint,mortgagee,amount,parcel,area
+#1,Ana,1,,Old Bank,5000 EUR,#1,600
+#2,Cy,1/3,a,,,#2,100
+#2,Di,1/3,a,,,#2,100
+#2,Ed,1/3,a,,,#2,100
+#3,Flo,1,,,,#3,100
+#4,Gus,1,,,,#4,100
+#5,Hal,1,,,,#5,100`,
+  moves: [
+    { step: "identify", on: "1", by: ["owner", ...both], from: "Ana" },
+    { step: "identify", on: "1", by: ["bank", ...both], from: "Old Bank" },
+    { step: "charge", on: "1", by: ["owner", "officer"], add: ["mortgage", "lender"] },
+    { step: "postpone", on: "1", by: ["bank", "officer"], swapsRanks: true },
+    { step: "discharge", on: "1", by: ["bank", "officer"], end: "mortgage" },
+    { step: "notify", on: "1", by: ["heir", "officer"], add: ["notice", "heir"] },
+    { step: "lift", on: "1", by: ["heir", "officer"], end: "notice" },
+    { step: "reserve", on: "1", by: ["buyer", "officer"], add: ["reservation", "buyer"] },
+    {
+      step: "transfer",
+      on: "1",
+      by: ["owner", "buyer", "lender", "officer"],
+      from: "owner",
+      to: "buyer",
+      end: "mortgage",
+    },
+    { step: "split", on: "1", by: ["buyer", "surveyor", "officer"], into: { "1a": 400, "1b": 200 } },
+    { step: "merge", on: "1a", by: ["buyer", "surveyor", "officer"], with: "1b", into: { "1c": 600 } },
+    { step: "notify", on: "1c", by: ["heir", "officer"], add: ["notice", "heir"] },
+    { step: "restrict", on: "1c", by: ["buyer", "officer"], add: ["restriction", "buyer"] },
+    { step: "lift-unanswered", on: "1c", by: ["buyer", ...both], end: "notice" },
+    { step: "survive", on: "2", by: ["heir", ...both], from: "Cy" },
+    { step: "identify", on: "2", by: ["owner", ...both], from: "Di" },
+    { step: "leave-joint", on: "2", by: ["owner", "officer"], from: "owner" },
+    { step: "inherit", on: "3", by: ["heir", ...both], from: "Flo", to: "heir" },
+    { step: "replace-key", on: "3", by: ["buyer", ...both], from: "heir" },
+    { step: "dealing-on-paper", on: "4", by: ["clerk", ...both], add: ["mortgage", "lender"] },
+    { step: "dealing-by-attorney", on: "4", by: ["clerk", "buyer", ...both], from: "Gus", to: "buyer" },
+    { step: "freeze", on: "5", by: ["judge"], add: ["freeze"] },
+    { step: "carry-out-order", on: "5", by: ["judge", "officer"], from: "Hal", to: "owner" },
+    { step: "unfreeze", on: "5", by: ["judge"], end: "freeze" },
+    { step: "correct", on: "5", by: ["owner", ...both], set: { place: "Mill Lane 3" } },
+    { step: "register", on: "6", by: ["owner", ...both, "surveyor"], to: "owner" },
+  ],
+  later: [],
+};
+
+const born = (name: string, day = "2020-03-04"): Record<string, string> => ({ name, "date-of-birth": day });
+
+const births: Walk = {
+  register: "births",
+  table: "number,name,date-of-birth\n#1,Eva Old,1990-01-31\n#2,Ida Old,1991-01-31",
+  moves: [
+    { step: "entitle", on: "1", by: ["clerk"], add: ["entitled", "mother"] },
+    { step: "certify", on: "1", by: ["clerk", "mother"] },
+    { step: "certify-on-paper", on: "1", by: ["clerk", "officer"] },
+    { step: "ask-correction", on: "1", by: ["mother"], add: ["correction", "mother"] },
+    { step: "refuse-correction", on: "1", by: ["clerk", "officer"], end: "correction" },
+    { step: "correct", on: "1", by: ["deputy", "officer"], set: { note: "Married in 2020" } },
+    { step: "correct-identity", on: "1", by: ["mother", "senior"], set: { sex: "female" } },
+    { step: "revoke", on: "1", by: ["clerk", ...both], set: { note: "Registered twice" } },
+    { step: "replace", on: "2", by: ["judge", ...both], successor: "3" },
+    { step: "notify", on: "3", by: ["hospital"], set: born("Ana Diaz") },
+    { step: "declare", on: "3", by: ["clerk"], add: ["entitled", "mother"] },
+    { step: "suspect", on: "3", by: ["clerk"], add: ["suspicion", "clerk"] },
+    { step: "decide-other-child", on: "3", by: ["clerk", "officer"], end: "suspicion" },
+    { step: "register", on: "3", by: ["deputy", "officer"] },
+    { step: "declare-on-paper", on: "4", by: ["clerk"], set: born("Ana Díaz"), add: ["suspicion", "clerk"] },
+    { step: "decide-same-child", on: "4", by: ["clerk", "officer"], end: "suspicion" },
+    { step: "declare-on-paper", on: "5", by: ["clerk"], set: born("Leo Late", "1999-05-06"), add: ["late"] },
+    { step: "register-late", on: "5", by: ["clerk", ...both], end: "late" },
+  ],
+  later: [{ step: "reinstate", on: "1", by: ["judge"] }],
+};
+
+const courtOrders: Walk = {
+  register: "court-orders",
+  table: "number,text\n#1,Pay\n#2,Leave\n#3,Return it",
+  moves: [
+    { step: "serve", on: "1", by: ["server"], add: ["service"] },
+    { step: "correct-slip", on: "1", by: ["judge"], set: { text: "Pay now" } },
+    { step: "stay", on: "1", by: ["judge"], add: ["stay"] },
+    { step: "lift-stay", on: "1", by: ["judge"], end: "stay" },
+    { step: "vary", on: "1", by: ["judge"], set: { text: "Pay by March" } },
+    { step: "set-aside", on: "2", by: ["judge"] },
+    { step: "expire", on: "3", by: ["clerk"] },
+    { step: "make", on: "4", by: ["judge"], set: { text: "Stop" } },
+    { step: "seal", on: "4", by: ["clerk"] },
+    { step: "satisfy", on: "4", by: ["clerk"] },
+  ],
+  later: [],
+};
+
+export const walks: readonly Walk[] = [land, births, courtOrders];
