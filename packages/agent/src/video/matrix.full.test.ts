@@ -68,7 +68,7 @@ function named(report: SegmentsReport | undefined): Record<string, [number, numb
 function assertNamed(report: SegmentsReport | undefined, kind: string, from: number, to: number): void {
   const found = named(report);
   const [[first = Number.NaN, last = Number.NaN] = [], ...more] = found[kind] ?? [];
-  const isNear = Math.abs(first - from) <= 1 && Math.abs(last - to) <= 1 && first <= to && last >= from;
+  const isNear = Math.abs(first - from) < 1.001 && Math.abs(last - to) < 1.001 && first <= to && last >= from;
   assert.ok(
     isNear && more.length === 0 && Object.keys(found).length === 1,
     `${kind} ${from}-${to}: ${JSON.stringify(found)}`,
@@ -86,7 +86,7 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
       film(original, camera, seconds, seed);
       const [proof, pictures, keys] = [await signFile(original), decode(original), keyFrames(original)];
 
-      const from = 0.7 + ((seed * 37) % 30) / 10;
+      const from = (7 + ((seed * 37) % 30)) / 10;
       const cut = { from: from + 1.3, to: from + 1.4 + (seed % 9) / 10 };
       for (const choice of [
         { from, to: from + 4 },
@@ -116,11 +116,16 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         if (begins < choice.from - 0.05) assert.ok(clip.isWidened);
       }
 
+      // With its header written at once, a fragmented MP4 lacks the settings of AAC from a transport stream, and has no
+      // edit list to keep the sound in step with pictures that are reordered over half a second.
+      const isDelayed = camera.container === "ts" || (camera.isVariable && camera.hasBFrames);
       const adts = camera.sound === "aac" ? ["-bsf:a", "aac_adtstoasc"] : [];
       // MP4 cannot hold uncompressed sound, and other containers pack it and MP2 in other frames.
       const others = camera.sound === "other" ? [camera.container] : ["mp4", "ts", "mkv", "fragments.mp4"];
       const remuxes = others.flatMap((other) => [
-        ...(other === "fragments.mp4" ? ["-movflags", "frag_keyframe+empty_moov", ...adts] : []),
+        ...(other === "fragments.mp4"
+          ? ["-movflags", `frag_keyframe+empty_moov${isDelayed ? "+delay_moov" : ""}`, ...adts]
+          : []),
         ...["-c", "copy", "-metadata", "title=copy", path("remux", other)],
       ]);
       const keyAfter = (time: number): number => keys.find((key) => key >= time) ?? Number.NaN;
