@@ -54,3 +54,22 @@ function* sightingsIn(unit: Unit | undefined): Generator<Sighting> {
   }
   for (const sighting of readKlv(content)) yield { ...sighting, offset: unit.offset };
 }
+
+/** Seconds at which the first picture that begins in the content is shown, by the stream's clock (§2.4.3.7). */
+export function firstPictureTime(content: Uint8Array): number | undefined {
+  for (
+    let at = findPacket(content, 0);
+    at + packetLength <= content.length;
+    at = findPacket(content, at + packetLength)
+  ) {
+    const [, high = 0, , flags = 0, adaptation = 0] = content.subarray(at);
+    const payload = content.subarray(at + ((flags & 0x20) === 0 ? 4 : 5 + adaptation), at + packetLength);
+    if ((high & 0x40) === 0 || payload.length < 14) continue;
+    const view = new DataView(payload.buffer, payload.byteOffset);
+    if (view.getUint32(0) >> 4 !== 0x1e || view.getUint8(7) < 0x80) continue;
+    const ticks =
+      ((view.getUint8(9) >> 1) & 7) * 2 ** 30 + (view.getUint16(10) >> 1) * 2 ** 15 + (view.getUint16(12) >> 1);
+    return ticks / 90_000;
+  }
+  return undefined;
+}

@@ -7,9 +7,11 @@ import { hashFile } from "../../hash/hash-file.ts";
 import { Failure } from "../../parts/failure.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
+import { timeText } from "../../parts/recording/positions.ts";
 import { formatBytes } from "../../parts/size.ts";
 import { type Shell, useShell } from "../../shell.ts";
 import type { VaultContext } from "./context.ts";
+import { type ClipWish, exportClip, type MadeClip } from "./make-clip.ts";
 import { preparePackage } from "./package.tsx";
 import { fileName, receive } from "./receive.ts";
 
@@ -18,6 +20,8 @@ export interface CopyProps {
   readonly object: VaultObject;
   /** `download`: a view, for the user alone. `package`: an export with its evidence. */
   readonly way: "download" | "export" | "package";
+  /** For a package of only a part of a recording. */
+  readonly clip?: ClipWish;
   readonly purpose: string;
   /** Called when the access is recorded. */
   onUsed(): void;
@@ -25,25 +29,27 @@ export interface CopyProps {
 
 type Stage =
   | { readonly name: "receiving"; readonly bytes: number }
+  | { readonly name: "cutting" }
   | { readonly name: "checking"; readonly bytes: number }
-  | { readonly name: "good"; readonly url: string }
-  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" }
+  | { readonly name: "good"; readonly url: string; readonly clip?: MadeClip | undefined }
+  | { readonly name: "bad" | "broken off" | "cancelled" | "too large" | "empty" }
   | { readonly name: "failed"; readonly error: AttestryError };
 
-export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNode {
+export function Copy({ context, object, way, clip, purpose, onUsed }: CopyProps): VNode {
   const words = context.words.use;
-  const [stage, setStage] = useState<Stage>({ name: "receiving", bytes: 0 });
+  const [stage, setStage] = useState<Stage>(clip ? { name: "cutting" } : { name: "receiving", bytes: 0 });
   const shell = useShell();
   const stop = useRef(new AbortController());
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     const { signal } = stop.current;
     let url: string | undefined;
-    takeOut({ context, object, way, purpose, onUsed, shell, signal, onStage: setStage })
+    const taking = { context, object, way, purpose, onUsed, shell, signal, onStage: setStage };
+    (clip === undefined ? takeOut(taking) : takeOutClip(taking, clip))
       .then((copy) => {
         if (typeof copy === "string") return setStage({ name: copy });
-        url = URL.createObjectURL(copy);
-        setStage({ name: "good", url });
+        url = URL.createObjectURL(copy.file);
+        setStage({ name: "good", url, clip: copy.clip });
       })
       .catch((error: unknown) => setStage(signal.aborted ? { name: "cancelled" } : failureOf(error)));
     return () => {
@@ -57,13 +63,17 @@ export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNod
   }, [isGood]);
   return (
     <div class="copy" data-stage={stage.name}>
-      {(stage.name === "receiving" || stage.name === "checking") && (
+      {(stage.name === "receiving" || stage.name === "checking" || stage.name === "cutting") && (
         <>
-          <Progress
-            label={stage.name === "receiving" ? words.reading : words.checking}
-            share={object.size === 0 ? 1 : stage.bytes / object.size}
-            detail={words.amount(formatBytes(stage.bytes), formatBytes(object.size))}
-          />
+          {stage.name === "cutting" ? (
+            <Progress label={context.words.clip.cutting} share={undefined} />
+          ) : (
+            <Progress
+              label={stage.name === "receiving" ? words.reading : words.checking}
+              share={object.size === 0 ? 1 : stage.bytes / object.size}
+              detail={words.amount(formatBytes(stage.bytes), formatBytes(object.size))}
+            />
+          )}
           <button type="button" class="usa-button usa-button--outline" onClick={() => stop.current.abort()}>
             {words.cancel}
           </button>
@@ -71,12 +81,12 @@ export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNod
       )}
       {stage.name === "good" && (
         <p class="copy__good" role="status">
-          <Icon name="check" /> {words.good}{" "}
+          <Icon name="check" /> {stage.clip ? describeClip(stage.clip, context, shell) : words.good}{" "}
           <a
             href={stage.url}
             download={
               way === "package"
-                ? `${fileName(object).replace(/\.\w+$/, "")}-${object.entryIndex}.zip`
+                ? `${(stage.clip?.name ?? fileName(object)).replace(/\.\w+$/, "")}-${object.entryIndex}.zip`
                 : fileName(object)
             }
             ref={link}
@@ -85,13 +95,19 @@ export function Copy({ context, object, way, purpose, onUsed }: CopyProps): VNod
           </a>
         </p>
       )}
-      {stage.name === "cancelled" && <p role="status">{words.cancelled}</p>}
+      {stage.name === "cancelled" && <p role="status">{clip ? context.words.clip.cancelled : words.cancelled}</p>}
+      {stage.name === "empty" && <Alert text={context.words.clip.empty} />}
       {stage.name === "bad" && <Alert text={words.bad} />}
       {stage.name === "broken off" && <Alert text={words.brokenOff} />}
       {stage.name === "too large" && <Alert text={words.tooLarge} command={`attestry vault get ${object.hash}`} />}
       {stage.name === "failed" && <Failure words={context.words} error={stage.error} />}
     </div>
   );
+}
+
+function describeClip({ span, isWidened }: MadeClip, { words }: VaultContext, { language }: Shell): string {
+  const good = words.clip.good(timeText(span.from, language), timeText(span.to, language));
+  return isWidened ? `${good} ${words.clip.widened}` : good;
 }
 
 function Alert({ text, command }: { readonly text: string; readonly command?: string }): VNode {
@@ -112,6 +128,11 @@ interface TakeOut extends CopyProps {
   onStage(stage: Stage): void;
 }
 
+interface Taken {
+  readonly file: Blob;
+  readonly clip?: MadeClip;
+}
+
 /** The copy; "bad" when its hash is wrong. */
 async function takeOut({
   context,
@@ -122,7 +143,7 @@ async function takeOut({
   shell,
   signal,
   onStage,
-}: TakeOut): Promise<Blob | "bad" | "broken off"> {
+}: TakeOut): Promise<Taken | "bad" | "broken off"> {
   const { vault } = context;
   const pack = way === "package" ? await preparePackage({ context, object, shell, signal }) : undefined;
   const content = await (way === "download" ? vault.read(object.id, purpose) : vault.export(object.id, purpose));
@@ -133,7 +154,20 @@ async function takeOut({
   if (blob === undefined) return "broken off";
   const hash = await hashFile(blob, { signal, onBytes: (bytes) => onStage({ name: "checking", bytes }) });
   if (hash !== object.hash) return "bad";
-  return pack === undefined ? blob : pack(blob);
+  return { file: pack === undefined ? blob : await pack(blob) };
+}
+
+async function takeOutClip(taking: TakeOut, wish: ClipWish): Promise<Taken | "bad" | "empty"> {
+  const pack = await preparePackage(taking);
+  try {
+    const clip = await exportClip({ ...taking, vault: taking.context.vault }, wish);
+    taking.onUsed();
+    return { file: await pack(clip.content, clip), clip };
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "USAGE") return "empty";
+    if (isAttestryError(error) && error.code === "VERIFY_DIGEST") return "bad";
+    throw error;
+  }
 }
 
 function failureOf(error: unknown): Stage {

@@ -1,15 +1,17 @@
-/** An export for a court: the file, its proof, its certificate, and a custody report with each event and its proof. */
+/** An export for a court: the file or a clip of it, its proof, its certificate, and a custody report with each event and its proof. */
 import { type CheckedEvent, checkCustodyEvent, decodeBase64, readCustody } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import { render } from "preact";
 import { agency } from "../../agency.ts";
 import { fetchCertificate, notary } from "../../api.ts";
+import { timeText } from "../../parts/recording/positions.ts";
 import { Rows } from "../../parts/rows.tsx";
 import { formatBytes } from "../../parts/size.ts";
 import { Time } from "../../parts/time.tsx";
 import { type Shell, ShellContext } from "../../shell.ts";
 import { createZip, type ZipFile } from "../../zip.ts";
 import type { VaultContext } from "./context.ts";
+import type { MadeClip } from "./make-clip.ts";
 import { fileName } from "./receive.ts";
 import { recordName } from "./state.tsx";
 import { CheckedTimeline } from "./timeline.tsx";
@@ -27,19 +29,19 @@ interface Packing {
  * @returns a function that packs the content; it reads the custody at that point, so that the report includes this
  * export
  */
-export async function preparePackage(packing: Packing): Promise<(content: Blob) => Promise<Blob>> {
+export async function preparePackage(packing: Packing): Promise<(content: Blob, clip?: MadeClip) => Promise<Blob>> {
   const { context, object, shell, signal } = packing;
   const [proof, certificate, means] = await Promise.all([
     notary.proofFile(object.entryIndex),
     fetchCertificate(object.entryIndex, shell.language),
     findMeans(),
   ]);
-  return async (content) => {
+  return async (content, clip) => {
     const custody = await context.vault.custody(object.id);
-    const name = fileName(object);
+    const name = clip?.name ?? fileName(object);
     const files: ZipFile[] = [
       { name, content },
-      { name: `${name}.proof`, content: proof },
+      { name: `${name}.proof`, content: clip?.proof ?? proof },
       { name: "certificate.pdf", content: certificate },
     ];
     const events: CheckedEvent[] = [];
@@ -54,7 +56,7 @@ export async function preparePackage(packing: Packing): Promise<(content: Blob) 
       files.push({ name: path, content: decodeBase64(event) });
       files.push({ name: `${path}.proof`, content: eventProof });
     }
-    files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, events) });
+    files.push({ name: "custody-report.html", content: writeReport(packing, means.origin, events, clip) });
     return createZip(files, { signal });
   };
 }
@@ -73,13 +75,18 @@ function writeReport(
   { context: { words }, object, shell }: Packing,
   origin: string,
   events: readonly CheckedEvent[],
+  clip: MadeClip | undefined,
 ): string {
   const { report, facts } = words;
+  const time = (seconds: number): string => timeText(seconds, shell.language);
   const title = `${report.title}: ${recordName(object, words)}`;
   const page = document.implementation.createHTMLDocument(title);
   const rows = [
     agency && { label: report.agency, value: agency.name },
-    { label: report.file, value: `${fileName(object)} (${formatBytes(object.size)})` },
+    clip && { label: report.file, value: `${clip.name} (${formatBytes(clip.content.size)})` },
+    clip && { label: report.clip, value: words.recording.range(time(clip.span.from), time(clip.span.to)) },
+    clip && { label: report.clipHash, value: clip.hash },
+    { label: clip ? report.source : report.file, value: `${fileName(object)} (${formatBytes(object.size)})` },
     { label: facts.hash, value: object.hash },
     { label: facts.statement, value: `${facts.entry(object.entryIndex)}, ${origin}` },
     { label: facts.id, value: object.id },
@@ -92,8 +99,9 @@ function writeReport(
         <Rows rows={rows} />
         <h2>{words.custody.heading}</h2>
         <CheckedTimeline words={words.custody} events={events} />
+        {clip && <p>{report.clipNote}</p>}
         <p>{report.check}</p>
-        <code>{`attestry verify ${fileName(object)} custody --server ${location.origin}`}</code>
+        <code>{`attestry verify ${clip?.name ?? fileName(object)} custody --server ${location.origin}`}</code>
       </main>
     </ShellContext.Provider>,
     page.body,

@@ -14,7 +14,17 @@ export interface StripPlayer {
   /** Where the player is, in the recording's unit. */
   readonly at: number;
   onSeek(at: number): void;
+  /** If set, the strip has two more handles, which choose a range. */
+  readonly range?: StripRange | undefined;
 }
+
+export interface StripRange extends Span {
+  /** Of the two handles. */
+  readonly labels: Readonly<Record<RangeEnd, string>>;
+  onMove(end: RangeEnd, to: number): void;
+}
+
+export type RangeEnd = "from" | "to";
 
 export interface StripProps {
   readonly words: RecordingWords;
@@ -36,6 +46,7 @@ export function Strip({ words, recording, player }: StripProps): VNode {
   const shown = drawn.filter(([, spans]) => spans.length > 0);
   return (
     <figure class="strip">
+      {player?.range && <Handles range={player.range} recording={recording} words={words} />}
       <div class="strip__frame">
         <svg class="strip__drawing" width="100%" height="48" aria-hidden="true">
           {shown.map(([kind, spans]) =>
@@ -43,6 +54,7 @@ export function Strip({ words, recording, player }: StripProps): VNode {
               <Piece key={`${kind} ${span.channel} ${span.from}`} kind={kind} span={span} extent={extent} />
             )),
           )}
+          {player?.range && <Piece kind="chosen" span={player.range} extent={extent} />}
         </svg>
         {player !== undefined && <Slider {...player} recording={recording} words={words} />}
       </div>
@@ -67,7 +79,8 @@ export function Strip({ words, recording, player }: StripProps): VNode {
 }
 
 /** Top and height of each kind: signed parts are a band; the others have other shapes. */
-const forms: Readonly<Record<Kind, readonly [number, number]>> = {
+const forms: Readonly<Record<Kind | "chosen", readonly [number, number]>> = {
+  chosen: [2, 44],
   signed: [12, 24],
   gap: [12, 24],
   missing: [12, 24],
@@ -80,7 +93,13 @@ const forms: Readonly<Record<Kind, readonly [number, number]>> = {
 /** The smallest visible width, in percent of the strip. */
 const least = 0.5;
 
-function Piece({ kind, span, extent }: { readonly kind: Kind; readonly span: Span; readonly extent: Span }): VNode {
+interface PieceProps {
+  readonly kind: Kind | "chosen";
+  readonly span: Span;
+  readonly extent: Span;
+}
+
+function Piece({ kind, span, extent }: PieceProps): VNode {
   const share = (value: number): number => (100 * (value - extent.from)) / (extent.to - extent.from || 1);
   const width = Math.max(least, share(span.to) - share(span.from));
   const x = `${Math.min(100 - width, share(span.from)).toFixed(3)}%`;
@@ -108,9 +127,7 @@ function joined(spans: readonly Span[], distance: number): Span[] {
 
 function Slider({ label, at, onSeek, recording, words }: StripPlayer & Omit<StripProps, "player">): VNode {
   const { language } = useShell();
-  const { extent, unit } = recording;
-  const length = extent.to - extent.from;
-  const step = unit === "bytes" ? Math.max(1, Math.round(length / 200)) : length > 60 ? 1 : 0.1;
+  const { extent } = recording;
   const position = positionFormat(recording, words, language).position(at);
   return (
     <input
@@ -120,9 +137,37 @@ function Slider({ label, at, onSeek, recording, words }: StripPlayer & Omit<Stri
       aria-valuetext={`${position}, ${words.kinds[kindAt(recording, at)]}`}
       min={extent.from}
       max={extent.to}
-      step={step}
+      step={stepOf(recording)}
       value={at}
       onInput={({ currentTarget }) => onSeek(Number(currentTarget.value))}
     />
   );
+}
+
+function Handles({ range, recording, words }: { readonly range: StripRange } & Omit<StripProps, "player">): VNode {
+  const write = positionFormat(recording, words, useShell().language);
+  const step = stepOf(recording);
+  const { from, to } = recording.extent;
+  return (
+    <div class="strip__handles">
+      {(["from", "to"] as const).map((end) => (
+        <input
+          key={end}
+          type="range"
+          class={`strip__handle strip__handle--${end}`}
+          aria-label={range.labels[end]}
+          aria-valuetext={write.position(range[end])}
+          min={from}
+          max={from + Math.ceil((to - from) / step) * step} // so that the last step reaches the end
+          step={step}
+          value={range[end]}
+          onInput={({ currentTarget }) => range.onMove(end, Math.min(to, Number(currentTarget.value)))}
+        />
+      ))}
+    </div>
+  );
+}
+
+function stepOf({ extent: { from, to }, unit }: RecordingFound): number {
+  return unit === "bytes" ? Math.max(1, Math.round((to - from) / 200)) : to - from > 60 ? 1 : 0.1;
 }

@@ -139,7 +139,30 @@ export const words: typeof en = {
     noSound: "Este navegador no puede reproducir su sonido. La exportación sí lo incluye.",
     playFailed: "Este navegador no puede reproducirlo ni mostrarlo. Exporte una copia y ábrala con otro programa.",
   },
+  clip: {
+    heading: "Exportar un fragmento",
+    text: "Mueva los dos tiradores sobre la franja o escriba los tiempos. Recibirá el fragmento, su prueba y el informe de custodia.",
+    handles: { from: "Inicio del fragmento", to: "Fin del fragmento" },
+    from: "Desde",
+    to: "Hasta",
+    here: { from: "Empezar en la posición actual", to: "Terminar en la posición actual" },
+    wrongTime: "Escriba un tiempo como 1:15.",
+    wrongOrder: (end: string): string =>
+      `El fragmento debe terminar después de empezar. La grabación termina en ${end}.`,
+    export: "Exportar el fragmento (ZIP)",
+    cutting: "Cortando el fragmento y comparándolo con lo que se firmó",
+    good: (from: string, to: string): string => `El fragmento va de ${from} a ${to}, tal como se firmó.`,
+    widened:
+      "No coincide con lo que eligió: un fragmento empieza en un fotograma clave y solo tiene partes firmadas enteras.",
+    empty: "No se grabó nada entre estos tiempos. No se exportó nada.",
+    cancelled: "Cancelado. No se guardó nada.",
+  },
   report: {
+    clip: "Fragmento",
+    clipHash: "SHA-256 del fragmento",
+    source: "Cortado de",
+    clipNote:
+      "El certificado y la custodia son los de la grabación entera. La prueba del fragmento muestra que es parte de ella.",
     title: "Informe de custodia",
     agency: "Agencia",
     file: "Archivo",

@@ -12,8 +12,9 @@ import { readRange } from "../../../verify/recording.ts";
 import type { VaultContext } from "../context.ts";
 import { addressOf, essenceOf, transportStream } from "../receive.ts";
 import { recordName } from "../state.tsx";
-import { Seconds } from "./seconds.tsx";
+import { Seconds, type SecondsProps } from "./seconds.tsx";
 import { type Feeder, findFeeder } from "./source.ts";
+import { mapTime } from "./time-map.ts";
 import { useList } from "./use-list.ts";
 
 export interface PlayedProps {
@@ -78,6 +79,16 @@ function Player(props: PlayerProps): VNode {
     const read = (from: number, to: number) => readRange(addressOf(object, purpose), from, to);
     return essenceOf(object) === transportStream ? readVideoTracks({ size: object.size, read }) : [];
   }, object.id);
+  const follow: SecondsProps["follow"] = ({ from, to }) => {
+    const known = source === "address" ? [] : source.anchors;
+    const length = known === undefined || time.length === 0 ? to - from : time.length;
+    const between = known?.filter(({ player }) => player > 0 && player < length) ?? [];
+    const anchors = [{ player: 0, recording: from }, ...between, { player: length, recording: to }];
+    const onSeek = (position: number): void => {
+      if (element.current !== null) element.current.currentTime = mapTime(anchors, "recording", position);
+    };
+    return { at: mapTime(anchors, "player", time.at), onSeek };
+  };
   const playing = {
     ...(source === "address" && { src: addressOf(object, purpose) }),
     "aria-label": words.player(recordName(object, context.words)),
@@ -98,22 +109,7 @@ function Player(props: PlayerProps): VNode {
         <audio {...playing} ref={element as { current: HTMLAudioElement | null }} />
       )}
       {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
-      <Seconds
-        {...{ context, object, purpose, list, tracks, onUsed }}
-        follow={
-          isUnplayable
-            ? undefined
-            : ({ from, to }) => {
-                // If the player's time is not the recording's, the two are assumed to be proportional.
-                const scale =
-                  (source === "address" || !source.isInStep) && time.length > 0 ? (to - from) / time.length : 1;
-                const onSeek = (position: number): void => {
-                  if (element.current !== null) element.current.currentTime = (position - from) / scale;
-                };
-                return { at: Math.min(to, from + time.at * scale), onSeek };
-              }
-        }
-      />
+      <Seconds {...{ context, object, purpose, list, tracks, onUsed }} follow={isUnplayable ? undefined : follow} />
     </>
   );
 }

@@ -1,14 +1,15 @@
-/** What is under a player: the recording's strip, and its track if it has positions. */
+/** What is under a player: the recording's strip, the export of a clip, and its track if it has positions. */
 import type { Span } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { RecordingPieces } from "../../../parts/recording/pieces.tsx";
-import type { StripPlayer } from "../../../parts/recording/strip.tsx";
+import type { StripPlayer, StripRange } from "../../../parts/recording/strip.tsx";
 import { Tracks } from "../../../parts/recording/tracked.tsx";
 import type { Track } from "../../../track/position.ts";
 import type { RecordingFound } from "../../../verify/recording.ts";
 import type { VaultContext } from "../context.ts";
+import { ClipForm } from "./clip-form.tsx";
 import { Pieces } from "./pieces.tsx";
 import type { KnownList } from "./use-list.ts";
 
@@ -39,18 +40,30 @@ export function Seconds(props: SecondsProps): VNode {
 }
 
 function Verified(props: SecondsProps & { readonly recording: RecordingFound }): VNode {
-  const { context, recording, tracks, follow } = props;
+  const { context, object, purpose, list, recording, tracks, follow, onUsed } = props;
   const words = context.words.recording;
   const [chosen, setChosen] = useState(recording.extent.from);
   const { at, onSeek } = follow?.(recording.extent) ?? { at: chosen, onSeek: setChosen };
+  const [span, setSpan] = useState(recording.extent);
+  const range: StripRange = {
+    ...span,
+    labels: context.words.clip.handles,
+    onMove(end, to) {
+      setSpan((last) => ({ ...last, [end]: to }));
+      onSeek(to); // so that the user sees where the clip begins or ends
+    },
+  };
+  const mayClip = context.may("object:export") && recording.isIntact && recording.unit === "seconds";
+  const proof = mayClip ? list.value?.proof : undefined;
   return (
     <>
       <RecordingPieces
         words={words}
         recording={recording}
         // In a changed file, player time cannot be mapped to the recording's seconds.
-        player={recording.isIntact ? { label: words.position, at, onSeek } : undefined}
+        player={recording.isIntact ? { label: words.position, at, onSeek, range: proof && range } : undefined}
       />
+      {proof && <ClipForm {...{ context, object, purpose, proof, range, at, onUsed }} extent={recording.extent} />}
       {tracks.length > 0 && <Tracks words={words} recording={recording} tracks={tracks} at={at} />}
     </>
   );

@@ -6,12 +6,13 @@ import { essenceOf, transportStream } from "../receive.ts";
 import { type FeedSource, feed } from "./feed.ts";
 import { beginsOf, readHeader } from "./fragments.ts";
 import { patiently } from "./media-source.ts";
+import { type Anchor, findAnchors } from "./time-map.ts";
 
 export interface Feeder {
   /** Plays in `video` until it is stopped. @throws the error that ends playback */
   play(video: HTMLMediaElement, stop: AbortSignal): Promise<void>;
-  /** Whether the player's time is the recording's. */
-  readonly isInStep: boolean;
+  /** Where the player's time is known to meet the recording's; undefined if they are the same. */
+  readonly anchors?: readonly Anchor[];
   /** Whether it has sound that this browser cannot play. */
   readonly lacksSound?: boolean;
 }
@@ -36,12 +37,12 @@ export async function findFeeder(
     if (stream === undefined) return undefined;
     return {
       play: (video, stop) => feedRemuxed(video, stream, size, stop),
-      isInStep: false,
+      anchors: recording === undefined ? [] : await findAnchors(segmentsOf(recording), read),
       lacksSound: stream.lacksSound,
     };
   }
   const source = recording && (await findSource(recording, address));
-  return source && { play: (video, stop) => feed(video, source, stop), isInStep: true };
+  return source && { play: (video, stop) => feed(video, source, stop) };
 }
 
 async function findSource(recording: Recording, address: string): Promise<FeedSource | undefined> {

@@ -1,0 +1,55 @@
+/**
+ * Maps a player's time to the recording's. They differ where a stream was timed by its arrival: its first seconds come
+ * at once, and its own clock may stand still during a gap.
+ */
+import type { Content, SegmentMark } from "@attestry/core";
+import { firstPictureTime } from "../../../track/mpegts.ts";
+
+/** The same moment in seconds of the player and of the recording. */
+export type Anchor = Readonly<Record<"player" | "recording", number>>;
+
+/** @param anchors rising in both times; between two of them the times are proportional */
+export function mapTime(anchors: readonly Anchor[], given: keyof Anchor, time: number): number {
+  const wanted = given === "player" ? "recording" : "player";
+  const next = anchors.findIndex((anchor) => anchor[given] > time);
+  const [before, after] = [anchors.at(next < 0 ? -1 : Math.max(0, next - 1)), anchors[next]];
+  if (before === undefined) return time;
+  if (after === undefined || after === before) return before[wanted];
+  return before[wanted] + ((after[wanted] - before[wanted]) * (time - before[given])) / (after[given] - before[given]);
+}
+
+const mostAnchors = 64;
+/** Bytes in which a picture must begin. */
+const probeLength = 256 * 1024;
+/** Seconds after which the time stamps of a transport stream start again. */
+const period = 2 ** 33 / 90_000;
+
+/** The anchors of a transport stream, read from its first segments and those beside gaps. None is at its end. */
+export async function findAnchors(segments: readonly SegmentMark[], read: Content["read"]): Promise<Anchor[]> {
+  const followsGap = (at: number): boolean => {
+    const [before, own] = [segments[at - 1], segments[at]];
+    return before !== undefined && own !== undefined && own.from > before.from + before.duration;
+  };
+  const chosen = segments.filter((_, at) => at < 4 || [at - 1, at, at + 1].some(followsGap)).slice(0, mostAnchors);
+  const times = await Promise.all(
+    chosen.map(async ({ offset, length }) =>
+      firstPictureTime(await read(offset, offset + Math.min(length, probeLength))),
+    ),
+  );
+  const anchors: Anchor[] = [];
+  const [origin] = times;
+  for (const [at, segment] of chosen.entries()) {
+    const time = times[at];
+    if (time === undefined || origin === undefined) continue;
+    const player = (time - origin + period) % period;
+    if (player > period / 2 || player <= (anchors.at(-1)?.player ?? -1)) continue;
+    const [last, before] = [anchors.at(-1), chosen[at - 1]];
+    // The segment before a gap plays to its own end, and is not stretched over the gap.
+    if (last !== undefined && before !== undefined && followsGap(segments.indexOf(segment))) {
+      const end = (before.from + before.duration) / 1000;
+      anchors.push({ player: Math.min(player, last.player + end - last.recording), recording: end });
+    }
+    anchors.push({ player, recording: segment.from / 1000 });
+  }
+  return anchors;
+}
