@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { sha256 } from "@attestry/core";
+import { encodeHex, sha256 } from "@attestry/core";
 import { createNotaryClient, type NotaryClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
+import { decode, film, withoutFfmpeg } from "../../agent/test-kit/videos.ts";
 import { firstLine, run, start, temporaryHome } from "../../cli/test-kit/program.ts";
 import { issue } from "../../core/test-kit/certificates.ts";
 import { buildIfNeeded } from "../build.ts";
@@ -44,6 +45,7 @@ test("a day at the office", async (t) => {
   await t.test("the signer replaces and revokes, with a reason", () => amend(office));
   await t.test("recordings of one case are told apart", () => recordings(office));
   await t.test("an exported package verifies", () => exportPackage(office));
+  await t.test("an officer files a recording and exports a clip", { skip: withoutFfmpeg }, () => exportClip(office));
   await t.test("a root certificate is enrolled as Windows exports it", () => enrolRoot(office));
 });
 
@@ -295,6 +297,59 @@ async function exportPackage({ clerk, citizen, home, url }: Office): Promise<voi
   const [, ...command] = (await citizen.locator("code").innerText()).split(" ");
   const { code, stdout, stderr } = await run(command, { home });
   assert.equal(code, 0, stdout + stderr);
+}
+
+async function exportClip({ clerk, citizen, home, url }: Office): Promise<void> {
+  const camera = {
+    container: "mp4",
+    codec: "h264",
+    keys: 2,
+    hasBFrames: true,
+    isVariable: false,
+    sound: "aac",
+  } as const;
+  film(join(home, "A.MP4"), camera, 12);
+  const where = ["--server", url, "--data", "data"];
+  const recorded = await run(["record", "A.MP4", "--name", "unit-12", "--out", "proofs", "--store", ...where], {
+    home,
+  });
+  assert.equal(recorded.code, 0, recorded.stderr);
+
+  await clerk.goto(`${url}/vault?device=unit-12`);
+  await clerk.getByRole("link", { name: "unit-12/A.MP4" }).click();
+  await clerk.getByLabel("Case number").fill("Roe 26-1147");
+  await press(clerk, "File under this case");
+  await clerk.getByRole("link", { name: "Roe 26-1147" }).waitFor();
+  await clerk.getByLabel("What do you need it for?").fill("request 88");
+  await press(clerk, "Play here");
+  await clerk.getByRole("slider", { name: "Start of the clip" }).fill("5");
+  await clerk.getByLabel("To", { exact: true }).fill("0:04");
+  await press(clerk, "Export the clip (ZIP)");
+  await clerk.getByText("The clip must end after it starts.").waitFor();
+  await clerk.getByLabel("To", { exact: true }).fill("0:08");
+  const files = await download(clerk, "Export the clip (ZIP)");
+  await clerk.getByText(/The clip has 0:04 to 0:08(\.\d)?, as it was signed\. That differs from your choice/).waitFor();
+  await look(clerk, "office-clip");
+
+  for (const { name, content } of files) write(join(home, "clip", name), content);
+  const [clip = assert.fail()] = files;
+  const pictures = (path: string): string[] => decode(join(home, path)).map(({ hash }) => hash);
+  assert.deepEqual(pictures(join("clip", clip.name)), pictures("A.MP4").slice(40, 80));
+  await citizen.setContent(readFileSync(join(home, "clip/custody-report.html"), "utf8"));
+  const report = await citizen.locator("main").innerText();
+  assert.match(report, new RegExp(`Exported.*request 88 \\[clip 0:04-.*${encodeHex(sha256(clip.content))}]`, "s"));
+  assert.ok(!files.some(({ content }) => Buffer.from(content).includes("26-1147")), "the case stays in the agency");
+  await look(citizen, "office-clip-report");
+  const [, verb = "", name = "", , ...rest] = (await citizen.locator("code").innerText()).split(" ");
+  const { code, stdout, stderr } = await run([verb, join("clip", name), "clip/custody", ...rest], { home });
+  assert.equal(code, 0, stdout + stderr);
+
+  await clerk.locator(".site-header__languages [lang=es]").click();
+  await clerk.getByRole("heading", { name: "Casos" }).waitFor();
+  await clerk.setViewportSize(widths.phone);
+  await look(clerk, "office-clip-es-phone");
+  await clerk.setViewportSize(laptop);
+  await clerk.locator(".site-header__languages [lang=en]").click();
 }
 
 async function enrolRoot({ clerk, notary, url }: Office): Promise<void> {

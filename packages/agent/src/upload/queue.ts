@@ -3,9 +3,9 @@
  * The queue is in the devices' spools, so it resumes after a power cut.
  */
 
-import { readdirSync, rmSync, statSync } from "node:fs";
-import { join } from "node:path";
-import type { AttestryError } from "@attestry/core";
+import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { AttestryError } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
 import type { Upload } from "../spool.ts";
 
@@ -60,12 +60,30 @@ export function openUploads(options: UploadsOptions): Uploads {
   const failed = new Map<string, { readonly failures: number; readonly until: number }>();
   let [work, isBusy, position] = [Promise.resolve(), false, 0];
 
+  /** The files that were reported as missing. */
+  const missing = new Set<string>();
+
+  /** False for a file on a card that was pulled out: it stays in the queue until the card is back. */
+  function isAtHand(path: string): boolean {
+    if (existsSync(path) || dirname(resolve(path)) === resolve(folder)) {
+      missing.delete(path);
+      return true;
+    }
+    if (!missing.has(path))
+      onProblem(
+        path,
+        new AttestryError("USAGE_FILE", "The file is gone. Put it, or its card, back in the same place."),
+      );
+    missing.add(path);
+    return false;
+  }
+
   /** Round-robin over the sources, so that a busy one does not starve the others. */
   function next(): { readonly source: UploadSource; readonly upload: Upload } | undefined {
     const now = performance.now();
     for (const [at] of sources.entries()) {
       const source = sources[(position + at) % sources.length] as UploadSource;
-      const upload = source.uploads().find(({ path }) => (failed.get(path)?.until ?? 0) <= now);
+      const upload = source.uploads().find(({ path }) => (failed.get(path)?.until ?? 0) <= now && isAtHand(path));
       if (upload === undefined) continue;
       position += at + 1;
       return { source, upload };
@@ -83,7 +101,7 @@ export function openUploads(options: UploadsOptions): Uploads {
       if (one === undefined) return;
       const { source, upload } = one;
       const { path } = upload;
-      const isThere = statSync(path, { throwIfNoEntry: false }) !== undefined;
+      const isThere = existsSync(path); // otherwise somebody deleted one of the recorder's own files
       const problem = isThere ? await target.store(upload) : undefined;
       if (problem === undefined) {
         failed.delete(path);

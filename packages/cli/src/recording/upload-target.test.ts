@@ -40,3 +40,27 @@ test("a full disk deletes the oldest uploaded recording, never a proof or a reco
   assert.deepEqual(left.filter((path) => !path.endsWith(".proof")).sort(), [open, other].sort());
   assert.equal(left.filter((path) => path.endsWith(".proof")).length, 4);
 });
+
+test("a file whose card was pulled before its upload is named, counted, and uploaded when the card is back", async (t) => {
+  const [folder, card] = [temporaryHome(t), temporaryHome(t)];
+  const path = join(card, "A.MP4");
+  let pending = [{ path, proof: join(folder, "A.MP4.proof") }];
+  const told: string[] = [];
+  const uploaded = (): void => {
+    pending = [];
+  };
+  const uploads = openUploads({
+    ...{ folder, stop: new AbortController().signal },
+    sources: [{ name: "unit-12", isBehind: () => false, uploads: () => pending, uploaded }],
+    target: { store: async () => undefined, has: () => false, forget: () => {} },
+    onStored: () => void told.push("stored"),
+    onDropped: () => {},
+    onProblem: (_path, { code }) => void told.push(code),
+  });
+  await uploads.settle();
+  await uploads.settle();
+  assert.deepEqual([told, uploads.waiting().recordings], [["USAGE_FILE"], 1]);
+  writeFileSync(path, "content");
+  await uploads.settle();
+  assert.deepEqual([told, uploads.waiting().recordings], [["USAGE_FILE", "stored"], 0]);
+});

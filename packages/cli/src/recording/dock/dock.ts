@@ -108,6 +108,8 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
     recording.note(
       plain(`${name} ${whyAgain[found.kind]} It is now ${encodeFileSubject(subject)}; the earlier proof stays.`),
     );
+  if (version > 1 && found.kind === "new" && recording.device.uploads().some((one) => one.path === path))
+    recording.note(`The earlier ${plain(name)} was replaced before it was uploaded, and is not in the vault.`);
   if (isComplete && (await isCut())) recording.note(`${plain(name)} is cut short or damaged. It is signed as it is.`);
   await signFile(path, { name, version, isFinished: isComplete ? undefined : isFinished }, recording);
   return true;
