@@ -194,6 +194,8 @@ test("the dock signs each complete file of a card once, never an edit, and a reu
   writeFileSync(at("SLOW.tlog"), flightLog(2));
   writeFileSync(at("CUT.MP4"), video(3).subarray(0, 2_000_000));
   writeFileSync(at("NEXT.MP4.part"), video(4));
+  mkdirSync(join(card, "System Volume Information"));
+  writeFileSync(join(card, "System Volume Information/WPSettings.dat"), "written by Windows");
   const child = start(["record", card, "--name", "unit-12", "--out", out, ...notaryArgs], { home });
   t.after(() => child.kill("SIGKILL"));
   let said = "";
@@ -218,7 +220,7 @@ test("the dock signs each complete file of a card once, never an edit, and a reu
   await hears(/EDITED\.MP4 was changed after it was signed/, /REUSED\.MP4\.proof\.1/, /CUT\.MP4\.proof/);
   child.kill("SIGINT");
   assert.equal((await once(child, "close"))[0], 1);
-  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are passed over: 1\./);
+  assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are passed over: 2\./);
   assert.deepEqual(
     ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name))),
     firstProofs,

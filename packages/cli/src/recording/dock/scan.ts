@@ -2,7 +2,7 @@
 import { type Dirent, lstatSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { isProofFileName } from "@attestry/core";
+import { isProofFileName, whyLitter } from "@attestry/core";
 
 export interface DockedFile {
   readonly path: string;
@@ -35,7 +35,10 @@ export async function scanFolder(folder: string, proofs: string): Promise<Scan> 
     const path = join(folder, name);
     const isOurs = isProofFileName(entry.name) || (entry.parentPath === proofs && entry.name.startsWith("."));
     if (isOurs || path === proofs) return;
+    // `verify` skips litter too, and would then miss its recording.
+    const litter = whyLitter(entry.name, entry.isDirectory());
     if (entry.name.startsWith(".")) passedOver.set(name, "it is hidden");
+    else if (litter !== undefined) passedOver.set(name, litter);
     else if (entry.isDirectory()) await list(`${name}/`).catch(() => passedOver.set(name, "it cannot be listed"));
     else if (!entry.isFile()) passedOver.set(name, "it is a link or a device");
     else if (temporary.test(name)) passedOver.set(name, "its name marks an unfinished copy");
