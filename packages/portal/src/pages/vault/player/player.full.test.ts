@@ -94,6 +94,7 @@ test("a recording plays as a whole, over a gap, from the position clicked on its
   });
   await page.locator("video").evaluate((one: HTMLVideoElement) => one.pause());
   const before = await position(page);
+  await page.locator("video").focus();
   await tabTo(page, ".strip__slider");
   await checkFocusShows(page);
   await page.keyboard.press("ArrowRight");
