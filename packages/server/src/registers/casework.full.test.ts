@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
+import { findingsOf } from "../../test-kit/backup.ts";
 import { clientOf, type Person, person, startRegister, tokenWith } from "../../test-kit/register.ts";
 import { countyAt, opening } from "../../test-kit/registers/county.ts";
 import { strangerLimits } from "./state/allowance.ts";
@@ -123,20 +124,6 @@ async function startSale(t: TestContext, options: Parameters<typeof startRegiste
   return { ...stage, owner, buyer, deed, hash, asked, sale: await stage.apply(asked, buyer) };
 }
 
-test("a buyer is warned of the mortgage, and learns the names once the owner has signed", async (t) => {
-  const { server, anybody, approve, owner, buyer, sale } = await startSale(t);
-  const read = (who: Person) => clientOf(server, who).application("land", sale.application);
-  const names = async (who: Person) => (await read(who)).names?.map(({ name }) => name);
-  assert.deepEqual(
-    (await read(buyer)).warnings?.map(({ code }) => code),
-    ["CHARGE"],
-  );
-  assert.deepEqual([await names(buyer), await names(owner)], [undefined, ["Ana Moreau", "Old Savings Bank"]]);
-  await approve(sale, owner);
-  assert.deepEqual([await names(buyer), await names(person())], [["Ana Moreau", "Old Savings Bank"], undefined]);
-  assert.equal((await anybody.application("land", sale.application)).warnings?.[0]?.code, "CHARGE");
-});
-
 test("documents are read by their sender and the examiners alone, who can ask for more", async (t) => {
   const { server, registrar, anybody, apply, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
     await startSale(t);
@@ -184,16 +171,26 @@ test("documents are read by their sender and the examiners alone, who can ask fo
   );
   await registrar.refuse(...about, "no");
   await assert.rejects(registrar.ask(...about, "more"), { code: "CONFLICT_EXISTS" });
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 
-test("strangers' documents have a daily allowance, which a holder's signature lifts", async (t) => {
+test("a buyer is warned of the mortgage; the owner's signature shows the names, and lifts the limit on documents", async (t) => {
   const limits = { ...strangerLimits, documentBytes: 1024 * 1024 };
-  const { server, approve, owner, buyer, deed, sale } = await startSale(t, { strangerLimits: limits });
+  const { server, anybody, approve, owner, buyer, deed, sale } = await startSale(t, { strangerLimits: limits });
   const add = (content: Uint8Array) => clientOf(server, buyer).addDocument("land", sale.application, content, "a.pdf");
   await add(deed);
   await assert.rejects(add(encodeUtf8("more")), { code: "POLICY_TOO_LARGE" });
+  const names = async (who: Person) =>
+    (await clientOf(server, who).application("land", sale.application)).names?.map(({ name }) => name);
+  assert.deepEqual([await names(buyer), await names(owner)], [undefined, ["Ana Moreau", "Old Savings Bank"]]);
   await approve(sale, owner);
   await add(encodeUtf8("more"));
+  assert.deepEqual([await names(buyer), await names(person())], [["Ana Moreau", "Old Savings Bank"], undefined]);
+  for (const reader of [clientOf(server, buyer), anybody])
+    assert.deepEqual(
+      (await reader.application("land", sale.application)).warnings?.map(({ code }) => code),
+      ["CHARGE"],
+    );
 });
 
 test("the office numbers a birth, and its fields are checked", async (t) => {
@@ -215,7 +212,7 @@ test("the office numbers a birth, and its fields are checked", async (t) => {
   assert.equal((await declare({ name: "Ben" })).record, `B-${year}-3.1`);
 
   const about = ["births", first.record, "register"] as const;
-  await assert.rejects(county.apply({ about }, clerk, officer), /without the field "date-of-birth"|no application/);
+  assert.match((await county.apply({ about }, clerk)).message, /without the field "date-of-birth"/);
   const late = await county.apply({ about, set: { "date-of-birth": "1999-01-01" } }, clerk);
   assert.deepEqual(
     (await clientOf(server, officer).application("births", late.application)).warnings?.map(({ code }) => code),

@@ -182,6 +182,7 @@ async function fillRegisters(t: TestContext, stage: RegisterStage): Promise<Regi
   const transfer = { name: "transfer", change: sale(owner, buyer) };
   const frozen = await apply({ record: "2", ...transfer }, owner, buyer, officer);
   const pending = await apply({ record: "3", ...transfer }, owner, officer);
+  await registrar.ask("land", pending.application, "the survey");
   const objected = await apply({ record: "4", ...transfer }, owner, buyer);
   await anybody.object("land", objected.application, await answer(owner, "objection", hashOf(objected), "misled"));
   await stage.approve(objected, officer);

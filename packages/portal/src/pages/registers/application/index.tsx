@@ -85,11 +85,25 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
             <br />
             {words.application(shown.application.application)}, {words.lodged} <Time at={shown.application.lodgedAt} />
           </p>
+          <About record={shown.record} />
           <Body words={words} shown={shown} heading={heading} onChanged={again} />
         </>
       )}
       {problem && !shown && <Identify terms={words.terms} register={register} always />}
     </div>
+  );
+}
+
+/** Which land or child it is about, as far as the reader may know. */
+function About({ record }: Pick<Loaded, "record">): VNode | null {
+  const known = ["place", "address", "name", "date-of-birth", "mother", "father", "parent"].flatMap(
+    (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
+  );
+  if (known.length === 0) return null;
+  return (
+    <p>
+      <bdi>{known.join(" · ")}</bdi>
+    </p>
   );
 }
 
