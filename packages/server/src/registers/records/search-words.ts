@@ -55,7 +55,7 @@ function* listCandidates({ words }: ReadContext, register: string, text: string,
   const seen = new Set<string>();
   const terms = depth === depths.numbers ? [] : readingsOf(text).map(termsOf);
   const searches: (readonly [readonly Term[], Depth])[] = [
-    [[{ text: compact(text) }], depths.numbers],
+    [/\d/.test(text) ? [{ text: compact(text) }] : [], depths.numbers],
     ...terms.map((some) => [some.map(({ text }) => ({ text })), depth] as const),
     ...terms.filter((some) => some.some(({ isBeginning }) => isBeginning)).map((some) => [some, depth] as const),
   ];

@@ -180,7 +180,8 @@ function patternOf({ text, isBeginning = false }: Term): Pattern {
 function findIn({ keys, ends }: Page, patterns: readonly Pattern[], depth: Depth): number[] {
   const found: number[] = [];
   const [first, ...others] = patterns;
-  if (first === undefined) return found;
+  // Most pages lack one of the words altogether, even if the first is as common as "Lane".
+  if (first === undefined || others.some((pattern) => seek(keys, 0, keys.length, pattern, depth) < 0)) return found;
   let record = 0;
   for (let at = seek(keys, 0, keys.length, first, depth); at >= 0; ) {
     while ((ends[record] as number) <= at) record++;

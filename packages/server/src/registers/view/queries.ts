@@ -105,8 +105,9 @@ export async function search(context: ReadContext, view: View, typed: string): P
       if (one !== undefined && found.size < mostFound) found.set(one.number, one);
   };
   await add(await searchRecords(context, register, text, searched, seesAll ? mostFound : mostExamined));
+  const isNumber = found.size > 0 && /\d/.test(text) && !text.includes(" ");
   // Whether the index is complete would tell others how large a hidden register is.
-  if (!seesAll || found.size === mostFound) return { records: [...found.values()] };
+  if (!seesAll || isNumber || found.size === mostFound) return { records: [...found.values()] };
   const isComplete = await context.words.catchUp(register);
   for await (const records of searchByWords(context, register, text, searched, mostExamined)) {
     await add(records);
