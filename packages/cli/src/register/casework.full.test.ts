@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { type Json, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const people = ["officer", "senior", "surveyor", "clerk", "bank", "buyer"];
@@ -39,13 +40,11 @@ for (const [where, args] of [
       for (const name of names) await json("approve", "land", String(application), "--key", `${name}.pem`);
     };
     /** A step on a ledger is registered when its block is final. */
-    const show = async (number: string, version: number): Promise<Json> => {
-      for (;;) {
-        const record = await json("show", "land", number);
-        if (record.version === version || record.applications.every(({ missing }: Json) => missing?.length > 0))
-          return record;
-      }
-    };
+    const show = (number: string, version: number): Promise<Json> =>
+      eventually(
+        () => json("show", "land", number),
+        (record) => record.version === version,
+      );
     for (const name of people) await run(["key", "new", "--out", `${name}.pem`, "--no-passphrase"], { home });
     const files = {
       "titles.csv": table,
