@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
+import { awaitLedger } from "../../../server/test-kit/register-sale.ts";
 import { type Json, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 const people = ["officer", "senior", "surveyor", "clerk", "bank", "buyer"];
@@ -53,7 +54,12 @@ for (const [where, args] of [
       "id.pdf": "a charter",
     };
     for (const [name, content] of Object.entries(files)) writeFileSync(join(home, name), content);
+    if (where === "on") await awaitLedger(notary.url);
     await json("appoint", "land", ...people.slice(0, 4).map((office) => `${office}=${office}.pem`));
+    await eventually(
+      () => json("rules", "land"),
+      ({ proposals }) => proposals.length === 0,
+    );
     assert.equal((await json("import", "land", "titles.csv", "--mapping", "map.json")).imported, 4);
     assert.match(await text("find", "land", "moreau"), /^1 {2}12 Mill Lane, Kent {2}Ana Moreau/);
 

@@ -163,7 +163,7 @@ export interface ApplicationState {
     /** ISO 8601 */
     readonly lodgedAt: string;
   }[];
-  /** For the parties and the officers, while the application is pending */
+  /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;
@@ -207,7 +207,7 @@ export interface ApplicationSummary {
     /** ISO 8601 */
     readonly lodgedAt: string;
   }[];
-  /** For the parties and the officers, while the application is pending */
+  /** While the application is pending. Only the parties and the officers get their texts */
   readonly requests?: readonly ApplicationRequest[];
   /** When it is decided again at the latest, ISO 8601 */
   readonly until?: string;

@@ -41,7 +41,7 @@ const finders: Readonly<Record<WarningCode, Find>> = {
   RUNS_OUT: timeWarnings,
 };
 
-export const warningCodes = Object.keys(finders) as WarningCode[];
+const warningCodes = Object.keys(finders) as WarningCode[];
 
 /** @param codes the warnings that concern the reader */
 export async function findWarnings(asked: Warned, codes: readonly WarningCode[]): Promise<ApplicationWarning[]> {
