@@ -46,14 +46,15 @@ export const drivers: Drivers = {
     const { openTable } = await import("@attestry/intake");
     const { openDatabase } = await import("../register/sqlite.ts");
     const bytes = readBytes(path);
+    const reading = { ...options, openDatabase, isExact: true };
     try {
-      return await openTable(bytes, { ...options, openDatabase });
+      return await openTable(bytes, reading);
     } catch (error) {
       if (!isAttestryError(error) || !error.message.includes("--sheet")) throw error;
       const refusal = new AttestryError(error.code, error.message.replace("--sheet", "--table"));
       if (!options.isOnlyTable) throw refusal;
       // A workbook with one table need not name its sheet after it.
-      return openTable(bytes, { ...options, sheet: undefined, openDatabase }).catch(() => Promise.reject(refusal));
+      return openTable(bytes, { ...reading, sheet: undefined }).catch(() => Promise.reject(refusal));
     }
   },
 };

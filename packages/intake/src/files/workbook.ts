@@ -14,10 +14,16 @@ interface Numeral {
   readonly digits: string;
 }
 
+interface WorkbookOptions {
+  readonly sheet?: string | undefined;
+  readonly wanted: readonly string[];
+  readonly isExact?: boolean | undefined;
+}
+
 /** @throws USAGE, USAGE_FILE */
 export async function readWorkbook(
   archive: Archive,
-  { sheet, wanted }: { readonly sheet?: string | undefined; readonly wanted: readonly string[] },
+  { sheet, wanted, isExact = false }: WorkbookOptions,
 ): Promise<Table> {
   const parts = prepare(archive.unpack(archive.names.filter((name) => /\.(xml|rels)$/.test(name))));
   const packed = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
@@ -25,7 +31,7 @@ export async function readWorkbook(
     (error: unknown) => Promise.reject(damaged("workbook", error)),
   );
   const sheets = all
-    .map(({ sheet: name, data }) => ({ name, data, lines: data.flatMap(lineOf) }))
+    .map(({ sheet: name, data }) => ({ name, data, lines: data.flatMap((values, at) => lineOf(values, at, isExact)) }))
     .filter(({ lines }) => lines.length > 0);
   if (sheets.length === 0) throw new AttestryError("USAGE_FILE", "The workbook is empty.");
   const fitting = sheet === undefined ? sheets.filter(({ lines }) => hasHead(lines, wanted)) : [];
@@ -37,18 +43,20 @@ export async function readWorkbook(
   return { columns, rows, numeric, encoding: "Unicode", format: `the sheet "${name}"` };
 }
 
-function lineOf(values: readonly unknown[], at: number): Row[] {
-  const cells = values.map(textOf);
+function lineOf(values: readonly unknown[], at: number, isExact: boolean): Row[] {
+  const cells = values.map((value) => textOf(value, isExact));
   return cells.some((cell) => cell.trim() !== "") ? [{ row: at + 1, cells }] : [];
 }
 
-function textOf(value: unknown): string {
+function textOf(value: unknown, isExact: boolean): string {
   if (value === null || value === undefined) return "";
   if (value instanceof Date) return (value.toJSON() ?? "").replace(/(T00:00:00)?\.\d+Z$/, "").replace("T", " ");
   if (typeof value !== "object") return String(value);
+  const { digits } = value as Numeral;
+  if (isExact && /^-?\d{16,}$/.test(digits)) return digits;
   // Spreadsheets store 15 digits. A longer number has lost its last digits, so it is written with an exponent to show
   // that it is not exact.
-  const number = Number(Number((value as Numeral).digits).toPrecision(15));
+  const number = Number(Number(digits).toPrecision(15));
   return Math.abs(number) < 1e15 ? String(number) : number.toExponential().toUpperCase();
 }
 
