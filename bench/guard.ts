@@ -52,18 +52,27 @@ function tableOf(name: string, rows: number): string {
       i / 7.0, i % 500, 'Subject to the easement that is recorded under the number ' || i FROM n`;
 }
 
-/** Runs a command to its end. @returns its seconds, and its most resident memory in MB */
-async function measure(args: readonly string[]): Promise<{ readonly time: number; readonly memory: number }> {
+/** Seconds on the clock and of the processor, and the most resident memory in MB. */
+interface Cost {
+  readonly time: number;
+  readonly processor: number;
+  readonly memory: number;
+}
+
+/** Runs a command to its end. */
+async function measure(args: readonly string[]): Promise<Cost> {
   const child = spawn(attestry, args, { stdio: ["ignore", "ignore", "inherit"] });
-  let memory = 0;
+  let [memory, processor] = [0, 0];
   const watch = setInterval(() => {
     const peak = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1];
     memory = Math.max(memory, (Number(peak ?? 0) * 1024) / 1e6);
+    const [user, system] = readFileSync(`/proc/${child.pid}/stat`, "utf8").split(") ")[1]?.split(" ").slice(11) ?? [];
+    processor = (Number(user) + Number(system)) / 100;
   }, 50);
   const time = await seconds(() => once(child, "exit"));
   clearInterval(watch);
   if (child.exitCode !== 0) throw new Error(`attestry ${args.join(" ")} ended with code ${child.exitCode}`);
-  return { time, memory };
+  return { time, processor, memory };
 }
 
 async function readOnly({ source, passwordFile }: Source, name: string, scratch: string): Promise<void> {
@@ -79,7 +88,7 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
   const guard = (...args: string[]): ReturnType<typeof measure> =>
     measure(["guard", ...args, "--server", notary.url, "--data", data]);
   const login = from.passwordFile === undefined ? [] : ["--password-file", from.passwordFile];
-  async function firstScan(name: string, rows: number): Promise<{ time: number; memory: number; reading: number }> {
+  async function firstScan(name: string, rows: number): Promise<Cost & { reading: number }> {
     await from.sql(tableOf(name, rows));
     await readOnly(from, name, folder); // the server's first reading also writes
     const reading = await seconds(() => readOnly(from, name, folder));
@@ -104,6 +113,7 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
         name: `guard: first scan of a million rows of ten columns, ${from.kind}`,
         ...{ value: rows / million.time, unit: "rows/s", limit, target: { of: "value", atLeast: 30_000 } },
       },
+      { name: "guard: the same, by the command's processor time", value: rows / million.processor, unit: "rows/s" },
       { name: "guard: its memory", value: million.memory, unit: "MB", target: atMost(300) },
       { name: "guard: next scan, a thousand rows changed", value: rows / second.time, unit: "rows/s", limit },
       { name: "guard: its memory, next scan", value: second.memory, unit: "MB", target: atMost(300) },

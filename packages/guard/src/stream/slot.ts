@@ -163,7 +163,8 @@ interface Reader extends Pick<Stream, "gap" | "publication"> {
 async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>[1]): Promise<StreamResult> {
   const { session, slot, name, publication, last } = reader;
   let { gap } = reader;
-  const flushed = await awaitFlush(session, mark.position);
+  // If no transaction has ended since the last step, there is no commit to wait for.
+  const flushed = await awaitFlush(session, mark.snapshot === last?.snapshot ? "0/0" : mark.position);
   const isWhole = publication.fault === undefined;
   const placeAt = (done: string): Place => ({
     snapshot: mark.snapshot,
@@ -211,7 +212,7 @@ async function awaitFlush(session: PostgresConnection, position: string): Promis
   const query = `SELECT pg_current_wal_flush_lsn(), pg_current_wal_lsn(), setting FROM pg_settings WHERE name = 'wal_writer_delay'`;
   for (let waited = 0; ; waited += 20) {
     const [[flushed, written, delay]] = (await session.query(query)) as [[string, string, string]];
-    const isIdle = parsePosition(written) <= parsePosition(flushed) && waited > 3 * Number(delay) + 400;
+    const isIdle = parsePosition(written) <= parsePosition(flushed) && waited > 3 * Number(delay) + 2000;
     if (isIdle || parsePosition(flushed) >= parsePosition(position)) return flushed;
     await sleep(20);
   }
