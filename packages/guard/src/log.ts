@@ -81,14 +81,16 @@ export async function registerScans(state: State, issuer: Issuer): Promise<Store
   return readLastScan(state);
 }
 
-/** A scan that leads to the log's newest. @param number default: the newest that is registered @throws USAGE, VERIFY_AUDIT */
+/** A scan that is in the log. @param number default: the newest that is registered @throws USAGE, VERIFY_AUDIT */
 export async function loggedScan(
   state: State,
   notary: NotaryClient,
   number?: number,
 ): Promise<StoredScan & { readonly entry: number }> {
   const last = readLastScan(state);
-  const [pending] = last === undefined ? [] : await compareWithLog(state, notary, last.issuer);
+  // A scan that is named by its number needs only its own entry, so a backup proves the scans that it has.
+  const isNamed = number !== undefined && last?.entry !== undefined;
+  const [pending] = last === undefined || isNamed ? [] : await compareWithLog(state, notary, last.issuer);
   const newest = pending === undefined ? (last?.number ?? 0) : pending.number - 1;
   const wanted = number ?? newest;
   if (newest === 0) throw usage(`No scan is registered yet. Make one: attestry guard scan ${state.settings().name}`);

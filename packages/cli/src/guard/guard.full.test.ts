@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
@@ -60,6 +60,11 @@ test("a guard notices each edit of its own state, and an older copy of it; begin
   }
   copy(join(home, "first"), folder);
   await guard.fails(1, /the log has a newer scan/, "scan");
+  await guard.call("prove", "deeds", "6", "--scan", "1", "--out", "row.json");
+  assert.equal((await verdictOf(readRow())).row.values.owner, "owner 6", "a backup proves the scans that it has");
+  truncateSync(join(folder, "state.db"), 100_000);
+  await guard.fails(1, /state.db is damaged/, "scan");
+  assert.equal((await guard.call("add", ...options, "--restart")).code, 0);
   rmSync(folder, { recursive: true });
   await guard.fails(2, /The log has scans of your guard own/, "add", ...options);
   await guard.call("add", ...options, "--restart");

@@ -36,7 +36,7 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
     return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
   } catch (error) {
     await close();
-    throw translate(error);
+    throw (error as NodeJS.ErrnoException).code === "ENOSPC" ? error : translate(error); // that is the guard's own disk
   }
 }
 

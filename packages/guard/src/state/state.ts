@@ -69,7 +69,7 @@ export function openState(folder: string): State {
     else if (version !== 1) throw new AttestryError("FATAL_VERSION");
   } catch (error) {
     db.close();
-    throw (error as { errcode?: number }).errcode === notADatabase ? damaged("state.db is no database") : error;
+    throw translate(error, folder);
   }
   function read<T>(name: string): T | undefined {
     const found = db.prepare("SELECT value FROM meta WHERE name = ?").get(name);
@@ -90,7 +90,17 @@ export function openState(folder: string): State {
   };
 }
 
-const [busy, corrupt, full, notADatabase] = [5, 11, 13, 26];
+/** SQLite's primary result codes. */
+const [busy, ioError, corrupt, full, notADatabase] = [5, 10, 11, 13, 26];
+
+/** Gives a failure of the guard's own storage its cure. */
+function translate(cause: unknown, folder: string): unknown {
+  const { errcode = 0, code } = cause as { errcode?: number; code?: string };
+  if ([corrupt, notADatabase].includes(errcode & 255)) return damaged("state.db is damaged");
+  if (![ioError, full].includes(errcode & 255) && code !== "ENOSPC") return cause;
+  const message = `${folder} cannot be written: its disk is full, or fails. Make room; nothing was lost.`;
+  return new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+}
 
 /** Runs `work` while no other process changes this guard. The system frees the lock when a process dies. */
 export async function withLock<T>(folder: string, work: () => Promise<T>): Promise<T> {
@@ -105,12 +115,7 @@ export async function withLock<T>(folder: string, work: () => Promise<T>): Promi
     }
     return await work();
   } catch (cause) {
-    const { errcode, code } = cause as { errcode?: number; code?: string };
-    if (errcode === corrupt) throw damaged("state.db is damaged");
-    if (errcode !== full && code !== "ENOSPC") throw cause;
-    throw new AttestryError("UNAVAILABLE_STORAGE", `The disk of ${folder} is full. Make room; nothing was lost.`, {
-      cause,
-    });
+    throw translate(cause, folder);
   } finally {
     lock.close();
   }
