@@ -20,7 +20,7 @@ export function writeLibraryTypes(outDir: string): void {
   for (const name of names) {
     const path = join(outDir, `${name}.d.ts`);
     const text = readFileSync(path, "utf8")
-      .replace(/"@attestry\/core(\/client)?"/g, '"..$1/index.js"')
+      .replace(/"@attestry\/core(\/client|\/row)?"/g, '"..$1/index.js"')
       .replaceAll('"./types.ts"', '"./types.js"');
     writeFileSync(path, text);
   }

@@ -51,7 +51,7 @@ export async function newestInLog(
  * @returns the scans after that one, oldest first: a crash came before they were registered, or the log lost them
  * @throws VERIFY_AUDIT
  */
-export async function compareWithLog(state: State, notary: NotaryClient, issuer: string): Promise<StoredScan[]> {
+async function compareWithLog(state: State, notary: NotaryClient, issuer: string): Promise<StoredScan[]> {
   const { name, follows } = state.settings();
   const newest = await newestInLog({ notary, issuer }, name);
   const missing: StoredScan[] = [];

@@ -6,12 +6,15 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import pg from "pg";
+import { loadAddOn } from "@attestry/server/add-ons";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
 import { until } from "../../../server/test-kit/postgres/until.ts";
 import { describeAlarm, guardOf, type TestGuard } from "../../test-kit/guard.ts";
 import { type Json, launch, runJson, startSuite } from "../../test-kit/program.ts";
 import { vouch } from "../library/index.ts";
+
+const pg = loadAddOn<typeof import("pg")>("postgres", "pg");
+type Client = InstanceType<typeof pg.Client>;
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off"]);
 const needs = { skip: postgres.skip ?? false };
@@ -30,7 +33,7 @@ interface Agency {
 async function agency(t: TestContext, name: string, ...tables: string[]): Promise<Agency> {
   const server = await postgres.server();
   const url = await server.createDatabase();
-  let session: pg.Client | undefined;
+  let session: Client | undefined;
   async function sql(...texts: string[]): Promise<unknown> {
     let value: unknown;
     for (const text of texts) {
@@ -53,7 +56,7 @@ async function agency(t: TestContext, name: string, ...tables: string[]): Promis
   return { guard: guardOf(name, home, notaryArgs), source, url, sql };
 }
 
-async function connect(url: string): Promise<pg.Client> {
+async function connect(url: string): Promise<Client> {
   const client = new pg.Client(url.replace(/\/\/\w+:/, "//admin:"));
   await client.on("error", () => {}).connect();
   return client;

@@ -21,7 +21,7 @@ export function alarmLine(alarm: Alarm): string {
   return alarm.key === null ? `✗ ${findingText(alarm, alarm.reasons)}` : changeLine(alarm);
 }
 
-export function noticeLine(notice: Finding): string {
+function noticeLine(notice: Finding): string {
   return `! ${findingText(notice, [notice.reason])}`;
 }
 

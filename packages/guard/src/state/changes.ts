@@ -36,7 +36,7 @@ export function explainByType({ db }: State, scan: number, table: string): void 
 }
 
 /** In the order in which they were found; unchecked. */
-export function* listChanges({ db }: State, scan: number): Generator<Change> {
+function* listChanges({ db }: State, scan: number): Generator<Change> {
   const page = db.prepare("SELECT * FROM changes WHERE scan = ? AND seq > ? ORDER BY seq LIMIT 1000");
   for (let rows = page.all(scan, -1); rows.length > 0; rows = page.all(scan, rows.at(-1)?.["seq"] as number))
     for (const { tbl, key, kind, columns, reasons, xid } of rows) {

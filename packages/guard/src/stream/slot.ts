@@ -53,7 +53,7 @@ export interface StreamResult {
 
 export type StreamSettings = Settings & { readonly publication: string };
 
-export function slotName({ name, secret }: Settings): string {
+function slotName({ name, secret }: Settings): string {
   return `attestry_${name.replaceAll("-", "_")}_${hash("sha256", secret).slice(0, 8)}`;
 }
 
