@@ -20,20 +20,19 @@ test("a birth is shown to its mother's passkey, and to nobody else", async (t) =
   const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
 
   await press("Use an existing passkey");
-  await page.locator("#number").fill("B7");
   await page.locator("#set-name").fill("Ana Diaz");
-  await page.locator("#kind").selectOption("entitled");
   await press("Apply");
   await press("Approve with your passkey");
   await page.getByRole("heading", { name: "You have approved" }).waitFor();
   await screenshot(page, "closed-application-party");
-  const [{ application } = { application: 0 }] = (await county.admin.applications("births")).applications;
+  const [{ application, record } = { application: 0, record: "" }] = (await county.admin.applications("births"))
+    .applications;
   const signed = await people.clerk.sign(hashOf(await county.admin.application("births", application)));
   assert.equal((await county.anybody.approve("births", application, signed)).state, "registered");
 
   await press("Show only what is public");
   await page.getByText("There is no such application, or it is not public.").waitFor();
-  await page.goto(`${site}/births/records/B7`);
+  await page.goto(`${site}/births/records/${record}`);
   await page.getByText("There is no record with this number, or it is not public.").waitFor();
   await page.getByRole("heading", { name: "Does it concern you?" }).waitFor();
   await checkAccessibility(page);
