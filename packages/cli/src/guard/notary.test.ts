@@ -1,6 +1,6 @@
 // A guard and its notary, through the program: alarms and their acknowledgement, and earlier values in the vault.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
@@ -26,8 +26,13 @@ function sql(name: string, text: string): string[] {
 function filesWith(text: string, below = ""): string[] {
   const paths = readdirSync(join(notary.data, below), { recursive: true, encoding: "utf8" });
   return paths.filter((path) => {
-    const file = join(notary.data, below, path);
-    return statSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file).includes(text);
+    try {
+      return readFileSync(join(notary.data, below, path)).includes(text);
+    } catch (error) {
+      // A folder, or a temporary file that the notary has renamed meanwhile.
+      if (["EISDIR", "ENOENT"].includes((error as NodeJS.ErrnoException).code ?? "")) return false;
+      throw error;
+    }
   });
 }
 

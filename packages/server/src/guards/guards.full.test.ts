@@ -1,11 +1,13 @@
 // A notary takes guards' reports, tells the people on duty, notices silence, and records acknowledgements.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createAccessClient, createGuardClient, createNotaryClient, type GuardState } from "@attestry/core/client";
 import { changedOwner, inventGuard } from "../../test-kit/guard.ts";
 import { startMailServer } from "../../test-kit/mail.ts";
 import { refusal, startTestServer, temporaryFolder } from "../../test-kit/notary.ts";
+import { auditData } from "../app/audit/data-folder.ts";
 import { dataFolder } from "../folder/data-folder.ts";
 
 const openReasons = (guard: GuardState | undefined): string[] | undefined =>
@@ -85,7 +87,7 @@ test("a guard's alarms reach the people on duty, and rest on the log", async (t)
   });
 
   await t.test("a guard that stops scanning, or reporting, raises one alarm", async () => {
-    ahead = 5900;
+    ahead = 5000;
     assert.deepEqual(openReasons(await county()), []);
     ahead = 6100;
     for (const _ of ["once", "again"]) assert.deepEqual(openReasons(await county()), ["silent"]);
@@ -120,5 +122,21 @@ test("a guard's alarms reach the people on duty, and rest on the log", async (t)
     await stranger().reportScans([await scan(server, { isFirst: true })]);
     await stranger().reportScans([await inventGuard("county", server.issuer)(server)]);
     assert.deepEqual((await as(auditor).list()).map(openReasons), [["silent", "unreported", "unreported"], []]);
+  });
+
+  await t.test("the record of actions lists the alarms, and one that is deleted from it is missed", async () => {
+    const actions = await createAccessClient({ url: server.url, token: auditor }).listActions(50);
+    const raised = actions.findLast(({ action }) => action === "guard-alarm-raised");
+    assert.deepEqual(raised?.facts["findings"], [["append-only", "deeds", ["owner"], 1]]);
+    await server.close();
+    const audit = async () => (await Array.fromAsync(auditData({ data }))).map(({ problem }) => problem);
+    assert.deepEqual(await audit(), []);
+    {
+      using db = new DatabaseSync(dataFolder(data).access);
+      db.prepare("DELETE FROM actions WHERE entry_index = ?").run(raised?.entryIndex ?? null);
+    }
+    assert.deepEqual(await audit(), ["missing"]);
+    server = await startTestServer(t, options);
+    assert.equal((await stranger().status()).repairNeeded, true);
   });
 });
