@@ -240,6 +240,12 @@ test("the dock signs each complete file of a card once, never an edit, and a reu
   writeFileSync(`${first}.proof`, firstProofs[1] as Buffer);
   const [alone] = (await runJson(["verify", first, ...notaryArgs], { home })).values;
   assert.match(alone.summary, /later, as unit-12#2\/DCIM\/100MEDIA\/REUSED\.MP4\./);
+  writeFileSync(join(home, "emptied.mp4"), "");
+  const [found, emptied] = (
+    await runJson(["verify", at("REUSED.MP4"), join(home, "emptied.mp4"), ...notaryArgs], { home })
+  ).values;
+  assert.match(found.summary, /whether more followed\..*earlier, as unit-12\//, "without its proof");
+  assert.equal(emptied.verdict, "incomplete");
   writeFileSync(at("SLOW.tlog"), flightLog(4).fill(7, 60));
   const { segments } = await verified(at("SLOW.tlog"), "--proof", proofOf("SLOW.tlog"));
   assert.deepEqual(segments.altered, [{ from: 2, to: 3 }]);

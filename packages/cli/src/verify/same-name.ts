@@ -21,7 +21,7 @@ export async function withSameName(
   { reach }: Pick<VerifyContext, "reach">,
 ): Promise<FileReport> {
   const { statement, segments } = report;
-  const names = segments && statement && namesakesOf(statement.subject);
+  const names = (segments ?? statement?.isRecording) && statement && namesakesOf(statement.subject);
   if (statement === undefined || names === undefined) return report;
   const next = { subject: names.later, issuer: statement.issuer };
   const isBeside = first !== undefined && laterVersions(first).some((one) => one.statement.subject === next.subject);

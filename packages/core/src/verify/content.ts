@@ -1,5 +1,6 @@
 /** Checks that a file is the signed content, or consists of signed segments of a recording. */
 import { encodeHex, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
@@ -20,6 +21,10 @@ export function checkContent(
     const data = { expected: encodeHex(proof.statement.digest), found: encodeHex(digest) };
     throw new AttestryError("VERIFY_DIGEST", undefined, { data });
   }
+  if (proof.statement.recording && proof.recording === undefined && equalBytes(digest, sha256(new Uint8Array())))
+    return missing(
+      "The file is empty, as every recording is at its start. Verify it with the proof that came with it.",
+    );
   return { detail: "The file's SHA-256 hash is the one that was signed.", trust: mathematics };
 }
 

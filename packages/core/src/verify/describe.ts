@@ -30,6 +30,7 @@ export function describe(
       ...(contentType === undefined ? {} : { contentType }),
       ...(relation === undefined ? {} : { relation }),
       ...(after === undefined ? {} : { after }),
+      ...(proof.statement.recording && { isRecording: true }),
       ...(proof.statement.redaction && { redaction: proof.statement.redaction }),
     },
     ...(tree && {

@@ -114,6 +114,7 @@ export interface Report {
     readonly algorithm: string;
     readonly relation?: Relation;
     readonly after?: QuotedCheckpoint;
+    readonly isRecording?: true;
     readonly redaction?: Redaction;
   };
   readonly entry?: {

@@ -34,6 +34,8 @@ export function summarise(
       if (source !== undefined) return `This is a redacted recording, as ${issuer} signed and registered it.`;
       if (redaction !== undefined)
         return `This is a file that ${issuer} signed and registered as a redaction of ${redaction.subject}. Only the proof that came with it shows what is original.`;
+      if (proof.statement.recording !== undefined && recording === undefined)
+        return `This is the content that was signed and registered. It is a recording, and only the proof that came with it shows whether more followed.${inside}`;
       return `This is the content that was signed and registered.${inside}`;
     }
     case "altered":
