@@ -70,16 +70,13 @@ export async function checkClaimSignature(
 }
 
 /**
- * Why the certificates do not count at that time, as a clause; undefined if they do. An earlier time counts by a stamp
- * (§15.8). A verifier who names any roots must name its authority's too; for one who names none, the signer and the
- * authority are both just claims, and are reported as that.
+ * Why the certificates do not count at that time, as a clause; undefined if they do. An earlier time counts only by the
+ * stamp of a trusted authority (§15.8), since anybody can make a stamp of any time.
  */
-export function validityFault({ chain, stamp }: ClaimSignature, options: CameraOptions): string | undefined {
+export function validityFault({ chain, stamp }: ClaimSignature, { at }: CameraOptions): string | undefined {
   const invalidAt = (time: number): Certificate | undefined =>
     chain.find(({ notBefore, notAfter }) => time < notBefore || time > notAfter);
-  const { at, roots, stampRoots = [] } = options;
-  const isStamped = stamp !== undefined && (stamp.isVouched || roots.length + stampRoots.length === 0);
-  const invalid = invalidAt(isStamped ? stamp.time : at);
+  const invalid = invalidAt(stamp?.isVouched ? stamp.time : at);
   if (invalid === undefined) return undefined;
   const period = `the signer's certificate was valid only from ${dayOf(invalid.notBefore)} to ${dayOf(invalid.notAfter)}`;
   return stamp !== undefined && invalidAt(stamp.time) === undefined

@@ -143,8 +143,11 @@ test("a time stamp is reported, with who vouches for it, if it belongs to this s
   const late = await look(file, { roots: [maker.der], stampRoots, at: noon("2030-01-01") });
   assert.match(late?.detail ?? "", /CN=Camera 7, which your trust file vouches for.*by CN=Time, which your trust file/);
   assert.equal(late?.status, "good");
-  const unvouched = await look(file, { roots: [maker.der], at: noon("2030-01-01") });
-  assert.equal(unvouched?.status, "open", "anybody can make a stamp for an expired certificate");
+  for (const trust of [{}, { roots: [maker.der] }, { stampRoots: [maker.der] }]) {
+    const unvouched = await look(file, { ...trust, at: noon("2030-01-01") });
+    assert.equal(unvouched?.status, "open", "anybody can make a stamp for an expired certificate");
+    assert.match(unvouched.detail, /valid only from .* does not name the authority/);
+  }
   assert.doesNotMatch((await look(await signedVideo({ signer, unprotected: stamped(1) })))?.detail ?? "", /Time stamp/);
 });
 
