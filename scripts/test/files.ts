@@ -15,7 +15,7 @@ export const testOptions: readonly string[] = [
 
 /** Files that take much longer than their size suggests. */
 const longest =
-  /\b(pack.install|verify.weight|repair.insider|azure.src.audit|cli.src.demo|log.kill|store-memory)\.full/;
+  /\b(pack.install|verify.weight|repair.insider|azure.src.audit|cli.src.demo|log.kill|store-memory|registers.day|guard.postgres)\.full/;
 
 /** The full tier includes the quick one. Files that will probably take long come first, so that all jobs end together. */
 export function testFiles(tier: Tier): string[] {
