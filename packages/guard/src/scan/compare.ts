@@ -4,7 +4,7 @@ import { usage } from "../settings.ts";
 import type { Row } from "../sources/source.ts";
 import { type CellSource, hasValue, isKnown, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
-import { prefixes } from "../state/tree.ts";
+import { bucketsOf, withCells } from "./buckets.ts";
 import type { Sorter } from "./sorter.ts";
 import { keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
@@ -23,9 +23,9 @@ export async function compareTable(
   const isSameLayout = columns?.length === names.length && places.every((place, at) => place === at);
   const textOf = keyReader(layout);
 
-  function add(key: string, json: string): Version {
+  function add(key: string, json: string, cells: Buffer | undefined): Version {
     const row: Row = JSON.parse(json);
-    const added = { key, text: textOf(row), since: number, cells: makeCells(row), kept: keep ? json : null };
+    const added = { key, text: textOf(row), since: number, cells: cells ?? makeCells(row), kept: keep ? json : null };
     if (columns !== undefined) {
       const values = new Map(names.map((name, at) => [name, row[at] ?? null]));
       table.judge({ key, text: added.text, before: undefined, values, by });
@@ -56,36 +56,30 @@ export async function compareTable(
     return after;
   }
 
-  const found = sorter.sorted();
-  try {
-    let next = found.next();
-    let paused = performance.now();
-    for (const prefix of prefixes) {
-      const stored = new Map(rows.bucket(prefix).map((version) => [version.key, version]));
-      const current: Version[] = [];
-      for (; !next.done && next.value[0].startsWith(prefix); next = found.next()) {
-        const [key, json] = next.value;
-        if (current.at(-1)?.key === key) {
-          const which = `${layout.key.join(", ")} = ${current.at(-1)?.text}`;
-          throw usage(
-            `Two rows of ${layout.name} have the same key (${which}). Remove one, or choose another key with --row-key.`,
-          );
-        }
-        const before = stored.get(key);
-        stored.delete(key);
-        current.push(before === undefined ? add(key, json) : compare(before, json));
+  let paused = performance.now();
+  const buckets = bucketsOf(sorter);
+  for await (const { prefix, found, cellsAt } of columns === undefined ? withCells(buckets) : buckets) {
+    const stored = new Map(rows.bucket(prefix).map((version) => [version.key, version]));
+    const current: Version[] = [];
+    for (const [at, [key, json]] of found.entries()) {
+      if (current.at(-1)?.key === key) {
+        const which = `${layout.key.join(", ")} = ${current.at(-1)?.text}`;
+        throw usage(
+          `Two rows of ${layout.name} have the same key (${which}). Remove one, or choose another key with --row-key.`,
+        );
       }
-      for (const before of stored.values()) {
-        table.judge({ key: before.key, text: before.text, before, values: undefined, by });
-        rows.replace(before, undefined);
-      }
-      rows.settle(prefix, current);
-      if (performance.now() - paused < 20) continue;
-      await setImmediate();
-      signal?.throwIfAborted();
-      paused = performance.now();
+      const before = stored.get(key);
+      stored.delete(key);
+      current.push(before === undefined ? add(key, json, cellsAt?.(at)) : compare(before, json));
     }
-  } finally {
-    found.return(undefined);
+    for (const before of stored.values()) {
+      table.judge({ key: before.key, text: before.text, before, values: undefined, by });
+      rows.replace(before, undefined);
+    }
+    rows.settle(prefix, current);
+    if (performance.now() - paused < 20) continue;
+    await setImmediate();
+    signal?.throwIfAborted();
+    paused = performance.now();
   }
 }
