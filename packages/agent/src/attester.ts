@@ -11,7 +11,8 @@ export interface Attester {
    */
   attest(key: PublicKey, fresh: Uint8Array | undefined): Promise<Uint8Array | undefined>;
   /**
-   * New collateral for evidence whose own is missing or has expired. Undefined when it needs none, or gets none.
+   * Fetches new collateral if the evidence has none, or if it has expired. Returns undefined if none is needed, or none
+   * could be fetched.
    * @param later what an earlier call returned
    */
   renew?(

@@ -59,7 +59,7 @@ export interface Recorder {
   readonly isFull: boolean;
   /** @throws the error that stops the recording */
   write(piece: Piece): Promise<void>;
-  /** Takes a finished video in place of all pieces. */
+  /** Records a finished video file at once, instead of piece by piece. */
   writeVideo(file: VideoFile): void;
   /** Call periodically: ends a segment that is due although no input arrives. */
   tick(): void;
@@ -79,7 +79,7 @@ export interface ResumeState {
 const silence = 3000;
 /** A recording is full when fewer marks than this are left: enough for one more piece, gaps, and the end mark. */
 const fullAt = 32;
-/** Bytes of a proof file that are kept for all but the marks, and the most for each of a recording's marks. */
+/** Bytes of a proof file: the room reserved for everything except the marks, and the maximum for each mark. */
 const [evidenceRoom, markRoom] = [768 * 1024, 64];
 /** The longest pause between two signatures, in milliseconds. */
 const longestRest = 100;

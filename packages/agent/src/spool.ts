@@ -75,7 +75,7 @@ const migrations = [[firstTables]];
 /** The table of pending uploads. It was added after the first schema, and earlier versions of the agent ignore it. */
 const uploads =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
-/** Likewise. An earlier agent that finishes such a recording writes a valid proof without its frames. */
+/** The table of frames was also added later. An earlier agent ignores it, and writes a valid proof without frames. */
 const frames =
   "CREATE TABLE IF NOT EXISTS frame (recording INTEGER, number INTEGER, mark BLOB NOT NULL, PRIMARY KEY (recording, number)) STRICT, WITHOUT ROWID";
 /** Bytes reserved for the marks of a few thousand segments, for when content has filled the disk. */

@@ -28,7 +28,7 @@ export interface AddOptions
 
 export interface Added {
   readonly layouts: readonly Layout[];
-  /** For the application, if it is new. The guard has only its hash. */
+  /** The application's token, if a new one was made. The guard stores only its hash. */
   readonly token: string | undefined;
 }
 

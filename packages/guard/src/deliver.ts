@@ -4,7 +4,7 @@ import type { GuardReport, NotaryClient } from "@attestry/core/client";
 import { readScan } from "./state/scans.ts";
 import type { State } from "./state/state.ts";
 
-/** The most scans of a request, and the characters after which it takes no further one. */
+/** The limits of one request: the number of scans, and the number of characters after which no scan is added. */
 const [mostScans, enough] = [100, 500_000];
 
 /**

@@ -46,8 +46,8 @@ const mostListed = 1000;
 const reasonsOfRows = ["append-only", "fixed", "closed", "unvouched", "unstreamed"];
 
 /**
- * Takes a step and registers it. `tell` gets what was found since it last returned, also by a process that was killed
- * before it could tell; it is not called if the stream had nothing.
+ * Runs one step (a scan, or a read of the stream) and registers it. `tell` receives all findings that were not reported
+ * yet, including those of a process that was killed first. It is not called if the stream had no changes.
  * @throws USAGE, UNAVAILABLE_*, CONFLICT_LOCKED, VERIFY_AUDIT when the state differs from the log
  */
 export function scanGuard(

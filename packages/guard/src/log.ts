@@ -15,7 +15,7 @@ export interface Issuer {
   readonly chain?: readonly Uint8Array[] | undefined;
   /** The notary's vault. It is called only when values are to be stored, since it needs a token. */
   vault(): VaultClient;
-  /** Tells the user of a failure that does not undo the scan, and that the next one makes good. */
+  /** Warns the user of a failure that leaves the scan valid. The next scan repeats what failed. */
   warn(what: string, error: unknown): void;
   /** Adds advice for the user to a refusal. */
   explainRefusal?(error: AttestryError): AttestryError;

@@ -111,7 +111,7 @@ function parseKey(text: string, { name, key }: TableDescription): string[] {
   throw usage(`The key of ${name} is ${key.join(",")}. Give a value for each, with commas or as a JSON array.`);
 }
 
-/** Those of the wanted values that can still be had, each checked against its cell. */
+/** Returns the wanted values that are still available, each checked against its cell's hash. */
 async function findValues(
   { state, drivers }: Guard,
   table: TableDescription,

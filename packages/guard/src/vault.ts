@@ -156,7 +156,7 @@ function findVersions(state: State, { table, key, scan }: Erasure): Earlier[] {
   );
 }
 
-/** The vault refuses these too. Asking first keeps an order from being carried out by half. */
+/** The vault would refuse a held or retained object too, but checking first avoids an erasure that stops halfway. */
 function checkErasable({ id, holds, retainUntil }: VaultObject): void {
   const isRetained = retainUntil !== undefined && Date.parse(retainUntil) > Date.now();
   if (holds.length === 0 && !isRetained) return;

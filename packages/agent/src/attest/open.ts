@@ -1,4 +1,4 @@
-/** Makes an attester of a platform's driver. What the hardware signed is kept even if its collateral cannot be had yet. */
+/** Wraps a platform's driver as an attester. The hardware's report is stored even if its collateral is missing. */
 
 import { type AttestryError, encodeEvidenceBundle, evidenceData, parseEvidenceBundle } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";

@@ -1,4 +1,4 @@
-/** The port of a platform's driver: what it reads from the hardware, and how it gets the manufacturer's collateral. */
+/** The interface of a platform's driver: it reads the hardware's report, and fetches the manufacturer's collateral. */
 import { AttestryError, type EvidenceKind, isAttestryError } from "@attestry/core";
 
 /** By the names in docs/format/evidence.md. */

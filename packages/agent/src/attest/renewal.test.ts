@@ -58,7 +58,7 @@ async function machine(t: TestContext, service?: { readonly url: string; readonl
   return { kds, troubles, record, judge };
 }
 
-test("429s from AMD at the start and at the registration do not cost the evidence", options, async (t) => {
+test("the evidence survives 429s from AMD at the start and at the registration", options, async (t) => {
   const { kds, troubles, record, judge } = await machine(t);
   kds.busy = 1;
   const proof = await record(() => {

@@ -134,7 +134,7 @@ async function examine(bundle: EvidenceBundle, data: Uint8Array, key: VbsKey | u
     if (isBehind) return { warning: `Intel ranks the machine as ${level}${advisories}.` };
     return "It is not in debug mode, and is not known to be revoked or out of date.";
   });
-  // PCR 10 changes while Linux runs, and a TPM's code covers the others.
+  // PCR 10 is left out because it changes while Linux runs. For a plain TPM, `code` already covers the other PCRs.
   const boot = Object.entries(registers).filter(([name]) => isBootRegister(name) && name !== "pcr10");
   return {
     ...{ name: "this recorder", platform, service: saidBy, code: [code] },

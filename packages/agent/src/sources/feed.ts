@@ -17,7 +17,7 @@ export interface Feed {
 /** The largest feeds of whole countries have a few megabytes. */
 const maxBytes = 64 * 1024 * 1024;
 
-/** Addresses whose name promises data. Any other may be of a web page that is recorded on purpose. */
+/** Extensions that show that a URL should return data. Any other URL may be a web page that is recorded on purpose. */
 const dataNames = /\.(pb|pbf|proto|bin|json|geojson|jsonl|xml|gpx|kml|csv|zip|jpe?g|png)$/i;
 
 /** An answer that came in place of the feed's data. */

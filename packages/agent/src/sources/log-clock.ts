@@ -3,11 +3,11 @@
  * be set during a flight, so a jump counts only if the packets after it agree. All times are milliseconds.
  */
 
-/** Steps up to this length count at once. */
+/** A step between two stamps up to this length is accepted without confirmation. */
 const ordinaryStep = 5000;
 /** Where no packet can confirm it, at either end of the log, a step of this length still counts. */
 const unconfirmedStep = 60_000;
-/** A longer jump means that the clock was set, and takes no time. */
+/** A longer jump means that the clock was set, so it adds nothing to the elapsed time. */
 const longestPause = 12 * 3600_000;
 /** How many of the following stamps decide about a jump. */
 export const witnesses = 8;

@@ -77,7 +77,7 @@ test("a wrong time stamp does not lengthen a flight, wherever it is and however 
   assert.equal(await durationOf(stamps.toSpliced(9, 3, ...flight(takeOff + 7200).slice(0, 3))), 20, "three in a row");
 });
 
-test("a pause in a log takes its time, and setting the clock takes none", async () => {
+test("a pause adds to a log's duration, but a change of the logger's clock does not", async () => {
   assert.equal(await durationOf([...flight(takeOff), ...flight(takeOff + 600)]), 620);
   assert.equal(await durationOf(flight(takeOff, 300)), 6000, "a packet every five minutes");
   assert.equal(await durationOf([...flight(0), ...flight(takeOff)]), 40);

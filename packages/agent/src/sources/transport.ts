@@ -3,10 +3,10 @@ import type { Piece } from "../cutter.ts";
 import { kindOf } from "./pieces.ts";
 
 const packetLength = 188;
-/** Milliseconds. A time stamp further from the latest is a stray one, or a new clock. */
+/** Milliseconds. A time stamp that is further than this from the latest one is wrong, or the clock has restarted. */
 const longestStep = 10_000;
 
-/** Gives each piece of a transport stream the time that its pictures and sound reach. Other content passes through. */
+/** Stamps each piece of a transport stream with the playing time reached so far. Other content passes through. */
 export async function* timeTransport(pieces: AsyncIterable<Piece>): AsyncGenerator<Piece> {
   let isTransport: boolean | undefined;
   let rest: Uint8Array = new Uint8Array();

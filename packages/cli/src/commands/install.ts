@@ -54,9 +54,9 @@ interface Options {
 }
 
 /**
- * A notary needs only the libraries, and its machine may reach nothing but a registry. So the command fails only if the
- * programs are not the expected ones.
- * @returns their folder; null if they cannot be installed here
+ * Installs Fabric's programs if possible. A notary needs only the libraries, and its machine may reach only a package
+ * registry, so the only failure that is fatal is a download with the wrong checksum.
+ * @returns the programs' folder; null if they cannot be installed here
  */
 async function addFabricNodes(context: Context): Promise<string | null> {
   try {

@@ -6,7 +6,7 @@ import { isCompanion, maxCompanionLength, type PresentFile } from "@attestry/cor
 import { hashFile } from "./hash-file.ts";
 import { walkFiles } from "./walk.ts";
 
-/** Each with its path below the named one, as `walkFiles` spells it. A file or folder that cannot be read has no hash. */
+/** Lists the hidden files below `paths`, named as `walkFiles` names them. An unreadable file or folder has no hash. */
 export async function hiddenFiles(paths: readonly string[], exclude?: readonly string[]): Promise<PresentFile[]> {
   const skipped = new Set<string>();
   const events = { onProblem() {}, onSkipped() {}, onHidden: (path: string) => void skipped.add(path) };

@@ -3,7 +3,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Drivers, PostgresConnection, SqlServerSession } from "@attestry/guard";
 import { readBytes } from "../settings/settings.ts";
 
-/** Milliseconds. A request that takes longer than the second has a dead connection. */
+/** Milliseconds. If a request exceeds its timeout, the connection is taken to be dead. */
 const timeouts = { connect: 15_000, request: 1_800_000 };
 
 export const drivers: Drivers = {

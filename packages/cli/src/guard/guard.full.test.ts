@@ -10,7 +10,7 @@ import { vouch } from "../library/index.ts";
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);
 
-test("a SQLite file is read without a lock and without a trace, and text in an old code page is told apart", async () => {
+test("a scan of SQLite takes no lock, leaves no file, and notices changes to text that is not UTF-8", async () => {
   const guard = guardOf("quiet", home, notaryArgs);
   const options = [...deeds("quiet", 2), "--rule", "deeds:append-only"];
   const rename = (hex: string): string => `UPDATE deeds SET owner = CAST(x'${hex}' AS TEXT) WHERE id = 1`;

@@ -53,7 +53,7 @@ test("a scan names each change, each rule raises its alarm, and a changed defini
   await guard.fails(2, /no table deeds/, "scan");
 });
 
-test("chosen columns of a row verify offline, as of any scan, and nothing else that the file could say does", async () => {
+test("chosen columns of a row verify offline as of any scan, and an edited proof does not", async () => {
   const [table, column] = ['a "b"; c:d', 'x,"y"'];
   const quoted = '"a ""b""; c:d"';
   sql(
@@ -104,7 +104,7 @@ test("chosen columns of a row verify offline, as of any scan, and nothing else t
     assert.equal((await verdictOf({ ...row, ...members })).verdict, "altered", what);
   assert.equal((await verdictOf({ ...row, owner: "me" })).verdict, "invalid");
 
-  // A scan that was notarized as any file is not the signer's scan.
+  // A scan's document that was notarized as an ordinary file does not count as a scan by that signer.
   writeFileSync(join(home, "scan.txt"), Buffer.from(row.evidence.scan, "base64url"));
   await runJson(["notarize", "scan.txt", "--subject", "letter", ...notaryArgs], { home });
   const proof = readFileSync(join(home, "scan.txt.proof")).toString("base64url");

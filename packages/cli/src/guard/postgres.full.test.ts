@@ -229,7 +229,7 @@ test("each way to change a row is named, and what the stream cannot show is a ga
   await guard.call("prove", "deeds", "909", "--scan", "6", "--out", "large.json");
   assert.equal(JSON.parse(readFileSync(join(home, "large.json"), "utf8")).values.scan.length, 16_000);
 
-  // A transaction that is open during a scan belongs to the next one, even if later ones are in this one.
+  // A transaction that is open during a scan is reported by the next scan, even if later transactions commit first.
   const open = await connect(url);
   await open.query(`BEGIN; ${set(11, "thief")}`);
   await sql(set(12, "thief"));
@@ -320,7 +320,8 @@ test(
     const entries = async (): Promise<number> =>
       ((await (await fetch(`${notary.url}/v1/status`)).json()) as Json).treeSize;
     const expected: string[] = [];
-    // While it reads tables, while it compares, once its state is durable, once the log has it, and at a moment of chance.
+    // The guard is killed while it reads tables, while it compares, once its state is durable, once the log has the
+    // scan, and at an arbitrary moment.
     const moments: (string | number)[] = ["^FETCH", "^COMMIT", "slot_advance", "registered", 500];
     for (const [round, moment] of moments.entries()) {
       await sql(

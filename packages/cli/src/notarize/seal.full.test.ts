@@ -140,7 +140,7 @@ test("an extract verifies alone and beside its proof, and its embedded proof dis
   assert.ok((await offline("alone.pdf")).currentAsOf);
 });
 
-test("a refresh leaves a sealed PDF alone whose proof as a whole lies in another folder", async () => {
+test("a refresh does not change a sealed PDF that was notarized whole, even after it was moved", async () => {
   writeFileSync(at("lease.pdf"), testPdf("Lease"));
   await online("seal", "lease.pdf");
   await online("notarize", "lease.sealed.pdf");

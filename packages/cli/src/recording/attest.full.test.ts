@@ -47,7 +47,7 @@ test("a recording that is signed in an enclave says so, and by which code", { sk
 const lacksWindows =
   lacksCompiler || (findAddOn("windows", "koffi") === undefined && "attestry install windows was not run");
 
-test("a key in Windows' VBS is tried, enrolled, signs a recording, and its token says where it is", {
+test("a key in Windows' VBS passes the trial, is enrolled and signs a recording, and its token attests VBS", {
   skip: lacksWindows,
 }, async () => {
   const service = await attestationService(suite);

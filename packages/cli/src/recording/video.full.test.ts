@@ -77,7 +77,7 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
     );
   });
 
-  test("three blurred and five muted seconds are changed, by whom and why, and all others are original", async () => {
+  test("the verdict says which seconds were blurred or muted, by whom and why; the rest is original", async () => {
     await release(
       "body.mp4",
       "release.mp4",
@@ -125,7 +125,7 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
     assert.equal(decode(at("muted.mp4")).length, 70);
   });
 
-  test("an unrelated video is refused for some seconds, and is not verified in place of all", async () => {
+  test("an unrelated video is refused as a partial redaction, and is not verified as a full one", async () => {
     const args = ["clip", "body.mp4", "--redacted", "unrelated.mp4", "--out", "wrong.mp4", ...notaryArgs];
     const refused = await run([...args, "--blur", "2s-5s", ...reason], { home });
     assert.match(refused.stderr, /unrelated\.mp4 does not show this recording/);
@@ -163,7 +163,7 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
     });
   }
 
-  test("a remux of a fragmented file or of a stream is told as that, and their clips begin at key frames", async () => {
+  test("a remux of a fragmented file or a stream is recognized, and their clips begin at key frames", async () => {
     const fragments = ["-movflags", "frag_keyframe+empty_moov+default_base_moof", "-frag_duration", "700000"];
     ffmpeg("-i", at("long.mp4"), "-c", "copy", ...fragments, at("stream.mp4"), "-c", "copy", at("stream.ts"));
     for (const name of ["stream.mp4", "stream.ts"]) {

@@ -1,4 +1,4 @@
-/** `attestry register find`: records by what people type, or by a whole name or parcel number. */
+/** `attestry register find`: searches for records by free text, or by a whole name or parcel number. */
 import { AttestryError } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
 import type { Command } from "commander";

@@ -4,7 +4,7 @@ import { decodeSavedProof } from "../saved-proof.ts";
 import { decodeSavedText } from "../saved-text.ts";
 import { maxProofFileLength, parseProofFile } from "../statement/proof-file.ts";
 
-/** No longer file is a companion. A proof may be saved as base64. */
+/** A file that is larger than this is never a companion. The factor allows for a proof that was saved as base64. */
 export const maxCompanionLength: number = 2 * maxProofFileLength;
 
 const beginsWith =

@@ -16,8 +16,8 @@ import { appraiseTpmQuote } from "./tpm/tpm.ts";
 import type { TrustedCode } from "./trusted-code.ts";
 
 /**
- * The entries whose root keys count besides the manufacturers'. With `any`, the result is only what the evidence claims,
- * and must never go into a verdict.
+ * The trust file's entries whose root keys are accepted in addition to the manufacturers' keys. With `any`, every root
+ * is accepted, so the result is only what the evidence claims and must never go into a verdict.
  */
 export type Roots = readonly TrustedCode[] | "any";
 

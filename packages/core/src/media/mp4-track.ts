@@ -17,7 +17,7 @@ export interface Mp4Track extends Track {
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
   /** The body of `stbl`. */
   readonly tables: Uint8Array;
-  /** What a copy of the track repeats. */
+  /** The header fields that are copied when the track is written to another file. */
   readonly header: {
     /** The flags of `tkhd`, and its fields from the layer on. */
     readonly flags: number;

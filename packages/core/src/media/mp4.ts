@@ -158,7 +158,7 @@ function createDecoder({ kind, codec, settings, lengthSize, edit, pcm }: Mp4Trac
   const frameOf = (sample: Sample, bytes: Uint8Array): Frame => {
     const { duration } = sample;
     const time = sample.time + edit.shift;
-    // A sound that begins before the edit is still heard in part.
+    // An audio frame that begins before the edit list's range but reaches into it is partly heard, so it is not hidden.
     const isHidden = time + (kind === "picture" ? 0 : Math.max(0, duration - 1)) < edit.from || time >= edit.to;
     const { entry, settings: inForce, units } = payloadOf(sample, bytes);
     return { track, time, duration, entry, isHidden, settings: inForce, units, end: sample.offset + sample.size };

@@ -130,7 +130,7 @@ function twelveBits(bytes: Uint8Array, at: number): number {
   return pidAt(bytes, at) & 0xfff;
 }
 
-/** The CRC of Annex A; 0 for a section that ends with its own. */
+/** The CRC of Annex A. It is 0 for a section that ends with its correct CRC. */
 export function checksumOf(bytes: Uint8Array): number {
   let sum = -1;
   for (const byte of bytes) {

@@ -133,7 +133,7 @@ function tablesOf(
   ];
 }
 
-/** Counts and values, in turns. */
+/** Run-length encodes the values as count, value, count, value, and so on. */
 function runsOf(values: readonly number[]): number[] {
   const runs: number[] = [];
   for (const value of values) {

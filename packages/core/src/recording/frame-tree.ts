@@ -7,11 +7,11 @@ import { AttestryError } from "../errors.ts";
 import type { RecordingHead } from "./head.ts";
 import { type Tree, treeFromCbor, treeToCbor } from "./tree.ts";
 
-/** Where a clip has the recording's tracks and times. It is not signed: each frame must be found where it says. */
+/** Maps a clip's tracks and times to the recording's. It is not signed, so each frame is checked against it. */
 export interface Layout {
   /** For each of the file's tracks, its channel in the recording; ascending. */
   readonly channels: readonly number[];
-  /** From `file` on, the file's time runs with the recording's from `source` on. Milliseconds; at least one piece. */
+  /** Each piece maps the time `file` in the clip to `source` in the recording, in milliseconds. Never empty. */
   readonly pieces: readonly { readonly file: number; readonly source: number }[];
 }
 

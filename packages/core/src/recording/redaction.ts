@@ -28,7 +28,7 @@ export function redactionFromCbor(value: CborValue): Redaction {
   };
 }
 
-/** Whether a redacted file has pictures, and all of them are its signer's: then it might be any video. */
+/** Whether a redacted file has pictures, but none from the original recording. It could then be any video. */
 export function hasNoOriginalPicture({ parts, altered, added, channels }: SegmentsReport): boolean {
   const isPicture = ({ channel = 0 }: Span): boolean => channels?.[channel - 1] === "picture";
   return [...altered, ...added].some(isPicture) && parts?.some(isPicture) === false;

@@ -31,7 +31,7 @@ test("a field's value is checked by its type", () => {
     assert.equal(findFieldProblem(fields[field] as FieldRule, value, now), problem, value);
 });
 
-test("contradictory fields and forms of numbers are refused with their place", () => {
+test("invalid field rules and number formats are refused, and the error names the member", () => {
   for (const [members, place] of [
     [{ fields: { sex: { type: "choice" } } }, /fields\.sex: a choice/],
     [{ fields: { sex: { past: true } } }, /fields\.sex: "past"/],

@@ -1,4 +1,4 @@
-/** What no approval can move on: an office that nobody can fill, and an entry that must first be ended. */
+/** Finds steps that can never be approved: nobody can act for an office, or an entry must be ended first. */
 import { fill, type Missing } from "./needs.ts";
 import type { Party } from "./record.ts";
 import type { Need, Rules } from "./rules.ts";

@@ -4,9 +4,9 @@ import { parseRules } from "./rule-file.ts";
 type Table = Record<string, unknown>;
 
 /**
- * The rule file with the offices, kinds of entries, steps, fields and form of numbers that it lacks. They come last,
- * since a ledger knows them by position. All that the file has stays as it is, except that an entry also stops the new
- * steps that it stops in the shipped file.
+ * Adds the offices, kinds of entries, steps, fields and number format that the rule file lacks. They are appended,
+ * since a ledger identifies them by position. Existing rules stay unchanged, except that an entry which blocks a new
+ * step in the shipped file blocks it here too.
  * @throws MALFORMED_RULES if the additions contradict the file
  */
 export function withAdditions(text: string, shippedText: string): string {

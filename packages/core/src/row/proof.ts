@@ -115,7 +115,7 @@ function parseRowEvidence(value: unknown): RowEvidence {
   };
 }
 
-/** A person reads the file, so it must not have anything that is not checked. */
+/** Refuses unknown members, since a person who reads the file could take them for verified. */
 function only(members: Members, names: readonly string[]): Members {
   if (Object.keys(members).every((name) => names.includes(name))) return members;
   throw malformed("The proof of the row has an unknown member.");
@@ -123,7 +123,7 @@ function only(members: Members, names: readonly string[]): Members {
 
 function isOfScan(row: ShownRow, evidence: RowEvidence): boolean {
   const scan = parseScan(evidence.scan);
-  // Without this, whoever gets a signer to notarize a file of their choice would have a scan by that signer.
+  // Subject and content type are checked, or any file that the signer was asked to notarize could pass as a scan.
   const { subject, contentType } = parseProofFile(evidence.proof).statement;
   if (subject !== guardSubject(scan.guard) || contentType !== scanContentType) return false;
   if (row.guard !== scan.guard || row.scan !== scan.number || row.time !== scan.time) return false;

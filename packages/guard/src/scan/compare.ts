@@ -18,7 +18,7 @@ export async function compareTable(
 ): Promise<void> {
   const { layout, columns, rows } = table;
   const names = layout.columns.map(({ name }) => name);
-  /** For each column its place in the stored rows, or -1. */
+  /** For each column, its index in the stored rows, or -1. */
   const places = names.map((name) => columns?.findIndex((column) => column.name === name) ?? -1);
   const isSameLayout = columns?.length === names.length && places.every((place, at) => place === at);
   const textOf = keyReader(layout);

@@ -1,4 +1,4 @@
-/** Sums a step's changes up in its report, which has no key and no value. */
+/** Summarizes a step's changes in a report, which contains no row's key or values. */
 import { randomBytes } from "node:crypto";
 import type { Finding, ScanReport, TableDescription } from "@attestry/core/row";
 import { hashChanges } from "../state/changes.ts";

@@ -28,7 +28,7 @@ export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): 
   const path = join(folder, randomUUID());
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);
-  /** For each part: its blocks in the file, as offset and length; and the lines that wait for the next. */
+  /** For each part: the offset and length of its blocks in the file, and the lines that are not written yet. */
   const parts = Array.from({ length: 256 }, () => ({ blocks: [] as number[], bytes: 0, waiting: 0 }));
   type Part = (typeof parts)[number];
   let buffer = Buffer.allocUnsafe(256 * blockLength);
@@ -74,7 +74,7 @@ export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): 
     },
     *sorted() {
       for (const part of parts) {
-        // Four bytes tell apart all keys but equal ones, and those cannot be divided.
+        // Splitting stops at the fourth byte: keys that share four bytes are almost always equal, and cannot be split.
         if (part.bytes <= mostBytes || depth === 3) {
           const pairs = Array.from(linesOf(part), (line) => [line.slice(0, keyLength), line.slice(keyLength)] as const);
           yield* inOrder(pairs, depth);

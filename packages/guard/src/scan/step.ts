@@ -19,7 +19,7 @@ import { spillTable } from "./spill.ts";
 import { openTableStep, type Step, type TableStep } from "./table.ts";
 
 export interface StepOptions {
-  /** `stream` becomes a scan if the stream alone cannot tell the state. */
+  /** `stream` falls back to a full scan if the stream's changes are not enough to compute the new state. */
   readonly kind: Scan["kind"];
   /** Seconds between the scans of a service. */
   readonly every?: number | undefined;
@@ -70,7 +70,7 @@ interface Opened {
   readonly settings: Settings;
   readonly snapshot: Snapshot;
   readonly stream: Stream | undefined;
-  /** Takes what else must be closed. */
+  /** Further resources that must be closed are added to this stack. */
   readonly opened: AsyncDisposableStack;
 }
 

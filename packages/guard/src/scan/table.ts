@@ -77,7 +77,10 @@ export function openTableStep(
     });
   }
 
-  /** The fixed columns in which a new row differs from a removed one of its key: else removing it would evade the rule. */
+  /**
+   * The fixed columns in which a new row differs from a removed row with the same key. Without this check, deleting a
+   * row and inserting it again would evade the rule.
+   */
   function differingFromRemoved({ key: hash, values }: Found): string[] {
     const removed = fixed.size === 0 ? undefined : rows.removed(hash);
     if (removed === undefined) return [];

@@ -10,7 +10,7 @@ import type { Snapshot } from "./source.ts";
 import { openSqlServer, type SqlServerSession } from "./sql-server.ts";
 import { openSqlite } from "./sqlite.ts";
 
-/** An address that they get may have a password, which their errors must not repeat. */
+/** The address that a driver receives may contain a password, which must not appear in the driver's errors. */
 export interface Drivers {
   postgres(address: string): Promise<PostgresConnection>;
   sqlServer(address: string): Promise<SqlServerSession>;

@@ -1,4 +1,4 @@
-/** The port for what a guard reads. A source writes nothing, and gives every value as text that no setting affects. */
+/** The interface of what a guard reads. A source never writes, and returns values as text that no setting affects. */
 import { AttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
 import { type TableSettings, usage } from "../settings.ts";
@@ -22,7 +22,7 @@ export interface Snapshot {
   readonly mark?: Mark;
   /** Every row, in any order, in batches of at most `most`. */
   rows(layout: Layout, most: number): AsyncIterable<readonly Row[]>;
-  /** Rows among which is the one with that key, if the table has it. */
+  /** Returns the row with that key if the table has it, and possibly other rows too. */
   find(layout: Layout, key: readonly string[]): Promise<readonly Row[]>;
   /** May be called again. */
   close(): Promise<void>;

@@ -42,7 +42,7 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
 
 function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
   const isUtf8Database = db.prepare("PRAGMA encoding").get()?.["encoding"] === "UTF-8";
-  // SQLite stores any bytes as text, and the driver would read all letters of an old code page as one and the same.
+  // SQLite's text may be invalid UTF-8, which the driver reads as U+FFFD. So text beyond ASCII is read as bytes.
   const exactly = (name: string): string => `CASE typeof(${name}) WHEN 'blob' THEN '\\x' || lower(hex(${name}))
     WHEN 'text' THEN iif(${isUtf8Database} AND ${name} GLOB '*[^ -~]*', CAST(${name} AS BLOB), ${name}) ELSE ${name} END`;
   function* select({ name, columns }: Layout, where = "", values: SQLInputValue[] = []): Generator<Row> {
@@ -113,9 +113,9 @@ function readHeader(path: string): Buffer {
 }
 
 /**
- * The file itself while its write-ahead log is in use, since a reader then stops nobody. Otherwise a reader would stop
- * every writer, or create a log that the application's user cannot write. So it is then a copy, made without a lock
- * while no transaction wrote.
+ * Returns the path to read. That is the file itself while its write-ahead log is in use, since a reader then blocks
+ * nobody. Otherwise a reader would block every writer, or create a log that the application's user cannot write, so the
+ * file is copied without a lock at a moment when no transaction is writing.
  */
 async function readableFile(given: string, copy: string): Promise<string> {
   readHeader(given);
@@ -134,7 +134,7 @@ async function readableFile(given: string, copy: string): Promise<string> {
   throw unreadable(`${path} is being written all the time, or a crash left its journal behind. ${cure}`);
 }
 
-/** What every write changes; undefined while the journal is in use, which its first byte tells (§3). */
+/** A value that changes with every write. Undefined while the journal is in use, as its first byte shows (§3). */
 function restingState(path: string): string | undefined {
   const first = Buffer.alloc(1);
   try {

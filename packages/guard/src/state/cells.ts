@@ -25,7 +25,8 @@ export function keyText(values: readonly string[]): string {
 /** Returns the function that gives a row's key in its table's map, in hexadecimal. */
 export function keyHasher(secret: string, table: string): (text: string) => string {
   const key = createHmac("sha256", Buffer.from(secret, "hex")).update(`table ${table}`).digest("hex");
-  // A fifth of HMAC's time. No hash can be extended to another key's: SHA-256's padding begins with 80, and no UTF-8 does.
+  // This is five times faster than HMAC. Length extension cannot yield another key's hash, because SHA-256's padding
+  // begins with the byte 0x80, which never begins a UTF-8 character.
   return (text) => hash("sha256", key + text);
 }
 

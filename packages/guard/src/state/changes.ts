@@ -17,7 +17,10 @@ export interface Change {
   readonly transaction: number | null;
 }
 
-/** Returns the function that appends to a scan's list. `otherwise`: the reasons if a column's new type explains it. */
+/**
+ * Returns a function that appends a change to a scan's list. Its argument `otherwise` has the reasons to use instead if
+ * the change turns out to be caused by a column's new type.
+ */
 export function changeWriter({ db }: State): (change: Change, otherwise?: readonly string[]) => void {
   const insert = db.prepare("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
   let seq = 0;
@@ -27,7 +30,7 @@ export function changeWriter({ db }: State): (change: Change, otherwise?: readon
   };
 }
 
-/** Gives the changes that a new type may explain their other reasons. */
+/** Replaces the reasons of the changes that a column's new type explains with those stored as `otherwise`. */
 export function explainByType({ db }: State, scan: number, table: string): void {
   db.prepare("UPDATE changes SET reasons = otherwise WHERE scan = ? AND tbl = ? AND otherwise IS NOT NULL").run(
     scan,

@@ -7,7 +7,7 @@ import { branchesTo, hashLeaf, hashSubtrees, prefixLength, rootOf, type Subtree 
 
 /** A row as it was from one scan on. */
 export interface Version {
-  /** In the map, and as people name it. */
+  /** `key` is the row's hashed key in the map; `text` is the same key in readable form. */
   readonly key: string;
   readonly text: string;
   readonly since: number;
@@ -19,7 +19,7 @@ export interface Version {
 /** Changes a table for one scan, within the state's transaction. */
 export interface TableWriter {
   keyOf(text: string): string;
-  /** The current rows whose keys begin so, in order. */
+  /** The current rows whose keys begin with the prefix, in order. */
   bucket(prefix: string): Version[];
   get(key: string): Version | undefined;
   /** The last version of a row that was removed. */
@@ -28,7 +28,7 @@ export interface TableWriter {
   replace(before: Version | undefined, after: Version | undefined): void;
   /** Stores or drops the values of a row that did not change. */
   keep(key: string, kept: string | null): void;
-  /** Tells all rows of a bucket, which then need not be read again. */
+  /** Takes all current rows of a bucket from the caller, so that they need not be read again. */
   settle(prefix: string, versions: readonly Version[]): void;
   finish(): Pick<TableDescription, "rows" | "root">;
 }
@@ -123,7 +123,7 @@ export function writeTable(
     },
     replace(old, next) {
       const { key } = (next ?? old) as Version;
-      // No hash has the text, and only a removed row is named by the stored one.
+      // No hash covers the stored key text, so it is checked here. It is used only to name a removed row.
       if (old !== undefined && next === undefined && keyOf(old.text) !== key)
         throw damaged(`a key of ${name} was altered`);
       if (old !== undefined && (old.since < scan || next === undefined)) sql.retire.run(key);

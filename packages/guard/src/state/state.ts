@@ -93,7 +93,7 @@ export function openState(folder: string): State {
 /** SQLite's primary result codes. */
 const [busy, ioError, corrupt, full, notADatabase] = [5, 10, 11, 13, 26];
 
-/** Gives a failure of the guard's own storage its cure. */
+/** Turns a failure of the guard's own storage into an error that says what to do. */
 function translate(cause: unknown, folder: string): unknown {
   const { errcode = 0, code } = cause as { errcode?: number; code?: string };
   if ([corrupt, notADatabase].includes(errcode & 255)) return damaged("state.db is damaged");

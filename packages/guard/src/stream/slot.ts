@@ -1,7 +1,8 @@
 /**
- * Follows logical replication with SQL alone. The guard's place in the stream is the snapshot of its last step: a step
- * takes exactly the transactions that its own snapshot has and that one lacks. So a busy table can be compared with the
- * stream, and reading a transaction twice does no harm. The slot is advanced only after the step is durable.
+ * Follows logical replication with SQL alone. The guard's position in the stream is the snapshot of its last step: each
+ * step applies exactly the transactions that are visible in its own snapshot but not in the previous one. So a busy
+ * table can be compared with the stream, and reading a transaction twice does no harm. The slot is advanced only after
+ * the step is durable.
  */
 import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -36,8 +37,8 @@ export interface Stream {
   /** Whether the server bounds what the slot may hold. */
   readonly isBounded: boolean;
   /**
-   * Gives each change up to the snapshot, in order.
-   * @returns `isComplete` if the changes lead to the snapshot, unless somebody went round the stream
+   * Passes each change up to the snapshot to `take`, in order.
+   * @returns `isComplete` if the changes lead to the snapshot, provided that no write bypassed replication
    */
   read(mark: Mark, take: (message: Streamed, xid: number) => void): Promise<StreamResult>;
   /** Lets the server forget the changes up to a place that is durable. */

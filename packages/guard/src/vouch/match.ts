@@ -1,4 +1,4 @@
-/** Finds the vouchers of a change. That one was used is part of the scan's transaction, so a crash uses none up. */
+/** Matches changes with vouchers. A voucher is marked as used in the scan's transaction, so a crash loses none. */
 import type { State } from "../state/state.ts";
 import { openInbox } from "./inbox.ts";
 import { allows } from "./voucher.ts";
@@ -31,7 +31,7 @@ export function openMatcher({ db, folder }: State): Matcher {
       for (const { id, voucher } of unused(table, key)) {
         const allowed = [...open].filter(([column, text]) => allows(voucher, column, text));
         for (const [column] of allowed) open.delete(column);
-        // A voucher that a later write overtook must not stay, or it would cover a change back to its values.
+        // Earlier vouchers that this one supersedes are used up too, or they would allow a change back to their values.
         if (allowed.length > 0) for (const one of [id, ...overtaken.splice(0)]) use.run(one);
         else if (!isOneWrite) overtaken.push(id);
       }

@@ -5,7 +5,7 @@ import type { AnchorPosition, AnchorTarget, Ledger, LedgerHealth, ProvenAnchor, 
 import { type Bridge, type BridgeOptions, type CordaNetwork, type FoundAnchors, openBridge } from "./bridge.ts";
 import { formatLogKey, signAnchor } from "./log-signature.ts";
 
-/** A network that answered, and what identifies it for people. */
+/** A connection to a Corda network, with the names of its notary, member and bridge for display. */
 export interface ConnectedCorda {
   readonly ledger: Ledger;
   readonly about: { readonly notary: string; readonly member: string; readonly bridge: string };

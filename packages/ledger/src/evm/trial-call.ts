@@ -1,4 +1,4 @@
-/** Tries the way of an anchor, for whoever has no log: the contract stores anchors only for logs that it knows. */
+/** Tests that a transaction becomes final as an anchor would. A real anchor needs a log that the contract knows. */
 
 import { encodeFunctionData } from "viem";
 import { abi } from "./abi.ts";

@@ -21,7 +21,7 @@ export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, p
   const signer = testSigner(bridge.token);
   const { ledger } = await connectCorda({ ...bridge, logKey: signer.publicKey });
   const readSize = async (): Promise<number> => (await ledger.readNewest?.(testOrigin))?.size ?? 0;
-  // A node that has lost its disk does not know the log's newest size, but the time is larger.
+  // The size must grow. A node that has lost its disk does not know the last size, so the clock is a lower bound.
   const target = testAnchor(Math.max((await readSize()) + 1, Math.floor(Date.now() / 1000)));
   let sentAt = Number.NEGATIVE_INFINITY;
   const isFinal = async (): Promise<boolean> => {

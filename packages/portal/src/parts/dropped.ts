@@ -19,7 +19,7 @@ export function droppedFiles({ items, files }: DataTransfer): Promise<File[]> {
 const paths = new WeakMap<File, string>();
 const folders = new WeakMap<File, FileSystemDirectoryEntry>();
 
-/** For the manifest of a dropped folder: the files in the folders of systems, which `droppedFiles` leaves out. */
+/** The files in system folders beside a dropped manifest. `droppedFiles` skips them, but the manifest covers them. */
 export async function skippedBeside(manifest: File): Promise<File[]> {
   const folder = folders.get(manifest);
   return folder === undefined ? [] : skippedIn(folder, false);

@@ -7,7 +7,7 @@ export type Breaks = readonly number[] | "unknown";
 
 /** Seconds by which consecutive segments may differ without a gap. */
 const apart = 0.002;
-/** Milliseconds without a position that are no gap in a file without unknown cuts. */
+/** A pause of up to this many milliseconds does not break the line, unless the file has cuts at unknown offsets. */
 const shortPause = 3000;
 
 export function breaksOf(recording: Pick<RecordingFound, "isIntact" | "pieces" | "gaps" | "parts">): Breaks {
@@ -28,7 +28,7 @@ export function linesOf(positions: readonly Position[], breaks: Breaks): Positio
   const usual = steps.sort((a, b) => a - b)[(steps.length - 1) >> 1] ?? 0;
 
   function isPause(at: number): boolean {
-    // In a file that was cut, one missing position is enough, and a step without a time is not known to be whole.
+    // If the file has unknown cuts, a single missing position or a missing time may hide one, so it breaks the line.
     if (breaks === "unknown") return !(stepAt(at) >= 0 && stepAt(at) <= 1.5 * usual);
     const longest = Math.max(shortPause, 5 * usual);
     // One wrong time stamp is no pause: the positions on either side of it fit together.

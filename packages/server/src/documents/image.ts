@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 
-/** Whether documents will show this image. Only a JPEG takes pdfkit to decide, which is slow to load. */
+/** Whether documents can show this image. pdfkit is slow to load, so it is loaded only to check a JPEG. */
 export async function isPrintable(bytes: Uint8Array): Promise<boolean> {
   if (bytes[0] !== 0xff) return wholePng(bytes) !== undefined;
   const { default: PDFDocument } = await import("pdfkit");

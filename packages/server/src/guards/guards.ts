@@ -82,7 +82,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
 
   async function raise(guard: KnownGuard, alarm: NewAlarm): Promise<void> {
     if (guard.alarms.has(alarm.cause)) return;
-    // The notice comes first: after a crash in between it is repeated, and otherwise it would never be sent.
+    // The notice is sent before the alarm is recorded, so a crash in between repeats the notice instead of losing it.
     await notices.send(noticeOf(guard, alarm, isoTime(now())));
     await record(watcher, "guard-alarm-raised", alarmFacts(guard, alarm), { cause: alarm.cause });
   }
@@ -115,7 +115,7 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
       .map((finding) => ({ ...finding, columns: finding.columns.slice(0, mostFindings) }));
     const cause = `found ${encodeHex(entry.statement.digest)}` as const;
     if (findings.length > 0) await raise(guard, { cause, entry: entry.index, scan: scan.number, findings });
-    // A scan by hand leaves a service's interval in force, unless that service had stopped.
+    // A manual scan does not change the service's interval, unless the service had already fallen silent.
     const every = before === undefined || guard.alarms.has(`silent ${before.hash}`) ? null : before.every;
     const after = addReport(before, reported, every);
     summaries.all.set(idOf(guard), after);

@@ -32,7 +32,7 @@ test("repair derives edited rows again, keeps them as evidence, and takes a lost
   assert.deepEqual(await collect((await again.read(other.id, access)).content), sampleContent(100, 2));
 });
 
-test("a deleted file name is refused until the repair gives it up, and a backup still restores it", async (t) => {
+test("a deleted file name is an error until the repair marks it lost, and a backup still restores it", async (t) => {
   const vault = await openTestVault(t);
   const [file, content] = [{ name: "deed.pdf" }, sampleContent(100, 1)];
   const { id } = await vault.begin({ who: access.who, size: content.length });

@@ -53,7 +53,7 @@ function needsFilter({ device, day, case: number }: VaultQuery): boolean {
   return (device ?? day ?? number) !== undefined;
 }
 
-/** An object whose label was changed has been reported, and is left out like one whose row was. */
+/** Leaves out an object whose label does not match the log, like one whose row does not. It was already reported. */
 function unlessReported(error: unknown): false {
   if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return false;
   throw error;

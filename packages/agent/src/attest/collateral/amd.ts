@@ -64,7 +64,7 @@ export async function amdCertificates(
   throw failure;
 }
 
-/** PEM: the certificates for the report in the host's table; undefined without the signing key's. */
+/** The report's certificate chain from the host's table, as PEM. Undefined if the signing key's is missing. */
 export function certificatesIn(table: Uint8Array, report: Uint8Array): Uint8Array | undefined {
   const found = readTable(table);
   const chain = [guids[parseSnpReport(report).signingKey], guids.ASK, guids.ARK].map((guid) => found.get(guid));

@@ -13,14 +13,17 @@ const freshFor = 12 * 3600 * 1000;
 /** Short, because the start of a recording waits for the download. */
 const timeout = 5000;
 const maxBytes = 1024 * 1024;
-/** How long a start uses the cached copy after a failure, so that the next recording need not wait too. */
+/** After a failed download, new recordings use the cached copy for this long, so that they need not wait too. */
 const retryDelay = 600_000;
-/** How long an answer, or the lack of one, stands for all recordings of a backlog. */
+/** How long the result of a download, or its failure, is reused while a backlog of recordings is registered. */
 const backlogTime = 60_000;
 /** AMD's KDS answers 429 to a second request within ten seconds. */
 const [usualWait, longestWait, tries] = [10_000, 15_000, 3];
 
-/** Monotonic times, before which a server is not asked: at all, at a start, and for a recording's registration. */
+/**
+ * The monotonic times before which a server is not asked again: for any request, when a recording starts, and when a
+ * recording is registered.
+ */
 interface Holds {
   asked: number;
   start: number;
@@ -28,8 +31,9 @@ interface Holds {
 }
 
 /**
- * At the `start`, a cached copy of the last hours is used. At a registration only one that was just fetched is, since the
- * cache is where the expired collateral came from. Only at `registered` does it wait for a busy server.
+ * When a recording starts, a copy that was cached in the last few hours is used. At registration a copy is used only if
+ * it was just fetched, since the expired collateral came from this cache. Only the stage `registered` waits for a busy
+ * server.
  * @param folder undefined: nothing is cached
  */
 export function openCollateralCache(folder: string | undefined): (stage: Stage) => Fetch {

@@ -39,14 +39,15 @@ export async function vbsDriver(service: string, key: VbsKey): Promise<Driver> {
       return (await client.take((...report) => client.getReport(session, ...report))).toString().replace(/\0$/, "");
     } finally {
       await client.closeSession(session);
-      // The library may read both until the session is closed. This keeps them from being collected before.
+      // The library may read both buffers until the session is closed. Using them here prevents earlier garbage
+      // collection.
       for (const buffer of [nonce, parameters]) buffer.fill(0);
     }
   }
 
   return {
     kind: "azure-token",
-    // Without the random part, recordings that wait for their tokens would name the same evidence.
+    // The random id keeps the evidence of different recordings distinct while they have no token yet.
     read: async (data) => Object.entries({ nonce: data.subarray(0, 32), id: new Uint8Array(randomBytes(16)) }),
     collateral: (parts) =>
       lock.run(async () => tokenParts(service, await requestToken(Buffer.from(storedPart(parts, "nonce"))))),

@@ -17,12 +17,12 @@ interface NativeFunction {
 /** Resolves with the function's status as an unsigned number. It runs in another thread, since a TPM takes seconds. */
 export type Call = (...parameters: unknown[]) => Promise<number>;
 
-/** Bytes: that of a thread of Windows, which its libraries may count on. */
+/** The default stack size of a Windows thread, in bytes. Windows' libraries may rely on having that much. */
 const stackSize = 1024 * 1024;
 
 /**
- * @param cure says how to get the library
- * @returns a function that finds one of the library's, by its name and the C types of its parameters
+ * @param cure tells the user how to get the library
+ * @returns a function that looks up a function of the library by its name and the C types of its parameters
  * @throws UNAVAILABLE_EVIDENCE
  */
 export function loadLibrary(koffi: Koffi, path: string, cure: string): (name: string, parameters: string) => Call {

@@ -35,7 +35,7 @@ export async function scanFolder(folder: string, proofs: string): Promise<Scan> 
     const path = join(folder, name);
     const isOurs = isProofFileName(entry.name) || (entry.parentPath === proofs && entry.name.startsWith("."));
     if (isOurs || path === proofs) return;
-    // `verify` skips litter too, and would then miss its recording.
+    // `verify` skips system files too, so it would report a recording made of one as missing.
     const litter = whyLitter(entry.name, entry.isDirectory());
     if (entry.name.startsWith(".")) passedOver.set(name, "it is hidden");
     else if (litter !== undefined) passedOver.set(name, litter);

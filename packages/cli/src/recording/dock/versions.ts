@@ -68,7 +68,7 @@ async function findEdits(
 ): Promise<string | undefined> {
   const report = await withContent(path, (content) => compareContent(proof, digest, content));
   if (report === undefined) return undefined;
-  // The tracks of a video are lost side by side, and silence may be the same in any two. So its picture decides.
+  // Only the picture is counted: all tracks lose the same seconds, and silence may be identical in different videos.
   const picture = (report.channels?.indexOf("picture") ?? -1) + 1;
   const lost = [...report.missing, ...report.altered]
     .filter(({ channel = picture }) => picture === 0 || channel === picture)

@@ -137,7 +137,7 @@ async function spansOf({ path, tracks, edited, blur, mute, changed }: SecondsToR
   return differing.map(whole);
 }
 
-/** ffmpeg turns a picture as its container says; the recording's container will say so again. */
+/** Filters that undo the rotation which ffmpeg applies on reading, since the output's container specifies it again. */
 const turnsBack: Readonly<Record<number, string>> = {
   270: "transpose=cclock",
   90: "transpose=clock",
@@ -167,6 +167,6 @@ function pictureEncoder({ codec_name: codec = "h264", pix_fmt: format = "yuv420p
 
 function soundFilters({ sample_rate: rate = "48000", channels = 1 }: Probed, muted: string | undefined): string[] {
   const format = `aformat=sample_rates=${rate}:channel_layouts=${channels}c`;
-  // The filter acts on whole frames, so they are made shorter than the margin of the times.
+  // The volume filter mutes whole audio frames, so they are first cut into 8 samples each to keep the times exact.
   return [format, "apad", ...(muted === undefined ? [] : ["asetnsamples=8", `volume=0:enable='${muted}'`])];
 }

@@ -24,7 +24,7 @@ const types: Readonly<Record<string, readonly [flags: Claims, others: Claims]>> 
 };
 
 for (const [type, [flags, others]] of Object.entries(types))
-  test(`a token of the type ${type} shows a machine that can be debugged, and must have every claim`, () => {
+  test(`in a ${type} token any debug flag marks the machine as debuggable, and a missing claim is refused`, () => {
     const claims = { "x-ms-attestation-type": type, ...flags, ...others };
     assert.equal(readClaims(claims).isDebug, false);
     for (const flag of Object.keys(flags)) assert.equal(readClaims({ ...claims, [flag]: true }).isDebug, true, flag);

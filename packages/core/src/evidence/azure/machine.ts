@@ -51,7 +51,8 @@ export async function withTpmQuote(
 ): Promise<Appraisal> {
   await checkQuoteSignature(key, quote, signature);
   const { data, registers } = parseTpmQuote(quote, pcrs);
-  // The paravisor, not the guest, handles the exceptions that the host can cause. Azure's run without SEPT_VE_DISABLE.
+  // Azure's machines run without SEPT_VE_DISABLE. That is accepted, because the paravisor, not the guest, handles the
+  // exceptions that the host can cause.
   return { ...hardware, registers: { ...hardware.registers, ...registers }, reportData: data, isOpenToHost: undefined };
 }
 

@@ -25,7 +25,7 @@ const hashLength = 32;
 export function parseTpmQuote(message: Uint8Array, pcrs: Uint8Array): TpmQuote {
   const reader = new StructReader(message, "The TPM quote", "big-endian");
   if (reader.u32() !== magic || reader.u16() !== quoteType) throw malformed("The evidence is not a TPM quote.");
-  reader.sized16(); // the name of the key, which its signature proves
+  reader.sized16(); // skip the signing key's name; the signature already identifies the key
   const data = reader.sized16();
   reader.bytes(17 + 8); // clock and firmware version
   if (reader.u32() !== 1 || reader.u16() !== sha256Bank)

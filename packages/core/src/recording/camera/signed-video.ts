@@ -1,7 +1,8 @@
 /**
- * ONVIF Media Signing and Axis's signed video: the camera puts messages into the video that have a hash of each slice of a group of pictures.
- * A message is signed with the camera's key, or its own hash is in a later one that is. The hash of a group's first slice is K = SHA-256(slice),
- * that of the others SHA-256(K ‖ SHA-256(slice)), that of a message SHA-256(message).
+ * ONVIF Media Signing and Axis's signed video. The camera inserts messages into the video, each with the hashes of the
+ * slices of a group of pictures. A message is either signed with the camera's key, or hashed in a later signed message.
+ * The hash of a group's first slice is K = SHA-256(slice), that of any other slice is SHA-256(K ‖ SHA-256(slice)), and
+ * that of a message is SHA-256(message).
  */
 import { concatBytes, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -62,7 +63,7 @@ export async function checkSignedVideo(video: Video, patience = 500): Promise<Si
   let open: Open[] = [];
   let standard: Message["standard"] | undefined;
   let signer: CameraKey | undefined;
-  /** The hashes that the latest first slices have as members of the group before them. */
+  /** The first slices of the latest groups, each hashed as if it belonged to the previous group. */
   let links: Uint8Array[] = [];
   let first: Uint8Array = new Uint8Array();
   let last: number | undefined;
@@ -80,7 +81,7 @@ export async function checkSignedVideo(video: Video, patience = 500): Promise<Si
    * hashes of.
    */
   function accept({ general, hashes, coversNext }: Message): number[] {
-    // Such a list ends with the next group's first slice, which the next list has again.
+    // With `coversNext`, the list of hashes ends with the next group's first slice, which the next list repeats.
     const isLinked = coversNext && links.some((link) => equalBytes(link, hashes.at(-1) ?? new Uint8Array()));
     const { missing, found, left } =
       hashes.length > 0

@@ -86,7 +86,7 @@ function startScript(program: Program, offered: number | undefined): string {
   });
 }
 
-/** Lines of a script that begins with `secretsScript`. */
+/** Shell lines that fetch a key into a file. The script that includes them must begin with `secretsScript`. */
 export function fetchKey({ name, isHex }: Key, file: string): string {
   return `key=$(secret ${name})\nmkdir -p ${dirname(file)}\necho "$key"${isHex === true ? "" : " | base64 -d"} > ${file}\n`;
 }

@@ -11,7 +11,7 @@ import { type GuardWords, useNumber } from "./context.ts";
 export interface AlarmsProps {
   readonly words: GuardWords;
   readonly guard: GuardState;
-  /** Undefined for a user who may not. */
+  /** Undefined for a user who may not acknowledge alarms. */
   readonly acknowledge: GuardClient["acknowledge"] | undefined;
 }
 

@@ -11,7 +11,7 @@ import type { Terms } from "./terms.ts";
 export interface ByMailProps {
   readonly words: Terms["mail"];
   readonly register: string;
-  /** Undefined: whatever concerns the passkey that this tab has shown. */
+  /** If undefined, the alerts cover everything that concerns the passkey used in this tab. */
   readonly record?: string;
 }
 

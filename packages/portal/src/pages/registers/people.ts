@@ -33,7 +33,7 @@ export interface Sources {
   /** From the displayed application. */
   readonly step?: Pick<Step, "name" | "change" | "applicant"> | undefined;
   readonly rules?: Rules | undefined;
-  /** The names in the records that an application's parties are told. */
+  /** The names from the records, as the notary discloses them to an application's parties. */
   readonly names?: readonly { readonly party: Party; readonly name: string }[] | undefined;
   /** From the link. A value whose hash is not in the step has no effect. */
   readonly values?: readonly RegisterValue[] | undefined;

@@ -1,4 +1,6 @@
-/** Links a video from a camera's card with the subtitles and the track that were beside it, and those with their video. */
+/**
+ * Links a video from a camera's card to its sidecar files (subtitles and GPS track), and each of those to its video.
+ */
 
 import type { VaultObject } from "@attestry/core/client";
 import { parseFileSubject } from "@attestry/core/file-subject";
@@ -35,7 +37,7 @@ export function Sidecars({
   );
 }
 
-/** A camera writes all its extensions in capitals, or none. */
+/** The subjects that related files would have. A camera writes all its file extensions in the same letter case. */
 function companionsOf(subject: string): string[] {
   const [, stem, extension = ""] = /^(.+\.)(\w+)$/s.exec(subject) ?? [];
   const own = extension.toLowerCase();

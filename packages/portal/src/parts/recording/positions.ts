@@ -65,7 +65,7 @@ export function isStrange(recording: RecordingFound): boolean {
   const { missing, altered, extent, total, channels } = recording;
   const length = (spans: readonly Span[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0);
   const lost = [...missing, ...altered];
-  // The tracks of a video are lost side by side, and each may end a little before the recording does.
+  // Each track of a video is counted separately, with a margin, since it may end a little before the recording does.
   const isLost = (kind: string, at: number): boolean =>
     kind === "data" ||
     length(lost.filter(({ channel = at + 1 }) => channel === at + 1)) >= 0.98 * (extent.to - extent.from);

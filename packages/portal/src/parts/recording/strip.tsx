@@ -19,7 +19,7 @@ export interface StripPlayer {
 }
 
 export interface StripRange extends Span {
-  /** Of the two handles. */
+  /** The labels of the two handles. */
   readonly labels: Readonly<Record<RangeEnd, string>>;
   onMove(end: RangeEnd, to: number): void;
 }

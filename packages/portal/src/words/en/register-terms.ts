@@ -18,7 +18,7 @@ export const terms = {
     newKey: "New passkey",
     applicant: "Applicant",
   },
-  /** On what somebody acts for people without a passkey. */
+  /** The grounds on which somebody may act for people without a passkey. */
   grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
   choices: { female: "Female", male: "Male", other: "Other", unknown: "Not recorded" },
   compareCode: (code: string): string =>

@@ -40,7 +40,7 @@ export interface SettingsAuditOptions {
 
 export interface SettingsAudit {
   readonly findings: readonly Finding[];
-  /** Stored data that nothing can be checked against, as sentences. */
+  /** Sentences that describe stored data which could not be checked, because there is nothing to compare it with. */
   readonly unknown: readonly string[];
   /** The valid administrative actions, oldest first. */
   readonly acts: readonly RecordedAction[];

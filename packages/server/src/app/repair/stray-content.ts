@@ -34,7 +34,7 @@ export async function removeStrayContent(parts: StrayContentParts, findings: rea
     if (row?.state !== "erased" || (await catalogue.usesStorageId(row.storageId))) continue;
     await using one = new AsyncDisposableStack();
     const objects = one.adopt(await openObjects(storage.folder.folder, parts.database, false), (open) => open.close());
-    // What was erased must not survive in the evidence.
+    // Only metadata is saved as evidence, because erased content must not survive there.
     await evidence.saveRow("object", { object: row.id, stat: await objects.stat(row.storageId) });
     await objects.remove(row.storageId);
     mended.push(`the content of the erased record ${row.id}, which is removed`);

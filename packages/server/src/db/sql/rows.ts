@@ -91,7 +91,7 @@ async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onCo
     return onConflict === undefined ? query : query.onConflict(onConflict);
   };
   if (on.dialect.name === "sqlite" && on.db.isTransaction && rows.length > 1) {
-    // Row by row is faster there: to undo a statement of several rows, SQLite copies each page that it changes.
+    // SQLite is faster row by row: to be able to undo a statement of several rows, it copies each page that changes.
     const forOne = queryOf([Object.fromEntries(columns.map((column) => [column, 0]))]).compile();
     const values = new ManyRows(rows.map((row) => columns.map((column) => row[column] ?? null)));
     await on.db.executeQuery({ ...forOne, parameters: [values] });

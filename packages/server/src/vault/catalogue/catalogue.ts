@@ -118,9 +118,12 @@ export interface ObjectQuery {
   readonly state?: ObjectFacts["state"] | undefined;
   /** Leaves out the proofs that are stored beside recordings. */
   readonly withoutProofs?: boolean | undefined;
-  /** At least the objects whose subject names this device, in any capitals. Letters, digits, dots, dashes, underscores. */
+  /**
+   * Finds all objects whose subject names this device, ignoring case, and possibly others. The value may contain
+   * letters, digits, dots, dashes and underscores.
+   */
   readonly device?: string | undefined;
-  /** Only objects with a part of their label whose name begins so. Letters, digits and spaces. */
+  /** Only objects with a label part whose name has this prefix. The value may contain letters, digits and spaces. */
   readonly labelPart?: string | undefined;
   /**
    * Only objects that were stored in these seconds of Unix time, or whose subject has a time on one of the `days`

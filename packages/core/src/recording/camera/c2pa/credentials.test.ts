@@ -151,7 +151,7 @@ test("a time stamp is reported, with who vouches for it, if it belongs to this s
   assert.doesNotMatch((await look(await signedVideo({ signer, unprotected: stamped(1) })))?.detail ?? "", /Time stamp/);
 });
 
-test("the credentials of the files that it was made from are checked too", async () => {
+test("the credentials of a file's ingredients are checked too", async () => {
   const whole = await ingredient({ signer });
   const expired = await issue({ subject: "CN=Camera 1", by: maker, notAfter: noon("2026-02-01") });
   const misSigned = { signer: { ...signer, keys: maker.keys } };
@@ -179,7 +179,7 @@ test("the credentials of the files that it was made from are checked too", async
 const numbers = (...values: readonly number[]): Buffer => Buffer.from(Uint32Array.from(values).buffer).swap32();
 const ownExclusions = [map({ xpath: "/uuid" }), map({ xpath: "/ftyp" })];
 
-test("positions that an older signer left out count only while the samples fill the signed data in their order", async () => {
+test("unsigned sample positions are accepted only if the samples fill the signed data in order", async () => {
   const data = box("mdat", Buffer.alloc(30, 7));
   const movie = (...positions: readonly number[]): Buffer => {
     const tables = [

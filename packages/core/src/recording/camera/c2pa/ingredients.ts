@@ -13,9 +13,9 @@ const mostManifests = 100;
 interface Ingredient {
   /** The address and hash of its manifest. */
   readonly reference: CborMap;
-  /** The same of its signature, from version 3 on. */
+  /** The address and hash of its signature, from version 3 on. */
   readonly signatureReference: CborValue | undefined;
-  /** Whether its user recorded that the signature was not valid then. */
+  /** Whether the signer who used this ingredient recorded that its signature was invalid at the time. */
   readonly wasInvalid: boolean;
 }
 

@@ -15,7 +15,7 @@ const streamTypes = new Map<number | undefined, Video["codec"]>([
 
 /** @param head the file's first bytes, which begin with a start code */
 export function readElementary(content: Content, head: Uint8Array): Video {
-  // H.265 begins with a delimiter, a parameter set or a message; their headers are none of H.264's first units.
+  // H.265 begins with a delimiter, a parameter set or a message. No H.264 stream begins with the same header bytes.
   const [type = 0, layer] = head.subarray(head.indexOf(1) + 1);
   const codec = [0x40, 0x42, 0x46, 0x4e].includes(type) && layer === 1 ? "H.265" : "H.264";
   return { codec, units: unitsOf(blocksOf(content), codec) };

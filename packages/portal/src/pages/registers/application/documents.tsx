@@ -115,7 +115,7 @@ function Stored({ words, document: { name, size, addedAt, signed, state }, onRea
 interface CompareProps {
   readonly words: Words;
   readonly hashes: readonly string[];
-  /** Those that the office may not have yet. */
+  /** The documents that the office may not have received yet. */
   readonly lacking: readonly string[];
   onSend(files: readonly File[]): void;
 }

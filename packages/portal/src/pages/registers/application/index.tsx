@@ -165,7 +165,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   // If this browser knows no passkey, the visitor is assumed to be a required approver.
   const whoSigns =
     own.length === 0 || isYours(missing) ? "yours" : isBarred ? "barred" : isYours(needed) ? "done" : "others";
-  // With a pass the page has the names, so it is offered before the approval.
+  // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
   const identify = (
     <Identify

@@ -86,7 +86,7 @@ interface ChooseProps extends FindProps {
   readonly parties: readonly NamedParty[];
 }
 
-/** Those with exactly that name, unless a record has two such holders: a father and his son, perhaps. */
+/** The parties with exactly that name. Two such holders of one record are left out: they may be father and son. */
 function likely(parties: readonly NamedParty[]): Party[] {
   const same = parties.filter(({ sameName, pending }) => sameName && pending === undefined);
   const isAlone = (one: NamedParty): boolean =>

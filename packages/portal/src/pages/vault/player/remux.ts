@@ -19,7 +19,7 @@ import { findPacket } from "../../../track/mpegts.ts";
 
 export interface Fragment {
   readonly bytes: Uint8Array;
-  /** Seconds at which it begins; undefined for a part of the header, and for the samples of the previous one. */
+  /** The fragment's start in seconds. Undefined for a piece of the header, or of the previous fragment's samples. */
   readonly at?: number;
 }
 

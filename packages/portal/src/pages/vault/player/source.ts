@@ -11,7 +11,7 @@ import { type Anchor, findAnchors } from "./time-map.ts";
 export interface Feeder {
   /** Plays in `video` until it is stopped. @throws the error that ends playback */
   play(video: HTMLMediaElement, stop: AbortSignal): Promise<void>;
-  /** Where the player's time is known to meet the recording's; undefined if they are the same. */
+  /** Pairs of matching times in the player and the recording; undefined if both use the same time. */
   readonly anchors?: readonly Anchor[];
   /** Whether it has sound that this browser cannot play. */
   readonly lacksSound?: boolean;

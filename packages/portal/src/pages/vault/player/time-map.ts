@@ -19,7 +19,7 @@ export function mapTime(anchors: readonly Anchor[], given: keyof Anchor, time: n
 }
 
 const mostAnchors = 64;
-/** Bytes in which a picture must begin. */
+/** How many bytes are searched for the start of a picture. */
 const probeLength = 256 * 1024;
 /** Seconds after which the time stamps of a transport stream start again. */
 const period = 2 ** 33 / 90_000;
