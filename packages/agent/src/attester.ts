@@ -13,7 +13,7 @@ export interface Attester {
   /**
    * Fetches new collateral if the evidence has none, or if it has expired. Returns undefined if none is needed, or none
    * could be fetched.
-   * @param later what an earlier call returned
+   * @param later the collateral that an earlier call of `renew` returned, if any
    */
   renew?(
     evidence: Uint8Array,

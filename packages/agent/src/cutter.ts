@@ -17,8 +17,8 @@ export interface Piece {
   /** Start in milliseconds since the recording's start, if the content has timing. Default: the arrival time. */
   readonly at?: number | undefined;
   /**
-   * For content timed by arrival: how far its own timestamps reach, in milliseconds since the start. It may arrive
-   * faster than it plays.
+   * For a piece without `at`: the playing time that the content's timestamps have reached, in milliseconds since the
+   * start. The arrival time alone would be too early if the content arrives faster than it plays.
    */
   readonly notBefore?: number | undefined;
   /** Whether the source knows that it missed input just before. That is signed as a gap, however short. */

@@ -154,7 +154,7 @@ test("content too long for one proof continues in a new recording that names its
   assert.deepEqual(startOf(after.recording).previous, frontier.root());
 });
 
-test("a video that continues in a new recording counts its seconds from there, and both have frames", async (t) => {
+test("when a video continues in a new recording, time restarts at 0, and both proofs have signed frames", async (t) => {
   const folder = temporaryFolder(t);
   let elapsed = 0;
   const made = testDevice({ folder, clock: { now: () => 1000 * logTime + elapsed, elapsed: () => elapsed } });

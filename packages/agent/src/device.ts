@@ -58,7 +58,7 @@ export interface Recorded {
 /** What to record. */
 export interface Source {
   readonly pieces: AsyncIterable<Piece> | readonly Piece[];
-  /** A finished video that was read already; it has no pieces then. */
+  /** A finished video file that has already been read. If this is set, `pieces` is empty. */
   readonly video?: VideoFile | undefined;
   readonly segment: SegmentSize;
   /** Whether the frames are signed too, if the pieces are a video. Default: if segments are measured in seconds. */
@@ -199,8 +199,8 @@ export function openDevice(options: DeviceOptions): Device {
   }
 
   /**
-   * The newest recording and its predecessor, so that a file that is recorded again takes its first recording's
-   * position in the chain.
+   * The newest recording's subject, and the root hash of the recording before it. If the same file is recorded again,
+   * the new recording names that same predecessor, and so replaces the first one in the chain of recordings.
    */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
@@ -216,7 +216,7 @@ export function openDevice(options: DeviceOptions): Device {
       let began = clock.elapsed();
       let isWithin = false;
       let header: Piece | undefined;
-      // The stream's own time so far, and where the current recording began in it.
+      // By the stream's timestamps: the time reached so far, and the time at which the current recording began.
       let [reached, base] = [0, 0];
       const timer = setInterval(() => recorder.tick(), tickEvery);
       const end = (reason: EndReason): Promise<void> => recorder.end(reason);
@@ -272,7 +272,7 @@ function* partsOf(piece: Piece, { unit, size }: SegmentSize): Generator<Piece> {
     yield { ...piece, bytes: piece.bytes.subarray(at, at + length) };
 }
 
-/** 20261218T164400Z */
+/** Formats a time like 20261218T164400Z. */
 function compactTime(milliseconds: number): string {
   const date = new Date(milliseconds);
   const text = Number.isNaN(date.getTime()) ? "" : date.toISOString();

@@ -44,7 +44,7 @@ export interface RecorderOptions {
   /** Whether the frames are signed too, if the content that is written is a video. */
   readonly signsFrames: boolean;
   identity(): Identity;
-  /** The checkpoint that the start quotes. */
+  /** The checkpoint that the recording's start mark quotes. */
   readonly after: QuotedCheckpoint | undefined;
   readonly clock: Clock;
   /** Frees space on a full disk; false when nothing can be deleted. */

@@ -11,7 +11,8 @@ import { type Head, type Identity, signAgain } from "./signing.ts";
 export interface NotaryConnection {
   /**
    * Registers a signed statement and returns its proof file.
-   * @param isLast whether it becomes the recording's proof, which needs the checkpoint that the start quotes
+   * @param isLast whether this is the recording's last statement. Its proof becomes the recording's proof, and so must
+   *   include the checkpoint that the start mark quotes
    * @throws the notary's refusal, or the connection error
    */
   register(statement: Uint8Array, isLast: boolean): Promise<Uint8Array>;

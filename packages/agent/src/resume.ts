@@ -52,7 +52,10 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   await recorder.end("interrupted", isSame ? file.video : undefined);
 }
 
-/** A start mark for content with nothing signed yet; undefined if it is empty. An empty file of our own is removed. */
+/**
+ * A start mark for content with nothing signed yet; undefined if it is empty. An empty file that the recorder created
+ * is removed.
+ */
 async function unsigned(path: string, { clock, folder }: Options): Promise<StartMark | undefined> {
   const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (size === 0) {
@@ -74,7 +77,7 @@ async function signed(
   return isSame ? { marks: parsed, running } : undefined;
 }
 
-/** Undefined when there is no such file, or it is shorter. */
+/** Hashes the file's first `length` bytes. Undefined if the file is missing or has fewer bytes. */
 async function hashUpTo(path: string, length: number): Promise<Hash | undefined> {
   const hash = createHash("sha256");
   if (length === 0) return hash;

@@ -28,8 +28,8 @@ export interface Upload {
 
 export interface Spool {
   /**
-   * Whether the disk space reserved for marks is allocated. If not, it was released for marks on a full disk, and new
-   * content would use it up.
+   * Whether the disk space reserved for marks is allocated; tries to allocate it again if it was released on a full
+   * disk. While this is false, no content may be written, since that would use up the space that marks need.
    */
   hasRoom(): boolean;
   /** Releases the reserved space, for writes on a full disk. */

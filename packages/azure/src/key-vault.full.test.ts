@@ -74,7 +74,7 @@ test("Azure Key Vault: the data key itself is never sent", async (t) => {
   await assert.rejects(openKeyVault({ ...options, key: "another" }), { code: "UNAVAILABLE_KEYS" });
 });
 
-test("Azure Key Vault: a key signs a PDF, and stays the same version after a rotation", async (t) => {
+test("Azure Key Vault: a signer signs a PDF, and still uses its key's first version after a rotation", async (t) => {
   if (missing !== undefined || noOpenssl) return t.skip(missing ?? String(noOpenssl));
   const { fake, options } = createFixture();
   fake.set({ operations: ["sign"] });

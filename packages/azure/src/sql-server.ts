@@ -101,10 +101,10 @@ function createSession(
   };
 }
 
-/** The characters after which a batch ends, so that wide rows need no more memory than narrow ones. */
+/** A batch of rows ends after this many characters, so that wide rows need no more memory than narrow ones. */
 const batchLength = 250_000;
 
-/** A caller that stops early must close the connection. */
+/** Yields a query's rows in batches of at most `most`. A caller that stops early must close the connection. */
 async function* streamRows(
   tedious: typeof Tedious,
   connection: Tedious.Connection,
@@ -144,7 +144,10 @@ async function* streamRows(
 /** Several errors of one statement come as an aggregate without a number. The first has the reason. */
 const firstOf = (error: Error): Error => (error instanceof AggregateError ? error.errors[0] : error);
 
-/** Fixed lengths, so that the server has one plan for a statement, and not one for each length of its values. */
+/**
+ * Declares parameters with fixed lengths, so that the server caches one query plan for a statement instead of one for
+ * each length of its values.
+ */
 function addParameter(tedious: typeof Tedious, request: Tedious.Request, name: string, value: SqlValue): void {
   const { TYPES } = tedious;
   if (typeof value === "number") {

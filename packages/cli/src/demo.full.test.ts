@@ -38,7 +38,7 @@ test("the demo", async (t) => {
     async function paste(chapter: string, step: string): Promise<string> {
       const lines = [(await demo.ask("demo")).enter, ...(await demo.ask(`chapters/${chapter}`)).commands[step]];
       const env = { ...environment(options), ATTESTRY_TOKEN: "of-a-real-notary" };
-      // Not `spawnSync`: `fetch` must see that an idle connection was closed meanwhile.
+      // `spawnSync` would block the event loop, so `fetch` would not notice that an idle connection was closed.
       const { stdout, stderr } = await collect(spawn("sh", ["-c", lines.join("\n")], { env }));
       return stdout + stderr;
     }

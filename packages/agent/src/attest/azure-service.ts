@@ -10,7 +10,7 @@ export type Operation = keyof typeof versions;
 const timeout = 15_000;
 
 /**
- * @param service its address, without a final slash
+ * @param service the address of Azure Attestation, without a final slash
  * @param member the member of the answer to return
  * @throws UNAVAILABLE_EVIDENCE
  */
@@ -25,7 +25,10 @@ interface ServiceKeys {
   readonly keys?: readonly { readonly kid?: string; readonly x5c?: readonly string[] }[];
 }
 
-/** The token with the certificates of its signing key. The service rotates its keys and drops old ones. */
+/**
+ * Returns the token with the certificates of its signing key. They are fetched now, because the service rotates its
+ * keys and stops publishing old ones.
+ */
 export async function tokenParts(service: string, token: string): Promise<Parts> {
   const { kid } = JSON.parse(Buffer.from(token.split(".")[0] ?? "", "base64url").toString()) as { kid?: string };
   const { keys = [] } = (await exchange(`${service}/certs`)) as ServiceKeys;

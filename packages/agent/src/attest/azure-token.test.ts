@@ -18,7 +18,7 @@ const now = Math.floor(Date.now() / 1000);
 const { publicKey } = testSigner();
 const code = new Uint8Array(48).fill(4);
 
-/** The first driver finds no hardware, as on a machine that has only the second. */
+/** Gets a token for the hardware of `driver`. An SGX driver that finds no hardware is tried first, and is skipped. */
 async function attest(t: TestContext, from: string, driver: Driver, collateral = from): Promise<Uint8Array> {
   const folder = temporaryFolder(t);
   const onTrouble = (error: Error): never => assert.fail(error);
@@ -32,7 +32,7 @@ async function enclave(t: TestContext): Promise<Driver> {
   return gramineDriver(gramineFolder(t, (data) => platform.quote({ code: code.subarray(0, 32), data })).path);
 }
 
-test("Azure Attestation gets each platform's evidence as its API asks, and its token binds the key", {
+test("Azure Attestation receives each platform's evidence in its API's format, and its token binds the key", {
   skip: lacksPipes,
 }, async (t) => {
   const [service, intel, amd] = [await attestationService(t), await testPlatform("tdx", now), await amdPlatform(now)];

@@ -17,9 +17,9 @@ import {
 } from "./reading.ts";
 
 /**
- * @param service its address, without a final slash
- * @param candidates the first that gives evidence is this machine's
- * @throws UNAVAILABLE_EVIDENCE when none does
+ * @param service the address of Azure Attestation, without a final slash
+ * @param candidates the hardware drivers to try; the first one that returns evidence is used
+ * @throws UNAVAILABLE_EVIDENCE when no driver returns evidence
  */
 export async function tokenDriver(service: string, candidates: readonly Driver[]): Promise<Driver> {
   const hardware = await firstPresent(candidates);
@@ -62,7 +62,10 @@ async function requestFor(parts: StoredParts, context: AttestContext): Promise<R
   return ["SgxEnclave", { quote, runtimeData: { data: encodeBase64Url(held), dataType: "Binary" } }];
 }
 
-/** The token repeats the runtime data, and so names the key of the virtual TPM, whose quote binds the signing key. */
+/**
+ * Builds the request for an Azure confidential machine. It includes the runtime data, which names the virtual TPM's
+ * key. The token repeats that data and so vouches for the TPM, whose quote in turn binds the signing key.
+ */
 async function azureRequest(hclReport: Uint8Array, context: AttestContext): Promise<Request> {
   const { platform, hardwareReport: report, runtimeData: json } = parseHclReport(hclReport);
   const runtimeData = { data: encodeBase64Url(json), dataType: "JSON" };

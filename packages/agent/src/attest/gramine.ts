@@ -21,7 +21,7 @@ export function gramineDriver(folder = "/dev/attestation"): Driver {
     await writeFile(join(folder, "user_report_data"), data);
     const quote = new Uint8Array(await readFile(join(folder, "quote")));
     const { reportData } = parseQuote(quote).body.report;
-    // The files are shared by all threads of the enclave.
+    // All threads of the enclave share these files, so another thread may have overwritten the report data.
     if (!equalBytes(reportData, data)) throw unavailable("Gramine returned a quote with different report data.");
     return [["quote", quote]];
   };

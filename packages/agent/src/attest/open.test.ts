@@ -22,7 +22,7 @@ interface Opened {
   readonly collateral: string;
 }
 
-/** Gets evidence from that platform and checks it with its test root. */
+/** Gets evidence of the given kind, and checks it against the test's root certificate `root`. */
 async function attested(t: TestContext, kind: AttesterKind, place: Opened, root: Uint8Array, troubles: string[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "attestry-collateral-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
@@ -81,7 +81,7 @@ function tableOf(key: "VCEK" | "VLEK", chain: readonly Uint8Array[]): Uint8Array
   return new Uint8Array(Buffer.concat([...heads, Buffer.alloc(24), ...chain]));
 }
 
-test("sev-snp: the report comes with the chip's certificates, the host's or AMD's", { skip: lacksPipes }, async (t) => {
+test("sev-snp: a report comes with the chip's certificates, from the host or AMD", { skip: lacksPipes }, async (t) => {
   const platform = await amdPlatform(now - 3600);
   const service = await amdService(t, platform);
   for (const host of [new Uint8Array(), tableOf("VCEK", platform.chain)]) {
@@ -93,7 +93,7 @@ test("sev-snp: the report comes with the chip's certificates, the host's or AMD'
   assert.equal(service.asked.filter((path) => path.includes("SPL")).length, 1, "the host's table is enough");
 });
 
-test("sev-snp: a guest above level 0 with a VLEK gets its report, and the list for VLEKs", {
+test("sev-snp: a guest above privilege level 0 with a VLEK gets its report, and the VLEK revocation list", {
   skip: lacksPipes,
 }, async (t) => {
   const platform = await amdPlatform(now - 3600, "VLEK");

@@ -16,7 +16,10 @@ export interface AttesterOptions extends DriverOptions {
   readonly onTrouble: (error: AttestryError) => void;
 }
 
-/** Seconds that collateral must still be valid before a registration, which may take several attempts. */
+/**
+ * Collateral that expires within this many seconds is renewed before a registration, since registering may take several
+ * attempts.
+ */
 const margin = 600;
 
 /**

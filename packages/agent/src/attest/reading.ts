@@ -1,21 +1,21 @@
 /** The interface of a platform's driver: it reads the hardware's report, and fetches the manufacturer's collateral. */
 import { AttestryError, type EvidenceKind, isAttestryError } from "@attestry/core";
 
-/** By the names in docs/format/evidence.md. */
+/** The parts of a piece of evidence, as pairs of name and content. docs/format/evidence.md defines the names. */
 export type Parts = readonly (readonly [string, Uint8Array])[];
 export type StoredParts = ReadonlyMap<string, Uint8Array>;
 
 export interface Driver {
   readonly kind: EvidenceKind;
   /**
-   * Asks the hardware, and no network.
+   * Gets a report from the hardware, without using the network.
    * @param data 64 bytes for the hardware to sign
    * @throws UNAVAILABLE_EVIDENCE saying what is missing
    */
   read(data: Uint8Array): Promise<Parts>;
   /**
-   * Fetches the collateral for what `read` gave, possibly in an earlier run.
-   * @throws UNAVAILABLE_EVIDENCE when it gets nothing
+   * Fetches the collateral for the parts that `read` returned, possibly in an earlier run of the agent.
+   * @throws UNAVAILABLE_EVIDENCE when no collateral at all can be fetched
    */
   collateral(parts: StoredParts, context: AttestContext): Promise<Parts>;
 }
@@ -29,11 +29,14 @@ export interface Fetched {
 export interface FetchOptions {
   /** The name of a response header to return. */
   readonly header?: string;
-  /** For an answer that never changes: parses it. A cached copy that it accepts is never fetched again. */
+  /**
+   * Set this to the response's parser if the response never changes. A cached copy that parses without an error is then
+   * never fetched again.
+   */
   readonly fixed?: (bytes: Uint8Array) => unknown;
 }
 
-/** @throws UNAVAILABLE_EVIDENCE when it is neither cached nor reachable */
+/** @throws UNAVAILABLE_EVIDENCE when the URL has no cached response and cannot be fetched */
 export type Fetch = (url: string, options?: FetchOptions) => Promise<Fetched>;
 
 export interface AttestContext {

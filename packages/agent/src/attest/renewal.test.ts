@@ -71,14 +71,15 @@ test("the evidence survives 429s from AMD at the start and at the registration",
   const file = { ...parsed, receipts: parsed.receipts.map((receipt) => withTreeEvidence(receipt, {})) };
   const { collateral = new Uint8Array(), ...own } = file.evidence;
   assert.equal(await judge(encodeProofFile({ ...file, evidence: own })), "incomplete");
-  // A later report could be of other firmware, or of a machine that is no longer in debug mode.
+  // A report that is added to the later collateral must be ignored. It could describe other firmware, or a machine that
+  // has left debug mode since the recording began.
   const { kind, parts } = parseEvidenceBundle(collateral);
   const forged = encodeEvidenceBundle({ kind, parts: new Map([...parts, ["report", amd.report(new Uint8Array(64))]]) });
   assert.equal(await judge(encodeProofFile({ ...file, evidence: { ...own, collateral: forged } })), "verified");
 });
 
 test(
-  "a revocation list that has expired by the registration is replaced, and what it says then counts",
+  "a revocation list that expires before the registration is replaced, and the new list decides the verdict",
   options,
   async (t) => {
     for (const isRevoked of [false, true]) {
@@ -103,7 +104,7 @@ test("without valid collateral the recording is still registered, with a warning
 });
 
 test(
-  "a token that could not be had at the start, or has expired, is requested at the registration",
+  "a token that was unavailable at the recording's start, or has expired, is requested at the registration",
   options,
   async (t) => {
     const service = await attestationService(t);

@@ -22,7 +22,7 @@ type StepName = (typeof stepNames)[number];
 
 interface TrialStep {
   readonly check: StepName;
-  /** `unknown`: a step that it needs has failed. */
+  /** `unknown` if this step depends on an earlier step that failed. */
   readonly result: "pass" | "warn" | "fail" | "unknown";
   readonly message: string;
 }
@@ -33,10 +33,10 @@ export interface Trial {
   readonly entry: object | undefined;
 }
 
-/** Runs a step. It returns its message, or a warning. A failed step has the value false. */
+/** Runs one step, and resolves with false if it fails. `run` returns the step's message, or a warning. */
 type Step = (check: StepName, run: () => Promise<string | { readonly warning: string }>) => Promise<boolean>;
 
-/** @throws USAGE for options that are wrong; what the machine lacks is a failed step */
+/** @throws USAGE for invalid options. Anything that the machine lacks is reported as a failed step instead. */
 export async function tryAttester(
   kind: Exclude<AttesterKind, "none">,
   options: DriverOptions & { readonly collateral?: string | undefined },
@@ -143,7 +143,10 @@ async function examine(bundle: EvidenceBundle, data: Uint8Array, key: VbsKey | u
   };
 }
 
-/** PEM: the key of a TPM or the certificate of a service. Undefined for evidence that has a manufacturer's root. */
+/**
+ * The root that a verifier must trust for this evidence, as PEM: the TPM's key, or the attestation service's
+ * certificate. Undefined for evidence that chains to a manufacturer's root.
+ */
 function ownRoot({ kind, parts }: EvidenceBundle): string | undefined {
   const [spki, chain] = [parts.get("key"), parts.get("certificates")];
   if (kind === "tpm" && spki !== undefined)

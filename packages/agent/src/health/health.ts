@@ -18,7 +18,7 @@ export interface SourceHealth {
   readonly name: string;
   /** Why nothing can be recorded; undefined while it can. */
   readonly trouble?: string | undefined;
-  /** Since the recorder started, like all counts here. */
+  /** The number of segments since the recorder started. The other counts here begin then too. */
   readonly segments: number;
   readonly bytes: number;
   readonly gaps: number;

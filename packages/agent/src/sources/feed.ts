@@ -1,7 +1,7 @@
 /**
  * Polls an address, such as a GTFS-realtime feed. Each response is one piece, byte for byte. Responses are not parsed,
- * so no extension is lost. An error page is counted and left out, also if it comes with status 200, as the pages of
- * proxies and of networks with a sign-in do.
+ * so no extension is lost. An error page is counted and left out, even if it comes with status 200, as the pages of
+ * proxies and captive portals do.
  */
 import { pause } from "@attestry/core/retry";
 import type { Piece } from "../cutter.ts";
@@ -75,7 +75,10 @@ async function read(response: Response): Promise<Uint8Array> {
   return new Uint8Array(Buffer.concat(parts));
 }
 
-/** By its content (WHATWG MIME Sniffing §7.1), since many feeds are sent with the type text/html by mistake. */
+/**
+ * Detects HTML by the content (WHATWG MIME Sniffing §7.1) instead of the Content-Type, since many feeds are sent as
+ * text/html by mistake.
+ */
 function isWebPage(bytes: Uint8Array): boolean {
   const head = new TextDecoder().decode(bytes.subarray(0, 2048));
   const start = head.replace(/^(?:\s|<\?xml[^>]*>|<!--.*?-->)+/s, "");

@@ -5,11 +5,11 @@
 
 /** A step between two stamps up to this length is accepted without confirmation. */
 const ordinaryStep = 5000;
-/** Where no packet can confirm it, at either end of the log, a step of this length still counts. */
+/** The log's first and last stamps have packets on one side only. There, a step up to this length is accepted. */
 const unconfirmedStep = 60_000;
 /** A longer jump means that the clock was set, so it adds nothing to the elapsed time. */
 const longestPause = 12 * 3600_000;
-/** How many of the following stamps decide about a jump. */
+/** How many stamps after a jump are examined to decide whether the jump is real. */
 export const witnesses = 8;
 
 export interface LogClock {
@@ -44,7 +44,8 @@ export function createLogClock(): LogClock {
       if (isJump && isStray(stamp, following)) return;
       const step = stamp - (latest ?? stamp);
       if (step > 0 && step <= longestPause) [elapsed, lastStep] = [elapsed + step, step];
-      // Packets of several senders may be slightly out of order. That must not be counted twice.
+      // Packets of several senders may be slightly out of order. Ignore a small step back, or the same time would be
+      // counted twice.
       if (step > 0 || isJump) latest = stamp;
     },
   };

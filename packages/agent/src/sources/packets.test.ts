@@ -48,7 +48,10 @@ test("data that only begins like a packet is not detected as a log", () => {
   assert.equal(packetFormatOf(text, "notes.txt"), undefined);
 });
 
-/** Seconds that a flight log with these stamps, in seconds, lasts. It arrives in parts that split its packets. */
+/**
+ * Builds a flight log with these time stamps and returns its measured duration, all in seconds. The log is fed in
+ * chunks that end in the middle of packets.
+ */
 async function durationOf(stamps: readonly number[]): Promise<number> {
   const content = Buffer.alloc(16 * stamps.length);
   for (const [at, stamp] of stamps.entries()) {

@@ -10,7 +10,7 @@ import type { PacketFormat } from "./packet-format.ts";
 
 /** Packets within this many milliseconds are yielded together. */
 const together = 100;
-/** The most bytes that are searched for the stamps after a jump. */
+/** After a jump in the time stamps, at most this many bytes are read ahead for stamps that confirm it. */
 const farthest = 256 * 1024;
 
 /** Detects the format from the file's name or its first two packets. @param name the file's name */

@@ -31,7 +31,10 @@ export async function* timeTransport(pieces: AsyncIterable<Piece>): AsyncGenerat
   }
 }
 
-/** Milliseconds, if a picture or sound with a time stamp begins in this packet (§2.4.3.2, §2.4.3.6). */
+/**
+ * The time stamp, in milliseconds, of the video or audio data that begins in this packet; undefined if there is none
+ * (§2.4.3.2, §2.4.3.6).
+ */
 function timeOf(packet: Buffer): number | undefined {
   if (packet[0] !== 0x47 || !(packet.readUInt8(1) & 0x40)) return undefined;
   const header = packet.subarray(packet.readUInt8(3) & 0x20 ? 5 + packet.readUInt8(4) : 4);

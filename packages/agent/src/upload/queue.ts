@@ -12,7 +12,7 @@ import type { Upload } from "../spool.ts";
 /** The part of a device that uploads need. */
 export interface UploadSource {
   readonly name: string;
-  /** How many bytes of the source's recordings stay on the disk. */
+  /** The disk quota for the source's recordings, in bytes. Above it, the oldest uploaded ones are deleted. */
   readonly keep?: number | undefined;
   /** Whether signed statements are waiting to be registered: they have priority. */
   isBehind(): boolean;

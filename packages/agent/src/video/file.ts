@@ -1,4 +1,4 @@
-/** Reads a finished video file for signing: its hash and its frames, side by side. */
+/** Reads a finished video file for signing: computes the file's hash and indexes its frames. */
 import { once } from "node:events";
 import { type FileHandle, open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
@@ -10,22 +10,25 @@ import { type HashedPrefixes, hashPrefixes } from "./prefixes.ts";
 import { createRing, release, take } from "./ring.ts";
 
 export interface VideoFile {
-  /** The whole file as one segment, with its true duration. */
+  /** The whole file as one segment, with the video's playing time as its duration. */
   readonly segment: Pick<SegmentMark, "duration" | "length" | "fingerprint" | "digest">;
   readonly video: IndexedVideo;
 }
 
-/** Bytes from which a thread saves more time than its start takes. A smaller file is read at once. */
+/**
+ * From this size in bytes on, a worker thread saves more time than it costs to start. A smaller file is read into
+ * memory whole.
+ */
 const large = 16 * 1024 * 1024;
 
 interface Reading extends AsyncDisposable {
   readonly read: Read;
-  /** Called when the frames were read. */
+  /** Returns the hashes of the file and of its prefixes. Call it only after the frames have been read. */
   prefixes(): Promise<HashedPrefixes>;
 }
 
 /**
- * Undefined if the file is no video whose frames can be read.
+ * Returns undefined if the file is not a video, or its frames cannot be read.
  * @throws the system's error, CONFLICT_FILE_CHANGED, or the reason of `stop`
  */
 export async function readVideoFile(path: string, stop?: AbortSignal): Promise<VideoFile | undefined> {
@@ -50,7 +53,7 @@ export async function readVideoFile(path: string, stop?: AbortSignal): Promise<V
       video: { ...indexed, marks: (room) => indexed.marks(room, prefixes) },
     };
   } finally {
-    await checkUnchanged(); // also explains an error in reading
+    await checkUnchanged(); // if reading failed because the file changed, report the change instead
   }
 }
 
@@ -68,7 +71,7 @@ function inThread(file: FileHandle, size: number, stop: AbortSignal | undefined)
   const options = { execArgv: [], workerData, resourceLimits: { maxYoungGenerationSizeMb: 2 } };
   const thread = new Worker(new URL("./hash-thread.ts", import.meta.url), options);
   const hashed = once(thread, "message") as Promise<[HashedPrefixes]>;
-  hashed.catch(() => {}); // awaited later, unless the file is no video
+  hashed.catch(() => {}); // awaited later, unless the file is not a video
   const spare = new Uint8Array(1024 * 1024);
   return {
     async read(from, wanted, isBrief) {

@@ -1,6 +1,6 @@
 /**
- * Videos as cameras make them, from a real ffmpeg. By default, a sample runs in which every two properties meet in
- * every combination; `ATTESTRY_TEST_MATRIX=all` runs the whole matrix.
+ * Videos as cameras make them, from a real ffmpeg. By default only a sample of camera settings is tested, which covers
+ * every pair of values (pairwise testing); `ATTESTRY_TEST_MATRIX=all` runs the whole matrix.
  */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -56,7 +56,7 @@ function coveringSample(): Camera[] {
   return sample;
 }
 
-/** The picture's differences of each kind that has some, with neighbours joined. */
+/** The time spans in which the report says that the picture differs, by kind of difference. Omits empty kinds. */
 function named(report: SegmentsReport | undefined): Record<string, [number, number][]> {
   const kinds = (["missing", "altered", "moved", "repeated", "added"] as const).map((kind) => {
     const spans = report?.[kind].filter(({ channel = 1 }) => channel === 1) ?? [];
@@ -116,11 +116,13 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         if (begins < choice.from - 0.05) assert.ok(clip.isWidened);
       }
 
-      // With its header written at once, a fragmented MP4 lacks the settings of AAC from a transport stream, and has no
-      // edit list to keep the sound in step with pictures that are reordered over half a second.
+      // In two cases ffmpeg must delay the header of a fragmented MP4 (`delay_moov`). Otherwise the header lacks the
+      // AAC settings if the input is a transport stream, and lacks the edit list that keeps the sound in sync if
+      // pictures are reordered over half a second.
       const isDelayed = camera.container === "ts" || (camera.isVariable && camera.hasBFrames);
       const adts = camera.sound === "aac" ? ["-bsf:a", "aac_adtstoasc"] : [];
-      // MP4 cannot hold uncompressed sound, and other containers pack it and MP2 in other frames.
+      // Uncompressed and MP2 sound is remuxed only into the same container: MP4 cannot hold uncompressed sound, and
+      // other containers divide both kinds into different frames.
       const others = camera.sound === "other" ? [camera.container] : ["mp4", "ts", "mkv", "fragments.mp4"];
       const remuxes = others.flatMap((other) => [
         ...(other === "fragments.mp4"
@@ -166,7 +168,7 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         keys.flatMap((key, at) => (key >= first && key < last ? [readFileSync(path(`group-${at}`, "ts"))] : [])),
       );
       writeFileSync(path("swapped"), Buffer.concat(groups));
-      // A run that the swap divides is named as missing or altered.
+      // Frames are signed in runs. A run that the swap cuts in two is reported as missing or altered, not as moved.
       const spans = Object.values(named(await compareFile(proof, path("swapped")))).flat();
       const isNamed = ({ time }: Decoded): boolean => spans.some(([first, last]) => time >= first && time < last);
       const isAllNamed = (first: number, last: number): boolean =>

@@ -1,4 +1,7 @@
-/** The SHA-256 of a file, and of its beginnings. It imports only the runtime, so that a thread with it starts fast. */
+/**
+ * Computes the SHA-256 of a file and of its prefixes. This module imports only from Node, so that a worker thread that
+ * loads it starts fast.
+ */
 import { createHash } from "node:crypto";
 
 export interface HashedPrefixes {

@@ -1,6 +1,6 @@
 /**
- * The latest blocks of a file in memory that two threads share, so that the file is read once: one thread reads it
- * from its beginning to its end, and the other takes what it needs on the way.
+ * A ring buffer in shared memory, so that two threads can use a file that is read only once. One thread reads the file
+ * into the ring from beginning to end, and the other takes the ranges that it needs from the ring.
  */
 import { readSync } from "node:fs";
 
@@ -44,8 +44,8 @@ export function* fill(ring: Ring, descriptor: number, size: number): Generator<U
 }
 
 /**
- * The bytes from `from` up to `to`, valid until the next call; earlier ones are given up. Undefined if the ring no
- * longer has them, or does not hold them in one piece.
+ * The bytes from `from` up to `to`, valid until the next call; earlier blocks may then be overwritten. Undefined if the
+ * ring no longer has the range, or does not hold it contiguously.
  * @param failure rejects if the thread that fills the ring fails
  */
 export async function take(

@@ -1,14 +1,17 @@
-/** Reads the frames of a stream while it is recorded, so that they are signed with its end. */
+/** Reads the frames of a stream while it is recorded, so that they can be signed when the recording ends. */
 import { type IndexedVideo, indexVideo, type Read } from "@attestry/core/frames";
 
 export interface FrameTap {
   /** Resolves when the reader needs more bytes. */
   add(bytes: Uint8Array): Promise<void>;
-  /** Undefined if the content is no video that can be read from its beginning to its end. */
+  /** Undefined if the content is not a video, or cannot be read in one pass without seeking back. */
   end(): Promise<IndexedVideo | undefined>;
 }
 
-/** Bytes that may wait for the reader. A video that needs more has its index at the end. */
+/**
+ * The most bytes that are buffered for the frame reader. A video that needs more has its index at the end, and is
+ * signed without frames.
+ */
 const mostHeld = 64 * 1024 * 1024;
 
 export function tapFrames(): FrameTap {
@@ -42,7 +45,7 @@ export function tapFrames(): FrameTap {
     return bytes;
   };
 
-  // Nothing in a stream may stop its recording: without frames, it is still signed by its segments.
+  // An error in reading the frames must not stop the recording. The stream is then signed by its segments alone.
   const indexed = indexVideo(read)
     .catch(() => undefined)
     .finally(() => {

@@ -149,7 +149,7 @@ function choiceOf(options: Options): ClipChoice {
   return { unit, from: from?.value, to: to?.value, without, channels: channelsOf("--channels", options.channels) };
 }
 
-/** Undefined if nothing is to be changed. @throws USAGE */
+/** The redaction that the options ask for; undefined if they ask for none. @throws USAGE */
 function redactionOf(
   options: Options,
   { unit }: ClipChoice,

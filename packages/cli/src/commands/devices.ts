@@ -130,7 +130,7 @@ async function revokeDevice(options: Options, name: string, output: Output): Pro
   return 0;
 }
 
-/** 2026-11-22 10:41 UTC */
+/** Formats a time like "2026-11-22 10:41 UTC". */
 function toMinute(time: string): string {
   return time.replace("T", " ").replace(/:\d\d(\.\d+)?Z$/, " UTC");
 }

@@ -49,9 +49,9 @@ interface Findings {
     readonly message: string;
     readonly cure?: string | undefined;
   }[];
-  /** For `evidence` in a trust file. */
+  /** With `--attest`: the entry to add to a trust file's `evidence` list, so that it accepts this machine. */
   readonly entry?: object | undefined;
-  /** What a report on hardware has to say about the machine. */
+  /** With `--attest`: the machine's operating system, architecture and Node version. */
   readonly system?: string;
 }
 

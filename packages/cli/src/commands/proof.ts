@@ -185,7 +185,7 @@ interface Refreshed extends Omit<WithStatus, "proof"> {
   readonly changed: boolean;
   readonly anchors: number;
   readonly timeStamps: number;
-  /** Set if the refreshed proof shows that the record no longer holds. */
+  /** Set if the refreshed proof shows that the statement was revoked or superseded. */
   readonly ended: "revoked" | "superseded" | undefined;
 }
 

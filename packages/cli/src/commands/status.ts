@@ -53,7 +53,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   return options.check === true && (status.repairNeeded || status.guardAlarm || problem !== undefined) ? 1 : 0;
 }
 
-/** Undefined if the token may not see them. */
+/** The guards that have open alarms; undefined if the token is not allowed to list guards. */
 async function alarmedGuards(url: string, token: string): Promise<GuardState[] | undefined> {
   try {
     return (await createGuardClient({ url, token }).list()).filter(({ openAlarms }) => openAlarms > 0);
@@ -71,7 +71,10 @@ function showGuards(guards: readonly GuardState[] | undefined, output: Output): 
   for (const line of guards?.flatMap(guardLines) ?? []) output.line(`  ${line}`);
 }
 
-/** The address may be a stranger's notary, so a token goes to another machine only with --token-file or --data. */
+/**
+ * The token to send, if any. The address may be somebody else's notary, so a token is sent to another machine only if
+ * --token-file or --data is given.
+ */
 function tokenFor(url: string, options: Options): string | undefined {
   if (options.tokenFile !== undefined) return administratorToken(options);
   try {
@@ -144,7 +147,7 @@ function describe({
   finalTime,
   problem,
 }: AnchorTargetSummary): string {
-  // On Corda the time is the end of a window, which may still be in the future.
+  // On Corda, `finalTime` is the end of the transaction's time window, which may still be in the future.
   const when = `${"bridge" in (about ?? {}) ? "no later than" : "as of"} ${finalTime}`;
   const covered = finalTime === undefined ? "nothing final yet" : `anchored up to size ${count(finalSize)} ${when}`;
   const states = [`${count(final)} final`, `${count(submitted + included)} pending`, `${count(lost)} lost`];

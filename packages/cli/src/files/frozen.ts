@@ -1,4 +1,7 @@
-/** Whether something relies on the hash of a whole sealed PDF, which a newer proof inside would change. */
+/**
+ * Finds out whether a manifest, a bag or another proof relies on the hash of a whole sealed PDF. Refreshing the proof
+ * inside the PDF would change that hash.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { manifestName, openSealedPdf, parseProofFile, sha256 } from "@attestry/core";
@@ -6,8 +9,8 @@ import { type NotaryClient, withinRate } from "@attestry/core/client";
 import { readPdf } from "./pdf.ts";
 
 /**
- * Why the file must not change, and the cure; undefined if it may, or is no sealed PDF. A proof of the whole file may be
- * in any folder, so the notary is asked whether it made one.
+ * Returns a message that says why the file must not change, and what to do instead; undefined if the file may change,
+ * or is not a sealed PDF. A proof of the whole file may be in any folder, so the notary is asked whether it made one.
  * @throws USAGE_FILE; the notary's errors
  */
 export async function whyFrozen(path: string, notary: NotaryClient): Promise<string | undefined> {
@@ -16,7 +19,8 @@ export async function whyFrozen(path: string, notary: NotaryClient): Promise<str
   if (pdf === undefined || sealed === undefined) return undefined;
   if ([resolve(path), realpathSync(path)].some(isListed))
     return "A manifest or a bag lists this sealed PDF, so it must not change. Refresh a copy of it with --force.";
-  // Every extract is also registered as a whole, and most people keep only the PDF.
+  // An extract may be refreshed although its whole PDF is always registered too, since most people keep only the PDF
+  // and not that second proof.
   if (parseProofFile(sealed.proof).statement.extract !== undefined) return undefined;
   const digest = sha256(pdf);
   const [entry] = (await withinRate(() => notary.find({ digest, limit: 1 }))).entries;

@@ -1,4 +1,4 @@
-/** The files that a search of folders skips for their names, but that a manifest covers all the same. */
+/** Hidden files: those that `walkFiles` skips because of their names. A manifest must still list them. */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { encodeHex } from "@attestry/core";

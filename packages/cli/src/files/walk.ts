@@ -32,7 +32,7 @@ export interface WalkEvents {
   onSkipped(path: string, why: string): void;
   /** Called for each proof in a folder, including saved earlier ones. */
   onProof?(proof: string): void;
-  /** Called for each file or folder in a folder that is skipped for its name, unless `exclude` names it. */
+  /** Called for each file or folder in a folder that is skipped because of its name, unless `exclude` matches it. */
   onHidden?(path: string): void;
   /** A proof in a folder without its file. */
   onLoneProof?(proof: string): void;
@@ -99,7 +99,7 @@ export function beginsLikeProof(path: string): boolean {
     descriptor = openSync(path, "r");
     const start = Buffer.alloc(128);
     const length = readSync(descriptor, start, 0, start.length, 0);
-    // CBOR's tag of a signed message, or the same in base64, alone or in a .tlog-proof
+    // A proof begins with the CBOR tag of COSE_Sign1: 0xd2, or "0o" in base64, which may be inside a .tlog-proof.
     return (
       length === 0 ||
       start[0] === 0xd2 ||

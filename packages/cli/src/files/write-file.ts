@@ -43,7 +43,7 @@ export function saveCopy(path: string): string | undefined {
   return undefined;
 }
 
-/** What `saveCopy` would return now. @throws as `writeFileWhole` */
+/** The name that `saveCopy` would give its copy now; nothing is written. @throws as `writeFileWhole` */
 export function nextCopy(path: string): string | undefined {
   if (!((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0)) return undefined;
   let number = 1;
@@ -55,9 +55,10 @@ export function nextCopy(path: string): string | undefined {
   return `${path}.${number}`;
 }
 
-/** What all names of one file have in common, whatever links lead to it. Undefined when there is no such file. */
+/** An identifier that is equal for all paths and links to the same file. Undefined when there is no such file. */
 export function fileIdentity(path: string): string | undefined {
-  // In "new/../deed.pdf", writing would create the folder "new" first.
+  // Try the resolved path too: "new/../deed.pdf" does not exist while the folder "new" is missing, but a write would
+  // create that folder and then replace deed.pdf.
   const name = [path, resolve(path)].find((one) => existsSync(one));
   if (name === undefined) return undefined;
   const { dev, ino } = statSync(name, { bigint: true });

@@ -1,4 +1,7 @@
-/** What a guard reads with. Each library is loaded only for a source that needs it. */
+/**
+ * The drivers with which a guard reads databases and exported files. Each library is loaded only for a source that
+ * needs it.
+ */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { Drivers, PostgresConnection, SqlServerSession } from "@attestry/guard";
 import { readBytes } from "../settings/settings.ts";
@@ -53,7 +56,7 @@ export const drivers: Drivers = {
       if (!isAttestryError(error) || !error.message.includes("--sheet")) throw error;
       const refusal = new AttestryError(error.code, error.message.replace("--sheet", "--table"));
       if (!options.isOnlyTable) throw refusal;
-      // A workbook with one table need not name its sheet after it.
+      // If only one table is guarded, the workbook's sheet need not have that table's name.
       return openTable(bytes, { ...reading, sheet: undefined }).catch(() => Promise.reject(refusal));
     }
   },

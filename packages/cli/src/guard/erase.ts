@@ -1,4 +1,4 @@
-/** `attestry guard erase`: erases a row's earlier values by order. */
+/** `attestry guard erase`: erases a row's earlier values, as a court order requires. */
 import { AttestryError } from "@attestry/core";
 import { eraseRow } from "@attestry/guard";
 import type { Command } from "commander";

@@ -27,7 +27,7 @@ test("a scan of SQLite takes no lock, leaves no file, and notices changes to tex
   assert.deepEqual((await guard.scan()).said, ["append-only deeds 2 removed"]);
 });
 
-test("a guard notices each edit of its own state, and an older copy of it; beginning anew is an alarm", async () => {
+test("a guard notices each edit or rollback of its own state; --restart raises an alarm", async () => {
   const guard = guardOf("own", home, notaryArgs);
   const options = [...deeds("own", 20), "--keep"];
   await guard.begin(...options);
@@ -71,7 +71,7 @@ test("a guard notices each edit of its own state, and an older copy of it; begin
   assert.deepEqual((await guard.scan()).said, ["restarted"]);
 });
 
-test("an export is guarded by a named key; what cannot be guarded is refused with the cure", async () => {
+test("an exported table is guarded with --row-key; an unsuitable source is refused with advice", async () => {
   mkdirSync(join(home, "export"));
   const write = (rows: string): void => writeFileSync(join(home, "export/taxes.csv"), `account;due\r\n${rows}`);
   write("A1;10\r\nA2;20\r\n");
@@ -102,7 +102,7 @@ test("an export is guarded by a named key; what cannot be guarded is refused wit
   await sheet.begin(...source, "--table", "Owners", "--row-key", "Owners:Title No", "--row-key", "Owners:Owner");
 });
 
-test("as a service it takes vouchers, and names every change that has none", async () => {
+test("a guard that runs as a service accepts vouchers, and reports every change without one", async () => {
   const guard = guardOf("vouched", home, notaryArgs);
   const { token } = await guard.begin(...deeds("vouched", 9), "--vouch");
   const service = launch(["guard", "run", "vouched", "--port", "0", "--json", ...notaryArgs], { home });

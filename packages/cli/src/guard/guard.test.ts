@@ -8,7 +8,7 @@ import { runJson, startSuite } from "../../test-kit/program.ts";
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);
 
-test("a scan names each change, each rule raises its alarm, and a changed definition raises one alarm at most", async () => {
+test("a scan reports each change, each rule raises its alarm, and a schema change raises at most one", async () => {
   const guard = guardOf("rules", home, notaryArgs);
   const options = [...deeds("rules", 300), "--rule", "deeds:fixed:price", "--rule", "deeds:closed:status=closed"];
   await guard.begin(...options);

@@ -63,7 +63,7 @@ test("an alarm shows in the status until a registrar acknowledges it", async () 
   assert.equal((await status()).code, 0);
 });
 
-test("earlier values move to the vault, are proved as of their scan, and are erased by order", async () => {
+test("earlier values move to the vault, are proved as of their scan, and are erased on a court order", async () => {
   const guard = guardOf("kept", home, notaryArgs);
   const source = sql("kept", "INSERT INTO deeds VALUES (1, 'First Owner'), (2, 'Neighbor')");
   await guard.fails(2, /record class of the vault. It has: general/, "add", ...source, "--vault", "none");
@@ -105,7 +105,7 @@ test("earlier values move to the vault, are proved as of their scan, and are era
   assert.deepEqual((await guard.scan()).said, []);
 });
 
-test("a guard that keeps values itself erases them and their salts", async () => {
+test("a guard that stores earlier values locally (--keep) can erase them and their salts", async () => {
   const guard = guardOf("local", home, notaryArgs);
   await guard.begin(...sql("local", "INSERT INTO deeds VALUES (1, 'Sealed Name')"), "--keep");
   await guard.call("prove", "deeds", "1", "--out", "row.json");

@@ -29,7 +29,7 @@ export function addTokenOption(command: Command, role: string, when = ""): Comma
   return command.option("--token-file <file>", `${when}file with a token of the role ${role} (${fallback})`);
 }
 
-/** Only a guard with `--vault` needs the token, so it is read when it is used. */
+/** Returns a function that opens the vault. The token is read only then, since only `--vault` needs one. */
 export function vaultOf(options: GuardOptions, role: string): () => VaultClient {
   return () => openVault(options, `a token with the role ${role}`);
 }

@@ -1,4 +1,4 @@
-/** A guard on a real PostgreSQL, with the least role that it needs. */
+/** A guard on a real PostgreSQL, with only the privileges that it needs. */
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -24,7 +24,7 @@ interface Agency {
   readonly guard: TestGuard;
   /** The options that name the database, for a role that may only read. */
   readonly source: string[];
-  /** The address for its owner. */
+  /** The URL with which the database's owner connects. */
   readonly url: string;
   /** Runs each text as the superuser, in a transaction of its own. @returns the last one's first value */
   sql(...texts: string[]): Promise<unknown>;
@@ -65,7 +65,7 @@ async function connect(url: string): Promise<Client> {
 const deeds = `CREATE TABLE deeds (id int PRIMARY KEY, owner text, price int, signed timestamptz, scan text);
   INSERT INTO deeds SELECT i, 'owner ' || i, i, '2020-01-01Z', NULL FROM generate_series(1, 300) i`;
 
-test("what would harm the database is refused with the cure, and nothing is created in it", needs, async (t) => {
+test("a setup that would harm the database is refused with advice, and nothing is created there", needs, async (t) => {
   const { guard, source, sql } = await agency(t, "harm", deeds, "CREATE TABLE notes (line text)");
   const add = [...source, "--table", "deeds", "--stream", "guard"];
   await guard.fails(2, /notes has no primary key/, "add", ...source, "--table", "notes");
@@ -84,7 +84,7 @@ test("what would harm the database is refused with the cure, and nothing is crea
 });
 
 test(
-  "scans need SELECT alone, stop no writer, and outlast other settings, row security and a lost connection",
+  "scans need only SELECT, block no writer, and handle changed settings, row security and a lost connection",
   needs,
   async (t) => {
     const odd = `"a ""b""; drop.c"`;
@@ -145,7 +145,7 @@ test(
   },
 );
 
-test("each way to change a row is named, and what the stream cannot show is a gap", needs, async (t) => {
+test("a row change is reported however it is made; a blind spot of the stream is a gap", needs, async (t) => {
   const server = await postgres.server();
   const large = "(SELECT string_agg(md5(i::text), '') FROM generate_series(1, 500) i)";
   const { guard, source, sql, url } = await agency(t, "ways", deeds, `UPDATE deeds SET scan = ${large} WHERE id = 9`);
@@ -255,7 +255,7 @@ test("each way to change a row is named, and what the stream cannot show is a ga
   assert.equal(await sql(`SELECT count(*) ${slot}`), "0");
 });
 
-test("between scans the service names the writes that the application did not vouch for", needs, async (t) => {
+test("between scans the service reports writes that the application did not vouch for", needs, async (t) => {
   const { guard, source, sql, url } = await agency(t, "vouching", deeds, "CREATE PUBLICATION guard FOR TABLE deeds");
   const { token } = await guard.begin(...source, "--table", "deeds", "--stream", "guard", "--vouch");
   const service = launch(["guard", "run", "vouching", "--port", "0", "--poll", "1", "--json", ...notaryArgs], { home });
@@ -333,7 +333,7 @@ test(
       const args = ["guard", "run", "busy", "--every", "1", "--poll", "1", "--json", ...notaryArgs];
       const service = launch(args, { home, ownProcess: true });
       t.after(() => void service.process.kill("SIGKILL"));
-      // A short query can be missed, so a few further entries end the wait too.
+      // Polling can miss a short query, so the wait also ends once the log has grown by a few entries.
       const isReached =
         moment === "registered"
           ? async () => (await entries()) > before
@@ -347,7 +347,7 @@ test(
       assert.ok(code === null && !stdout.includes('"error"'), stdout.slice(-1000));
       await until(async () => (await sql(`SELECT count(*) ${sessions}`)) === "0");
     }
-    await guard.scan(); // one that is certain to be compared with the stream while pgbench writes
+    await guard.scan(); // this scan is certain to be compared with the stream while pgbench writes
     assert.equal(load.exitCode, null);
     load.kill("SIGKILL");
     await loaded;

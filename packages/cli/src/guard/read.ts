@@ -1,4 +1,4 @@
-/** `attestry guard prove`, `changes` and `list`: what a guard's state has. */
+/** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 import { listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";

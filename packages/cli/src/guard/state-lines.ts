@@ -1,4 +1,4 @@
-/** A guard as its notary knows it, in words. */
+/** Formats a guard's status, as the notary reports it, for a terminal. */
 import type { GuardAlarm, GuardState } from "@attestry/core/client";
 import { describeFinding } from "@attestry/core/row";
 import { plain } from "../terminal/output.ts";

@@ -1,4 +1,4 @@
-/** `attestry guard status`, and `acknowledge`: the guards as their notary knows them. */
+/** `attestry guard status`, and `acknowledge`: shows guards' status from the notary, and acknowledges alarms. */
 import { AttestryError } from "@attestry/core";
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import type { Command } from "commander";

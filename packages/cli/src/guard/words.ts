@@ -1,4 +1,4 @@
-/** What a scan found, in words. */
+/** Formats the results of a scan for a terminal. */
 import { describeReason, type Finding } from "@attestry/core/row";
 import type { Alarm, Change, ScanResult } from "@attestry/guard";
 import { type Output, plain } from "../terminal/output.ts";

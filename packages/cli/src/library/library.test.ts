@@ -27,7 +27,7 @@ test("the package re-exports everything from core, unchanged", () => {
   for (const [name, value] of Object.entries(core)) assert.equal(Reflect.get(library, name), value, name);
 });
 
-test("a folder gets a manifest, which misses a file that was removed with its proof", async () => {
+test("a folder gets a manifest, which reveals that a file was removed together with its proof", async () => {
   const folder = join(home, "case");
   mkdirSync(folder);
   const [kept, lost] = [file("case/a.txt"), file("case/b.txt")];
@@ -47,7 +47,7 @@ test("a folder gets a manifest, which misses a file that was removed with its pr
   assert.equal((await library.verifyFolder(folder, user)).verdict, "not_found");
 });
 
-test("a file is notarized once, and its verdict follows what happens to it", async () => {
+test("a file is notarized once, and its verdict changes when it is superseded or altered", async () => {
   const deed = file("deed.txt");
   const options = { ...user, key: clerk, subject: "4711" };
   const first = await notarize(deed, options);
@@ -72,7 +72,7 @@ test("a file is notarized once, and its verdict follows what happens to it", asy
   assert.equal((await notarize(deed, { ...options, force: true })).status, "notarized");
 });
 
-test("storing takes a creator's token, and the vault returns the file", async () => {
+test("storing needs a token with the role creator, and the vault returns the file", async () => {
   const video = file("video.bin");
   await assert.rejects(notarize(video, { ...user, key: clerk, store: true }), { code: "POLICY_UNAUTHORISED" });
   assert.equal(existsSync(`${video}.proof`), false);

@@ -41,7 +41,7 @@ export async function notarize(path: string, options: NotarizeOptions): Promise<
   return notarizedOf(await result);
 }
 
-/** @throws the outcome's error */
+/** Converts a file's outcome to the library's result. @throws the outcome's error, if it has one */
 export function notarizedOf(outcome: Outcome): Notarized {
   if ("error" in outcome) throw outcome.error;
   const { status, proofPath, digest, object } = outcome;

@@ -84,7 +84,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     rmSync(home, { recursive: true, force: true });
   });
 
-  test("a first block from an earlier version, which no orderer can join, is explained with the way out", async (t) => {
+  test("a first block from an earlier version, which no orderer can join, gets an error with the remedy", async (t) => {
     await createNetwork(at("earlier"), makePlan({ kind: "fabric", members: ["county"] }));
     t.after(() => stopNetwork(at("earlier")));
     installLibraries("earlier", "county-1");
@@ -188,7 +188,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     await allWell("county");
   });
 
-  test("certificates are renewed, and a replaced node's are revoked, the earlier ones too", async (t) => {
+  test("certificates are renewed; replacing a node revokes its current and earlier certificates", async (t) => {
     const old = await openCard(at("court"), "court");
     const { request } = await network("renew", "court", "court", "--out", "renew.json");
     const own = await acceptMember(at("court"), request);
@@ -232,7 +232,7 @@ describe("a Fabric network", { skip: lacksFabric, timeout: 900_000 }, () => {
     );
   });
 
-  test("a member leaves by the signatures of two", async () => {
+  test("a member is removed once the two other members have signed", async () => {
     const { ballot = "", ...first } = await removeMember(at("county"), "health");
     assert.deepEqual(counts(first), ["orderer 3, of health: 1/2", "health out of the channel: 1/2"]);
     await assert.rejects(removeMember(at("court"), "county", ballot), /not a ballot for county to leave/);

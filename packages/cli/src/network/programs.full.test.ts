@@ -42,7 +42,7 @@ test("network up names the command that installs its program, and then uses that
   await run(["network", "new", "f", "--kind", "fabric", "--members", "county"], options);
   assert.match((await run(["network", "up", "f"], options)).stderr, /run attestry install fabric-nodes/);
 
-  // npm is replaced, and the proxy keeps every request on this machine.
+  // npm is replaced by a stub, and a local proxy that forwards nothing stops requests from leaving this machine.
   writeFileSync(join(home, "npm-cli.js"), "console.error('npm ' + process.argv[2]);");
   const closed = {
     npm_execpath: join(home, "npm-cli.js"),

@@ -1,4 +1,4 @@
-/** Folders that are more than their files: BagIt bags, and cases with a manifest. */
+/** Folders that are verified as a whole: BagIt bags, and case folders with a manifest. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import {
@@ -76,7 +76,7 @@ const remove = (name: string): void => {
   for (const one of [name, `${name}.proof`]) rmSync(at(one));
 };
 
-test("a manifest names a file that was removed with its proof, and an added one, also in an archive", async () => {
+test("a manifest reveals an added file, and one removed with its proof, also in an archive", async () => {
   write("case/a.txt", "case/photos/4.jpg", "case/photos/5.jpg", "case/b.txt");
   await attestry("notarize", "case/photos", "--manifest");
   const refused = await attestry("notarize", "case", "--manifest", "--subject", "2026-1187");
@@ -105,7 +105,7 @@ test("a manifest names a file that was removed with its proof, and an added one,
   assert.deepEqual(await faults("case", "--manifest"), [1, "case/attestry-manifest.txt not_found"]);
 });
 
-test("no file escapes a manifest by its name, in a folder or an archive", async () => {
+test("a manifest covers every file whatever its name, in a folder or an archive", async () => {
   write(
     "box/a.txt",
     "box/.git/HEAD",

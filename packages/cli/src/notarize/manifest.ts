@@ -85,13 +85,14 @@ export function startManifest(folder: string, events: RunEvents): ManifestRun {
   };
 }
 
-/** Files that were skipped for their names get no proof, but are listed. @throws VERIFY_DIGEST */
+/** Files that were skipped because of their names get no proof, but the manifest lists them. @throws VERIFY_DIGEST */
 async function listHidden(folder: string, own: FoundFile, { exclude, out }: ManifestOptions): Promise<ListedFile[]> {
   const ownProof = resolve(newProofPathFor(own, out));
   return (await hiddenFiles([folder], exclude)).flatMap(([path, hash]): ListedFile[] => {
     if (hash === undefined)
       throw refusal(own, `was not written, since ${path} cannot be read. Correct that, or name it with --exclude.`);
-    // The manifest's own proof is among them if it is damaged, and is about to be saved under another name.
+    // If the manifest's own proof is damaged, it counts as a hidden file. It is about to be saved under another name,
+    // so list it under that name.
     const kept = resolve(path) === ownProof ? nextCopy(path) : path;
     return kept === undefined ? [] : [[relative(folder, kept).replaceAll(sep, "/"), hash]];
   });

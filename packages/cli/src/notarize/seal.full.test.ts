@@ -109,7 +109,7 @@ test("each document in a mail and its archive gets a verdict, unless the contain
   assert.equal((await offline("mail.eml")).file, "mail.eml");
 });
 
-test("the notary's certificate verifies alone", async () => {
+test("the notary's PDF certificate of an entry verifies without a proof file", async () => {
   const response = await fetch(`${notary.url}/v1/entries/0/certificate.pdf`);
   writeFileSync(at("certificate.pdf"), await response.bytes());
   const { verdict, statement } = await offline("certificate.pdf");
@@ -151,7 +151,7 @@ test("a refresh does not change a sealed PDF that was notarized whole, even afte
   assert.equal((await online("proof", "refresh", "moved.pdf", "--force")).values[0].changed, true);
 });
 
-test("notarizing a sealed PDF as a whole hides no revocation, and revoking it covers its copies", async () => {
+test("a sealed PDF that is also notarized whole still shows a revocation; revoke --all covers its copies", async () => {
   mkdirSync(at("filed"));
   for (const name of ["one", "two"]) {
     writeFileSync(at(`${name}.pdf`), testPdf(`Filed ${name}`));
@@ -173,7 +173,7 @@ test("notarizing a sealed PDF as a whole hides no revocation, and revoking it co
   assert.equal(await verdictOf("two.sealed.pdf"), "revoked");
 });
 
-test("a sealed PDF that was changed, or has another record number, is not called sealed", async () => {
+test("seal refuses a sealed PDF that was changed, or has another record number", async () => {
   writeFileSync(at("numbered.pdf"), testPdf("Numbered"));
   await online("seal", "numbered.pdf", "--subject", "N-1");
   const sealed = readFileSync(at("numbered.sealed.pdf"));

@@ -42,7 +42,7 @@ export interface Sealed {
   /** `already`: this document had its proof inside before, and nothing was registered. */
   readonly status: "sealed" | "already";
   readonly out: string;
-  /** What the log has: the SHA-256 of the original, with the additions if there are any. */
+  /** The hash that is registered in the log: the SHA-256 of the original, with the additions if there are any. */
   readonly digest: Uint8Array;
   readonly index: number | undefined;
   /** Whether the address was printed; undefined when none was asked for, or nothing was written. */
@@ -116,7 +116,10 @@ async function sealWithAdditions(
   return { ...describe("sealed", out, proof), hasAddress };
 }
 
-/** The proof in `out`, if that is this PDF, sealed as the options ask. @throws CONFLICT_EXISTS otherwise */
+/**
+ * Returns the proof inside the file `out`, if that file is a copy of `pdf` sealed as the options ask.
+ * @throws CONFLICT_EXISTS otherwise
+ */
 async function earlierProof(out: string, pdf: Uint8Array, options: SealOptions): Promise<Uint8Array> {
   const earlier = readSealedPdf(out);
   if (earlier !== undefined && Buffer.compare(earlier.original.subarray(0, pdf.length), pdf) === 0) {

@@ -1,4 +1,4 @@
-/** A file's signed statement about its hash, unless it already has a proof. */
+/** Signs a statement about a file's hash, unless the file already has a proof. */
 import { join } from "node:path";
 import {
   defaultSubject,

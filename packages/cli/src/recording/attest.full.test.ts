@@ -15,7 +15,7 @@ import { run, runJson, startSuite } from "../../test-kit/program.ts";
 const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const code = new Uint8Array(32).fill(6);
 
-test("a recording that is signed in an enclave says so, and by which code", { skip: lacksPipes }, async () => {
+test("the verdict on a recording signed in an enclave names the enclave's code", { skip: lacksPipes }, async () => {
   const platform = await testPlatform("sgx", Math.floor(Date.now() / 1000) - 3600);
   const { path } = gramineFolder(suite, (data) => platform.quote({ code, data }));
   const { url } = await intelService(suite, platform);
@@ -47,7 +47,7 @@ test("a recording that is signed in an enclave says so, and by which code", { sk
 const lacksWindows =
   lacksCompiler || (findAddOn("windows", "koffi") === undefined && "attestry install windows was not run");
 
-test("a key in Windows' VBS passes the trial, is enrolled and signs a recording, and its token attests VBS", {
+test("a key in Windows' VBS passes doctor, is enrolled and signs a recording, and its token attests VBS", {
   skip: lacksWindows,
 }, async () => {
   const service = await attestationService(suite);

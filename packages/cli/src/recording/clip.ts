@@ -1,11 +1,11 @@
-/** Writes a clip to a new file, and words the errors of clipping for a terminal. */
+/** Writes a clip to a new file, and rephrases clipping errors for a terminal. */
 import { rmSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { AttestryError, isAttestryError, type SegmentsReport } from "@attestry/core";
 import { fileError } from "../errors.ts";
 import { spanText } from "../verify/segments.ts";
 
-/** @throws what the content throws, USAGE_FILE, UNAVAILABLE_STORAGE; then nothing is left */
+/** Removes the partial file if it fails. @throws any error of `content`, USAGE_FILE, UNAVAILABLE_STORAGE */
 export async function writeNewFile(out: string, content: AsyncIterable<Uint8Array>): Promise<void> {
   let file: FileHandle | undefined;
   try {
@@ -19,7 +19,7 @@ export async function writeNewFile(out: string, content: AsyncIterable<Uint8Arra
   }
 }
 
-/** Names the recording's file in the error, and writes its times as people do. */
+/** Names the recording's file in the error, and formats the error's times for people. */
 export function clipError(error: unknown, path: string): unknown {
   if (!isAttestryError(error)) return error;
   if (error.code === "VERIFY_DIGEST") {

@@ -1,4 +1,4 @@
-/** `attestry record --config`: several sources at once, as an agency's file names them. */
+/** `attestry record --config`: several sources at once, listed in a configuration file. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";

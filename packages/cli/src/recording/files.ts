@@ -20,7 +20,7 @@ import { withContent } from "../verify/segments.ts";
 import { fragmentsOf, type Recording } from "./recording.ts";
 
 export interface FileToSign {
-  /** Below the watched folder, with slashes. */
+  /** The file's path relative to the watched folder, with forward slashes. */
   readonly name: string;
   /** 1 for the first content that the device signed under this name, 2 for the next. */
   readonly version: number;

@@ -176,7 +176,7 @@ test("a file that is copied into the folder is timed by its own timestamps, not 
   assert.deepEqual([segments.unit, segments.altered], ["seconds", [{ from: 30, to: 32 }]]);
 });
 
-test("the dock signs each complete file of a card once, never an edit, and a reused name as a further recording", async (t) => {
+test("a watched folder signs each complete file once, even under a reused name, but never an edited one", async (t) => {
   const [card, out] = [join(home, "card"), join(home, "card-proofs")];
   const at = (name: string): string => join(card, "DCIM/100MEDIA", name);
   const proofOf = (name: string): string => join(out, "DCIM/100MEDIA", `${name}.proof`);

@@ -1,4 +1,4 @@
-/** A camera's own file, from signing to a release, through the commands. */
+/** A camera's own file, from signing it to releasing a redacted copy, through the commands. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -30,14 +30,14 @@ async function release(name: string, out: string, ...options: string[]): Promise
   return stderr;
 }
 
-/** The seconds of each picture that differs from the original's. */
+/** The times, in seconds, of the frames that differ from the original's. */
 function differing(name: string, original: string): number[] {
   const [pictures, before] = [decode(at(name)), decode(at(original))];
   assert.equal(pictures.length, before.length);
   return before.flatMap(({ time, hash }, position) => (pictures[position]?.hash === hash ? [] : [time]));
 }
 
-/** Whether the sound is silent in each whole second. */
+/** One character for each second of the file: "_" if it is silent, "#" if not. */
 function silence(name: string): string {
   ffmpeg("-i", at(name), "-map", "0:a", "-ar", "8000", "-f", "s16le", at("sound.raw"));
   const samples = new Int16Array(new Uint8Array(readFileSync(at("sound.raw"))).buffer);
@@ -111,7 +111,7 @@ describe("a camera's own file", { skip: withoutFfmpeg }, () => {
     );
   });
 
-  test("without its proof, a release still names its source", async () => {
+  test("without its proof, a redacted file is still traced to its source", async () => {
     writeFileSync(at("alone.mp4"), readFileSync(at("release.mp4")));
     const { values } = await runJson(["verify", "alone.mp4", ...notaryArgs], { home });
     assert.match(values[0].summary, /as a redaction of unit-12\/body\.mp4\. Only the proof that came with it/);

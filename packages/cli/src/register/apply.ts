@@ -128,7 +128,10 @@ export async function lodge(
   throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }
 
-/** What is not obvious about the step: a birth is only "declared" after its declaration, or nobody can approve it. */
+/**
+ * Remarks to print with a step: the state that it leaves the record in (such as "declared" for a birth that is not
+ * registered yet), the offices in which nobody can approve it, and the command that writes its certificate.
+ */
 function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "vacancies" | "certificate"> {
   const { register, record, name, applicant } = step;
   const { to: leaves, needs = [] } = rules.steps[name] ?? {};
@@ -249,7 +252,8 @@ export function print(state: ApplicationState, output: Output, words: Applicatio
   output.line(
     `Application ${application} on ${plain(record)}: ${output.style(colour, is)}. ${reason === "APPROVALS" ? "" : plain(message)}`.trimEnd(),
   );
-  // No approval lifts an entry that only a step can end; the message names that step.
+  // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
+  // message names that step.
   const approvals = missing.filter(
     ({ as, party, entry }) => entry === undefined || party !== undefined || as === "order",
   );

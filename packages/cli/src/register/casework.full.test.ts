@@ -1,4 +1,4 @@
-// An office's casework by the commands that people type, with land on and off the ledger.
+// An office's casework through the command line, once with the land register on a ledger and once without.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

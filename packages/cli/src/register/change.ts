@@ -57,7 +57,7 @@ export interface Asked {
 
 /** The inputs of a step besides the options. */
 export interface Given {
-  /** As the rules name it. */
+  /** The step's name in the rule file. */
   readonly name: string;
   readonly rule: StepRule;
   readonly record: RecordNow;

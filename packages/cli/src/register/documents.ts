@@ -63,7 +63,10 @@ export function addDocuments(command: Command): void {
   });
 }
 
-/** Call it before anything is sent. @throws USAGE_FILE */
+/**
+ * Reads the files. Call it before anything is sent, so that an unusable file stops the command early.
+ * @throws USAGE_FILE
+ */
 export function readDocuments(paths: readonly string[]): Document[] {
   return paths.map((path) => {
     const found = statSync(path, { throwIfNoEntry: false });
@@ -94,7 +97,7 @@ async function showDocuments(
   const documents = [];
   for (const document of await client.documents(register, number)) {
     const { sha256, name = "document", state, size, addedAt, signed } = document;
-    // The sender chose the name. The hash keeps two files of one name apart.
+    // The sender chose the name, so it is sanitized. The hash prefix distinguishes two files of the same name.
     const own = `${sha256.slice(0, 8)}-${name.replace(/[^\p{L}\p{N}. _-]/gu, "_").slice(-60)}`;
     const file = options.out === undefined || state !== "readable" ? undefined : join(options.out, own);
     if (file !== undefined) {

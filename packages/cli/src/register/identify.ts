@@ -125,7 +125,7 @@ async function identify(register: string, name: string, options: IdentifyOptions
   return code;
 }
 
-/** Which of a record's parties are the person, or why the record is left out. */
+/** Selects the parties of one record that match the person being identified. `left` is the reason to skip it. */
 function choose(
   found: readonly NamedParty[],
   { only, except }: IdentifyOptions,

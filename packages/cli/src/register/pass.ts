@@ -1,4 +1,4 @@
-/** How the commands of `attestry register` open the user's key, and are recognized by it when they read. */
+/** Opens the user's key for the commands of `attestry register`, and signs the passes that authenticate reads. */
 import type { Signer } from "@attestry/core";
 import type { RegisterClient } from "@attestry/core/client";
 import { encodePass, isPublicRegister, parseRules, passHash, passSeconds, signApproval } from "@attestry/core/register";
@@ -16,7 +16,7 @@ export interface SigningOptions extends IdentityOptions {
 
 export type ReadingOptions = RegisterOptions & SigningOptions;
 
-/** For commands that only read. */
+/** Adds the options `--key` and `--passphrase-file` to a command that only reads. */
 export function addReaderKey(command: Command): Command {
   return command
     .option("--key <file>", "read as the party or office holder with this private key")
@@ -39,8 +39,8 @@ export async function readerWithKey(options: ReadingOptions, output: Output): Pr
 }
 
 /**
- * For commands that read and then sign. A public register needs no pass, so there the key is opened only for the
- * signature.
+ * Returns a client for commands that read and then sign. A public register needs no pass, so there the key is opened
+ * only for the signature.
  */
 export async function readerForSigner(
   register: string,

@@ -101,7 +101,10 @@ export function addRules(command: Command): void {
   });
 }
 
-/** `officer a.pem b.pem`, or `officer=a.pem officer=b.pem 'senior=c.pem=Carl Berg'`. @throws USAGE */
+/**
+ * Parses arguments such as `officer a.pem b.pem`, or `officer=a.pem officer=b.pem 'senior=c.pem=Carl Berg'`.
+ * @throws USAGE
+ */
 function readOfficials([first = "", ...rest]: readonly string[]): {
   readonly officials: Record<string, Party[]>;
   readonly names?: Record<Party, string>;

@@ -84,7 +84,7 @@ test("a part of a charged title is sold, both parts keep the charge, and a court
   assert.equal((await register("order", "land", "17/26", "--end", "settled", "--key", "judge.pem")).state, "ended");
 });
 
-test("a birth is declared, registered and noted on, and an applicant takes an application back", async () => {
+test("a birth is declared, registered and annotated, and an applicant withdraws an application", async () => {
   await register("appoint", "births", "clerk=surveyor.pem=Olga Reyes", "officer=officer.pem", "senior=senior.pem");
   const about = (step: string): string[] => ["births", "B17", step];
   const declared = ["--set", "name=Ana Diaz", "date-of-birth=2026-11-02", "--add", "entitled", "--to", "owner.pem"];
@@ -174,7 +174,7 @@ test("from imported records: a sale pays off the old loan, two heirs inherit, an
   );
 });
 
-test("one person alone is told why nothing can be approved, and can keep a register whose rules allow that", async () => {
+test("a sole official is told why nothing can be approved, and can work alone once the rules allow it", async () => {
   const rules = { ...JSON.parse(landRules), register: "plots" };
   const propose = (changed: object): Promise<Json> => {
     writeFileSync(join(home, "plots.json"), JSON.stringify({ ...rules, ...changed }));

@@ -54,7 +54,7 @@ export function addWork(command: Command): void {
   }
 }
 
-/** Signs an answer to an application, and sends it. */
+/** Signs an answer to an application, such as an objection or a withdrawal, and sends it. */
 export async function answer(
   kind: AnswerKind,
   register: string,

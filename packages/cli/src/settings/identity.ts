@@ -68,8 +68,8 @@ export async function openIdentity(
 }
 
 /**
- * Opens a key on a hardware token, with the passphrase as its PIN. Only one form of the PIN is tried, since a card
- * locks itself after a few wrong ones.
+ * Opens a key on a hardware token, with the passphrase as its PIN. The PIN is tried once, with no variants, since a
+ * card locks itself after a few wrong attempts.
  */
 async function openTokenKey(uri: string, pinFile: string | undefined): Promise<Signer> {
   const { openTokenSigner } = await loadKeys();

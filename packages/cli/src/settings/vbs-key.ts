@@ -9,7 +9,8 @@ export function isVbsKey(key: string | undefined): key is `vbs:${string}` {
 }
 
 /**
- * @param key `vbs:NAME`, which is created if it does not exist; undefined: a key that ends with the process
+ * @param key `vbs:NAME`, which is created if it does not exist; undefined: a temporary key, which is lost when the
+ *   process ends
  * @throws USAGE, UNAVAILABLE_EVIDENCE
  */
 export async function openWindowsKey(key: string | undefined): Promise<VbsKey> {

@@ -19,7 +19,7 @@ export interface VaultOptions extends AdministratorOptions {
   readonly keep: string;
 }
 
-/** @param role the required token, for the error when there is none */
+/** @param role describes the required token, for the error message when no token is found */
 export function openVault(
   options: Pick<VaultOptions, "server" | keyof AdministratorOptions>,
   role = "a token with the role custodian",

@@ -16,8 +16,8 @@ const guids = {
 };
 
 /**
- * @param given PEM: what the host has of the chain, from the signing key's certificate on
- * @throws UNAVAILABLE_EVIDENCE without the certificate of the signing key
+ * @param given the certificates that the host supplied, as PEM, starting with that of the report's signing key
+ * @throws UNAVAILABLE_EVIDENCE if the certificate of the report's signing key cannot be obtained
  */
 export async function amdCollateral(
   report: Uint8Array,
@@ -51,7 +51,8 @@ export async function amdCertificates(
     const base = `${sources.amd}/${report.signingKey.toLowerCase()}/v1/${product}`;
     try {
       const own = leaf ?? (await fetch(`${base}/${addressOf(report, product)}`, { fixed: parseCertificate })).bytes;
-      // A host with a VLEK may still list the ASK, which certifies only VCEKs.
+      // The host's chain may belong to another kind of key: a host that signs with a cloud provider's key (VLEK) may
+      // still list AMD's intermediate certificate (ASK), which certifies only the chips' own keys (VCEK).
       const isWhole = above.length === 2 && parseCertificate(above[0] as Uint8Array).subject === issuer;
       const authorities = isWhole
         ? above
@@ -77,7 +78,7 @@ function parseChain(pem: Uint8Array): Uint8Array[] {
   return chain;
 }
 
-/** KDS names a chip's key by the chip's ID and its firmware. */
+/** The path of a chip's certificate at AMD's Key Distribution Service: the chip's ID and its firmware versions. */
 function addressOf({ chipId, tcb }: SnpReport, product: Product): string {
   const [names, positions] =
     product === "Turin"

@@ -21,8 +21,8 @@ export async function hostQuote(report: Uint8Array, { metadata }: Sources): Prom
 }
 
 /**
- * The chip's certificate chain from Azure's cache (THIM), which has no rate limit. Undefined if it gives none that fits
- * the report: after a firmware update of the host it has another one.
+ * The chip's certificate chain from Azure's cache (THIM), which has no rate limit. Undefined if the cache has no chain
+ * that verifies the report, as can happen after a firmware update of the host.
  */
 export async function hostCertificates(report: Uint8Array, sources: Sources): Promise<Uint8Array | undefined> {
   if (!sources.asksMetadataFirst) return undefined;

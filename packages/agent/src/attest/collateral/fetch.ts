@@ -1,4 +1,7 @@
-/** Fetches and caches collateral. An offline device uses the cached copy, which is valid for some weeks. */
+/**
+ * Fetches and caches collateral: the manufacturer's certificates, revocation lists and other data needed to check
+ * hardware evidence. An offline device uses the cached copy, which is valid for some weeks.
+ */
 
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
@@ -8,7 +11,7 @@ import { writeAtomicallySync } from "@attestry/files";
 import type { Stage } from "../../attester.ts";
 import { type Fetch, type Fetched, type FetchOptions, unavailable } from "../reading.ts";
 
-/** All times are in milliseconds. */
+/** How long a cached copy is used for new recordings without a new download. All times here are in milliseconds. */
 const freshFor = 12 * 3600 * 1000;
 /** Short, because the start of a recording waits for the download. */
 const timeout = 5000;
@@ -17,12 +20,13 @@ const maxBytes = 1024 * 1024;
 const retryDelay = 600_000;
 /** How long the result of a download, or its failure, is reused while a backlog of recordings is registered. */
 const backlogTime = 60_000;
-/** AMD's KDS answers 429 to a second request within ten seconds. */
+/** AMD's Key Distribution Service answers 429 to a second request within ten seconds. */
 const [usualWait, longestWait, tries] = [10_000, 15_000, 3];
 
 /**
- * The monotonic times before which a server is not asked again: for any request, when a recording starts, and when a
- * recording is registered.
+ * The monotonic times before which a server is not asked again. `asked` comes from the server's Retry-After and applies
+ * to every request. `start` and `registration` are set after a failed download, and apply when a recording starts or is
+ * registered.
  */
 interface Holds {
   asked: number;
@@ -32,8 +36,8 @@ interface Holds {
 
 /**
  * When a recording starts, a copy that was cached in the last few hours is used. At registration a copy is used only if
- * it was just fetched, since the expired collateral came from this cache. Only the stage `registered` waits for a busy
- * server.
+ * it was just fetched, since an older copy may be the very collateral that has expired. Only the stage `registered`
+ * waits for a busy server.
  * @param folder undefined: nothing is cached
  */
 export function openCollateralCache(folder: string | undefined): (stage: Stage) => Fetch {
@@ -88,7 +92,7 @@ async function fetchPolitely(url: string, header: string, holds: Holds, waits: n
   }
 }
 
-/** The header has seconds or a date. The wait is at least a tenth of a second, and at most `retryDelay`. */
+/** Converts a Retry-After header (seconds or a date) to a wait in milliseconds, from 100 up to `retryDelay`. */
 function waitOf(retryAfter: string): number {
   const wait = /^\d+$/.test(retryAfter) ? 1000 * Number(retryAfter) : Date.parse(retryAfter) - Date.now();
   return Number.isNaN(wait) ? usualWait : Math.min(Math.max(wait, 100), retryDelay);

@@ -3,7 +3,7 @@ import { decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { collateralParts, machineOf, parseMakerChain, parseQuote } from "@attestry/core/evidence";
 import { type AttestContext, type Fetched, type Parts, unavailable } from "../reading.ts";
 
-/** @throws UNAVAILABLE_EVIDENCE unless it gets all of it */
+/** @throws UNAVAILABLE_EVIDENCE if any part of the collateral cannot be fetched */
 export async function intelCollateral(quote: Uint8Array, { fetch, sources }: AttestContext): Promise<Parts> {
   const { body, certificates } = parseQuote(quote);
   const [machine, issuer] = parseMakerChain(certificates);
@@ -31,7 +31,10 @@ export async function intelCollateral(quote: Uint8Array, { fetch, sources }: Att
   });
 }
 
-/** The signature covers the member's exact text in the response, which has no white space. */
+/**
+ * Returns a JSON member's text and Intel's signature over it. The signature covers the exact text in the response,
+ * which has no white space.
+ */
 function signedMember({ bytes }: Fetched, name: string): { readonly text: Uint8Array; readonly signature: Uint8Array } {
   const answer = decodeUtf8(bytes);
   const { [name]: member, signature } = JSON.parse(answer) as Record<string, unknown>;

@@ -19,7 +19,7 @@ const [aikType, vbsKeyType] = [1, 2];
 /** The protocol has two exchanges: a challenge and the request. */
 const mostExchanges = 4;
 
-/** @param service its address, without a final slash @throws UNAVAILABLE_EVIDENCE */
+/** @param service the address of Azure Attestation, without a final slash @throws UNAVAILABLE_EVIDENCE */
 export async function vbsDriver(service: string, key: VbsKey): Promise<Driver> {
   const { koffi } = key;
   const client = loadClient(koffi);
@@ -77,7 +77,10 @@ function loadClient(koffi: Koffi) {
   const path = folders.map((folder) => join(folder, libraryName)).find((one) => existsSync(one));
   if (path === undefined) throw unavailable(`${libraryName} is missing. ${cure}`);
   const find = loadLibrary(koffi, path, cure);
-  /** The library exports C++ names, which encode the parameters. They are those of its azure-attest-manager.lib. */
+  /**
+   * Looks up a function of the library, and wraps it so that a failure status throws. The library exports mangled C++
+   * names; `encoded` is the mangled parameter list, as found in its azure-attest-manager.lib.
+   */
   const checked = (name: string, encoded: string, parameters: string): Call => {
     const call = find(`?${name}@@YAH${encoded}@Z`, parameters);
     return async (...values) => {

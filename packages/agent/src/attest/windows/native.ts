@@ -50,7 +50,7 @@ export function structure(...members: readonly (bigint | number)[]): Buffer {
   return bytes;
 }
 
-/** Both libraries set the highest bit of a status that is a failure. */
+/** Windows' key storage API and Microsoft's attestation library both report a failure by a status's highest bit. */
 export function isFailure(status: number): boolean {
   return status >= 0x8000_0000;
 }

@@ -1,7 +1,7 @@
 /**
  * A signing key that Windows generates and keeps in virtualization-based security (VBS), through its key storage API,
  * CNG. Not even the kernel can read it. Constants are those of ncrypt.h and bcrypt.h; the key is RSA with 2,048 bits, as
- * in Microsoft's sample, since Azure Attestation takes no other for a request.
+ * in Microsoft's sample, since Azure Attestation accepts no other kind of key in a request.
  */
 import { join } from "node:path";
 import { AttestryError, rsaPublicKey, type Signer, sha256 } from "@attestry/core";
@@ -22,7 +22,7 @@ const noSuchKey = 0x8009_0016;
 
 /**
  * Opens the current user's key of that name, and creates it if there is none.
- * @param name undefined: a key that ends with the process
+ * @param name undefined: a temporary key, which is lost when the process ends
  * @throws UNAVAILABLE_EVIDENCE; USAGE when the key exists outside VBS
  */
 export async function openVbsKey(koffi: Koffi, name: string | undefined): Promise<VbsKey> {

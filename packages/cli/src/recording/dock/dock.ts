@@ -27,7 +27,7 @@ const betweenScans = 500;
 /** What is known of a file while its stamp stays the same. */
 interface Seen {
   readonly file: DockedFile;
-  /** Monotonic milliseconds. */
+  /** When the file was first seen with this stamp, in monotonic milliseconds. */
   readonly since: number;
   readonly hasGrown: boolean;
   /** Whether it was signed while it grew: its writer may still have changed the header at the end. */

@@ -6,7 +6,7 @@ import { isProofFileName, whyLitter } from "@attestry/core";
 
 export interface DockedFile {
   readonly path: string;
-  /** Below the watched folder, with slashes. */
+  /** The file's path relative to the watched folder, with forward slashes. */
   readonly name: string;
   readonly size: number;
   /** Changes whenever the file is written or replaced, even by a copy that keeps the camera's time. */
@@ -14,9 +14,9 @@ export interface DockedFile {
 }
 
 export interface Scan {
-  /** By name, so that a video and its sidecars follow one another. */
+  /** Sorted by name, so that a video and its sidecar files follow one another. */
   readonly files: readonly DockedFile[];
-  /** By name: why it is not signed. */
+  /** For the name of each skipped file, the reason why it is not signed. */
   readonly passedOver: ReadonlyMap<string, string>;
 }
 

@@ -16,7 +16,7 @@ export function startFfmpeg(path: string, after: readonly string[], before: read
   return start("ffmpeg", path, ["-nostdin", ...before], after);
 }
 
-/** Its standard output. @throws USAGE when it is not installed, USAGE_FILE */
+/** Collects the program's standard output. @throws USAGE when the program is not installed, USAGE_FILE */
 export async function outputOf({ output, ended }: Running): Promise<Buffer> {
   const bytes = await buffer(output);
   await ended;

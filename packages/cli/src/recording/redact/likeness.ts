@@ -8,18 +8,18 @@ import { outputOf, startFfmpeg } from "./ffmpeg.ts";
 
 interface Picture {
   readonly path: string;
-  /** Among the file's pictures, from 0 on. */
+  /** The index among the file's video tracks, from 0. */
   readonly track: number;
 }
 
 const [side, perSecond] = [16, 2];
-/** Seconds before and after the named ones that are compared. */
+/** The videos are compared up to this many seconds before the first changed range and after the last. */
 const around = 60;
 /** The mean difference of brightness, from 0 to 255, above which two thumbnails show different things. */
 const different = 12;
 
 /**
- * @param named `shift` is subtracted from the recording's seconds to get the files'
+ * `blur` lists the changed ranges, in the recording's time. Subtracting `shift` gives the time in the two files.
  * @throws USAGE_FILE if most of the editor's video shows something else
  */
 export async function checkEdit(

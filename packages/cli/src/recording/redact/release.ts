@@ -1,4 +1,7 @@
-/** Writes a redacted file. The person who redacted signs for it; the recording's own proof is embedded in theirs. */
+/**
+ * Writes a redacted file. The person who redacted it signs it, and its proof embeds the proof of the original
+ * recording.
+ */
 import { rmSync } from "node:fs";
 import {
   AttestryError,

@@ -22,7 +22,7 @@ export interface SecondsToRedact {
   readonly mute: readonly Span[];
   /** The channels to change; default: all pictures for `blur`, all sound for `mute`. */
   readonly changed: readonly number[] | undefined;
-  /** The encoded seconds are kept beside this file until the result is disposed of. */
+  /** The output's path. Temporary files with the re-encoded seconds stay beside it until the result is disposed of. */
   readonly out: string;
   note(text: string): void;
 }
@@ -94,7 +94,8 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
       ...(kind === "picture" ? pictureEncoder(original) : ["-c:a", original.codec_name ?? "aac"]),
       ...["-map_metadata", "-1", "-map_chapters", "-1", "-f", format, `file:${file}`],
     ];
-    // A transport stream has no index, so ffmpeg may find the key frame before the position only from further back.
+    // Seek to 30 seconds earlier: a transport stream has no index, so ffmpeg could otherwise miss the key frame before
+    // the position.
     const seek = at > 30 ? ["-ss", `${at - 30}`] : [];
     await outputOf(startFfmpeg(isEdited ? edited : path, options, ["-copyts", ...seek]));
     const handle = stack.use(await open(file, "r"));
@@ -103,7 +104,7 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
   return { spans, replacement, [Symbol.asyncDispose]: () => stack.disposeAsync() };
 }
 
-/** The file's own time of the recording's second 0. */
+/** The timestamp in the file, in seconds, that corresponds to the recording's second 0. */
 function startOf(streams: readonly Probed[]): number {
   const first =
     streams.find(({ codec_type }) => codec_type === "video") ??
