@@ -73,7 +73,10 @@ export function createManifests({ paths, exclude, isRequired }: ManifestsOptions
   };
 }
 
-/** A verified manifest's report, with the verdict on its folder; any other report as it is. */
+/**
+ * Compares a verified manifest with its folder, and adds the result to the manifest's report. A report with any other
+ * verdict is returned unchanged.
+ */
 export function withFolder(
   report: FileReport,
   path: string,
@@ -98,14 +101,14 @@ function describe(report: ManifestReport | undefined, manifest: string): string 
 
 const differences = ["missing", "added", "changed", "unchecked"] as const;
 
-/** "1 missing, 2 added" */
+/** Counts the differences in words: "1 missing, 2 added". */
 function countDifferences(report: ManifestReport): string {
   return differences
     .flatMap((kind) => (report[kind].length === 0 ? [] : `${count(report[kind].length)} ${kind}`))
     .join(", ");
 }
 
-/** Each file that differs, after its kind of difference. */
+/** Lists each file that differs from the manifest, with the kind of difference, such as "missing". */
 export function listDifferences(report: ManifestReport): [kind: string, path: string][] {
   return differences.flatMap((kind) => report[kind].map((path): [string, string] => [kind, path]));
 }

@@ -70,7 +70,7 @@ export function detailLines(report: FileReport, output: Output): string[] {
   return [...facts, "", ...checks];
 }
 
-/** The hash says which content the verdict is about; a file's name does not. */
+/** Shows the file's hash, because the file's name does not identify the content that the verdict is about. */
 export function hashLines({ hash }: FileReport): string[] {
   return hash === undefined ? [] : [factLine(["SHA-256", encodeHex(hash)])];
 }
@@ -176,13 +176,13 @@ function checkJson(check: Omit<Check, "name"> & { name: string }): object {
   return evidence === undefined || Object.keys(evidence).length === 0 ? rest : { ...rest, evidence };
 }
 
-/** ISO 8601; a time that dates cannot represent, as a number. */
+/** Formats a time as ISO 8601. A time outside the range of `Date` is printed as a number. */
 export function iso(seconds: number): string {
   const date = new Date(seconds * 1000);
   return Number.isNaN(date.getTime()) ? `second ${seconds}` : date.toISOString();
 }
 
-/** 2026-11-22 10:41:03 UTC */
+/** Formats a time like "2026-11-22 10:41:03 UTC". */
 export function when(seconds: number): string {
   return iso(seconds).replace("T", " ").replace(".000Z", " UTC");
 }

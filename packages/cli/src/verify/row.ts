@@ -1,4 +1,7 @@
-/** The proof of a guarded row is one JSON file, which has both the values and the proof file of their scan. */
+/**
+ * Verifies the proof of a row in a guarded database. That proof is one JSON file with the row's values and the proof
+ * file of the scan that read them.
+ */
 import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { decodeSavedText, isAttestryError } from "@attestry/core";
 import type { ReadRowProof } from "@attestry/core/row";
@@ -14,7 +17,7 @@ function beginsLikeRow(path: string): boolean {
   }
 }
 
-/** Undefined for every other file. */
+/** Verifies the file if it is the proof of a row; returns undefined for every other file. */
 export async function verifyIfRow(path: string | undefined, context: VerifyContext): Promise<FileReport | undefined> {
   if (path === undefined || !statSync(path).isFile() || !(/\.json$/i.test(path) || beginsLikeRow(path)))
     return undefined;

@@ -1,4 +1,7 @@
-/** Recordings that one device signed under one file name, as after a card was formatted. The verdict on each names the other. */
+/**
+ * A device can sign several recordings under one file name, for example after its memory card was formatted. The report
+ * on each of these recordings then mentions the previous and the next one.
+ */
 import { existsSync } from "node:fs";
 import { equalBytes, isAttestryError, type Statement } from "@attestry/core";
 import type { Reached } from "@attestry/core/client/judge";
@@ -6,7 +9,10 @@ import { namesakesOf, parseFileSubject } from "@attestry/core/file-subject";
 import { readProof } from "../files/proof.ts";
 import type { FileReport, VerifyContext } from "./verification.ts";
 
-/** The proof of the later recording that has this content, if there is one beside the first proof; otherwise the first. */
+/**
+ * Returns the path of the proof for the content with this hash: that of a later recording with the same file name, if
+ * one is stored beside the proof at `first`; otherwise `first`.
+ */
 export function proofOfVersion(first: string, digest: Uint8Array): string {
   return laterVersions(first).find(({ statement }) => equalBytes(statement.digest, digest))?.path ?? first;
 }

@@ -12,7 +12,8 @@ import {
 import { fileError } from "../errors.ts";
 
 /**
- * Undefined when the proof is not of a recording. The file is read again only if it differs from the signed recording.
+ * Compares the file with the recording in the proof; returns undefined when the proof is not of a recording. The file
+ * is read again only if it differs from the signed recording.
  * @param path undefined for content that cannot be read again
  * @throws USAGE_FILE
  */

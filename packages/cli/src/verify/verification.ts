@@ -28,7 +28,7 @@ export interface VerifyContext {
   /** The trust file's content; without one, logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: NotedLogs;
-  /** Undefined to ask no notary. */
+  /** Connects to the notary. If it is undefined, no notary is asked. */
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file again, for a renewal. */
   readonly rehash?: JudgeContext["rehash"];
@@ -38,7 +38,7 @@ export interface VerifyContext {
   readonly ledgers?: readonly LedgerNode[] | undefined;
 }
 
-/** A check of the report, or of the existence of a proof. */
+/** One of the checks in core's report, or the check "proof", which says whether a proof exists. */
 export type FileCheck = Omit<Check, "name"> & { readonly name: Check["name"] | "proof" };
 
 /** Core's verdicts, and `issuer_revoked`: proven, but the notary has revoked its signer's enrollment since. */
@@ -55,7 +55,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly ended?: Withdrawal | undefined;
   /** The file's own entry, when the proof belongs to another file. */
   readonly ownEntry?: number | undefined;
-  /** How many of a PDF's first bytes are the registered revision, when something was added to that. */
+  /** For a PDF that was appended to after its registration: the length in bytes of the registered revision. */
   readonly revisionLength?: number | undefined;
   /** The parts of a recording in the file. */
   readonly segments?: SegmentsReport | undefined;
@@ -65,7 +65,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   };
   /** What the proof of a guarded row shows, if it is verified. */
   readonly row?: ReadRowProof["row"];
-  /** Of a manifest: how its folder differs from it. */
+  /** If the file is a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
   /** What a camera itself signed in a video. */
   readonly camera?: CameraSignature | undefined;
@@ -115,7 +115,7 @@ async function reportOn(
   { source, sought }: { source?: string; sought?: string | undefined },
 ): Promise<FileReport> {
   const reached = await context.reach?.();
-  // `takesKeysOfProofs`: the user may have been given a proof from a log that is not known here yet.
+  // `takesKeysOfProofs` is set because the user may have been given a proof from a log that is not known here yet.
   const { readPdf = async () => undefined } = context;
   const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
   const who = `the notary at ${reached?.url}`;

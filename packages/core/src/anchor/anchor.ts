@@ -12,7 +12,10 @@ import type { AnchorFinding, TrustedLedger } from "./ledger.ts";
 
 type Kind = LedgerKind<AnchoredCheckpoint, TrustedLedger>;
 
-/** By the `kind` of trust files and proofs. Those that end in "-2" are later forms of proofs. */
+/**
+ * The code for each kind of ledger, by the `kind` that trust files and proofs name. A name that ends in "-2" is a newer
+ * proof format for the same kind of ledger.
+ */
 const kinds: Readonly<Record<TrustedLedger["kind"] | "corda-2" | "fabric-2", Kind>> = {
   corda,
   "corda-2": corda,
@@ -60,32 +63,35 @@ export async function readAnchor(
   return { ...(await checkAnchor(bytes, checkpoint, [])), checkpoint };
 }
 
-/** What identifies a ledger, for programs: `{ chainId: 31337, contract: "0x…" }`. */
+/** A ledger's identifiers as data: `{ chainId: 31337, contract: "0x…" }`. */
 export function ledgerFacts(ledger: TrustedLedger): Readonly<Record<string, string | number>> {
   return kinds[ledger.kind].facts(ledger);
 }
 
-/** What identifies a ledger, for people: "chain 31337, contract 0x…". */
+/** A ledger's identifiers as text: "chain 31337, contract 0x…". */
 export function describeLedger(ledger: TrustedLedger): string {
   return kinds[ledger.kind].describe(ledger);
 }
 
-/** An anchor's position on its ledger, for programs: `{ block: 12 }`. */
+/** An anchor's position on its ledger, as data: `{ block: 12 }`. */
 export function positionFacts(finding: AnchorFinding): Readonly<Record<string, string | number>> {
   return kinds[finding.ledger.kind].positionFacts(finding);
 }
 
-/** An anchor's position on its ledger, for people: "block 12". */
+/** An anchor's position on its ledger, as text: "block 12". */
 export function describePosition(finding: AnchorFinding): string {
   return kinds[finding.ledger.kind].describePosition(finding);
 }
 
-/** Who attests that an anchor is on its ledger, for people: "the validators of the county's ledger". */
+/** Who attests that an anchor is on its ledger, as text: "the validators of the county's ledger". */
 export function describeProof(finding: AnchorFinding): string {
   return kinds[finding.ledger.kind].describeProof(finding);
 }
 
-/** What a trust file must name, so that an anchor is known to be on that ledger. @param isNamed whether it names the ledger */
+/**
+ * What a trust file must name, so that an anchor is known to be on that ledger.
+ * @param isNamed whether the trust file already names the ledger
+ */
 export function neededTrust({ kind }: TrustedLedger, isNamed: boolean): string {
   return kinds[kind].neededTrust(isNamed);
 }

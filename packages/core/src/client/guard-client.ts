@@ -1,4 +1,7 @@
-/** Guards over HTTP: a guard's own API, with which an application vouches, and the notary's API for reports and alarms. */
+/**
+ * HTTP clients for guards: one for a guard's own API, where an application vouches for its changes to the database, and
+ * one for the notary's API for guards' reports and alarms.
+ */
 import { encodeHex } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { GuardAlarm, GuardState } from "./api-types.ts";
@@ -15,7 +18,7 @@ export interface GuardClient {
   acknowledge(alarms: readonly number[], reason: string): Promise<readonly GuardAlarm[]>;
 }
 
-/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
+/** @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN */
 export function createGuardClient(options: HttpOptions): GuardClient {
   const send = createSend(options);
   return {
@@ -26,7 +29,8 @@ export function createGuardClient(options: HttpOptions): GuardClient {
 }
 
 /**
- * Tells the guard at `url` of changes. Bytes are sent as a database writes them, and a bigint as text.
+ * Sends the guard at `url` the changes that an application vouches for. Bytes are sent as `\x` followed by hexadecimal
+ * digits, and a bigint as text.
  * @throws UNAVAILABLE_SERVER, UNAVAILABLE_TIMEOUT, POLICY_UNAUTHORISED, MALFORMED_REQUEST
  */
 export async function submitVouchers(options: HttpOptions, changes: readonly object[]): Promise<void> {

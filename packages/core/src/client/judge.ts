@@ -44,7 +44,7 @@ export interface JudgeContext {
   /** What a trust file says; without it logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: Pins;
-  /** Omit it to ask no notary. */
+  /** Connects to the notary. If it is omitted, no notary is asked. */
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
   readonly rehash?: VerifyOptions["rehash"];
@@ -60,7 +60,7 @@ export interface JudgeContext {
 /**
  * The verdicts of `verify()`, and the outcomes that need a notary:
  * - `registered`: all but the content is proven, and there is no file to compare yet
- * - `other_file`: the proof does not fit the file, and the file has an entry of its own
+ * - `other_file`: the proof does not match the file, and the file has an entry of its own
  * - `issuer_revoked`: proven, but registered after its issuer's enrollment was revoked. An entry from before that
  *   stays `verified`, and `ended` is set
  * - `unreachable`: there is no proof, and the notary that might have one cannot be reached
@@ -183,7 +183,8 @@ async function judgeProof(
   // which parts of a file belong to a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
   if (news.inherited !== undefined && proofFrom === "file" && isWholeFile && isOfUnknownLog(proof, report, trust)) {
-    // A verifier that trusts only the successor log gets the same verdict as if the file had come without a proof.
+    // The proof's log is not trusted, but the notary's log succeeds it and has the same statement. So the notary's
+    // proof is verified instead, as if the file had come without a proof.
     const answer = await judgeProof(news.inherited, "notary", { digest, segments }, context, notary);
     if (answer.report !== undefined && isSettled(answer.report)) return answer;
   }

@@ -101,7 +101,7 @@ export interface NotaryClient {
   history(span: HistorySpan): Promise<StatusHistory>;
   /**
    * Tells the notary what a guard's registered scans found, oldest first.
-   * @returns the entry of the newest scan whose report the notary has; it awaits those after it
+   * @returns the index of the newest scan whose report the notary has; the reports of later scans are still to be sent
    */
   reportScans(reports: readonly GuardReport[]): Promise<number | undefined>;
   listIssuers(): Promise<readonly EnrolledIssuer[]>;

@@ -1,4 +1,7 @@
-/** The calls of an office's casework: searching, finding who has no key yet, documents, and requests for more. */
+/**
+ * The API calls for an office's casework: searching, finding parties who have no key yet, an application's documents,
+ * and asking the parties for more information.
+ */
 import { encodeHex } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
@@ -7,24 +10,34 @@ import type { ApplicationDocument, ApplicationState, FoundRecord, UnidentifiedPa
 import type { Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
 
-/** The most bytes of one document. */
+/** The size limit of one document, in bytes. */
 export const maxDocumentBytes: number = 20 * 1024 * 1024;
 
 export interface CaseworkClient {
-  /** As `search`. With `incomplete`, the notary is still indexing, and the same search may soon find more. */
+  /**
+   * Searches for records like `RegisterClient.search`. If `incomplete` is set, the notary is still indexing, and the
+   * same search may soon find more.
+   */
   lookUp(
     register: string,
     text: string,
   ): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
   /** The parties without a key whose names have these words, with their records. For registrars and auditors. */
   unidentified(register: string, name: string): Promise<UnidentifiedParties>;
-  /** Empty for whoever is neither a party nor an officer. */
+  /** Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. */
   documents(register: string, application: number): Promise<readonly ApplicationDocument[]>;
-  /** Stores a file in the vault, with a listed application. Sending it again is safe. @throws POLICY_TOO_LARGE */
+  /**
+   * Stores a file in the vault as a document of an application. This is refused while the application is in the state
+   * `received` (not listed yet). Sending the file again is safe.
+   * @throws POLICY_TOO_LARGE
+   */
   addDocument(register: string, application: number, content: Uint8Array, name: string): Promise<void>;
   /** @throws VERIFY_DIGEST if the notary sends another file, POLICY_ERASED */
   readDocument(register: string, application: number, hash: Hash): Promise<Uint8Array>;
-  /** Asks the parties for more, without refusing. For registrars, and officials who decide the step. */
+  /**
+   * Asks the parties for more information, without refusing the application. For registrars, and officials who decide
+   * the step.
+   */
   ask(register: string, application: number, text: string): Promise<ApplicationState>;
 }
 

@@ -49,7 +49,7 @@ export interface RegisterClient extends CaseworkClient {
     register: string,
     given: { readonly records: readonly OldRecord[]; readonly source?: Hash; readonly dryRun?: boolean },
   ): Promise<ImportAnswer>;
-  /** @param step the result of `encodeStep`; the notary fills in its arrival */
+  /** @param step the result of `encodeStep`; the notary fills in the application's number and time of arrival */
   apply(register: string, step: Uint8Array, values: readonly RegisterValue[]): Promise<ApplicationState>;
   application(register: string, application: number): Promise<ApplicationState>;
   applications(register: string, query?: ApplicationQuery): Promise<ApplicationPage>;
@@ -76,7 +76,7 @@ export interface RegisterClient extends CaseworkClient {
   proposeRules(register: string, text: string): Promise<RulesChange>;
   /**
    * Proposes new holders for these offices, replacing the current ones.
-   * @param names what certificates call them, by their keys; these names are public
+   * @param names the officials' names as certificates print them, by their keys; these names are public
    */
   proposeOfficials(
     register: string,
@@ -96,11 +96,12 @@ export interface RegisterClient extends CaseworkClient {
   follow(register: string, url: string, record?: string): Promise<NewFollow>;
   unfollow(register: string, follow: NewFollow): Promise<void>;
   /**
-   * Has the notary mail a link that confirms the address.
-   * @param record omitted: whatever concerns the key of the pass, in every register
+   * Subscribes a mail address to alerts. The notary first mails a link with which the recipient confirms the address.
+   * @param record if omitted, the alerts cover everything that concerns the caller (the key that signed the pass), in
+   *   every register
    */
   followByMail(register: string, address: string, language?: "en" | "es", record?: string): Promise<void>;
-  /** @param token what follows `#confirm=` in that link */
+  /** @param token what follows `#confirm=` in the link that `followByMail` has the notary send */
   confirmMail(token: string): Promise<void>;
   /** @param token what follows `#stop=` in the link of every alert */
   stopMail(token: string): Promise<void>;
@@ -120,20 +121,34 @@ export interface RegisterClient extends CaseworkClient {
     number: string,
     language?: "en" | "es",
   ): Promise<{ readonly pdf: Uint8Array; readonly proof: Uint8Array }>;
-  /** The records in which the key of the pass has a share or an entry; a thousand at most. `incomplete`: ask again soon. */
+  /**
+   * The records in which the caller (the key that signed the pass) has a share or an entry; a thousand at most. If
+   * `incomplete` is set, asking again soon may find more.
+   */
   ownRecords(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
-  /** A sealed PDF of a public record in which the key of the pass has a right, with what that party may see. */
+  /**
+   * An extract, as a sealed PDF, of a public record in which the caller (the key that signed the pass) has a right. It
+   * shows what that party may see.
+   */
   ownExtract(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
-  /** A birth certificate as a sealed PDF, while the record's last step is `certify`; for its signers, and for staff. */
+  /**
+   * A birth certificate as a sealed PDF. It is available while the record's last step is `certify`, to that step's
+   * signers and to staff.
+   */
   certificate(register: string, number: string, language?: "en" | "es"): Promise<Uint8Array>;
 }
 
 export interface RegisterClientOptions extends HttpOptions {
-  /** Returns the pass (`encodePass`) by which a party or office holder is recognized; asked before each request. */
+  /**
+   * Returns the pass (`encodePass`) by which a party or office holder is recognized. It is called before each request.
+   */
   readonly pass?: (() => Promise<string | undefined>) | undefined;
 }
 
-/** @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND, UNAVAILABLE_* */
+/**
+ * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN, NOT_FOUND,
+ *   UNAVAILABLE_*
+ */
 export function createRegisterClient(options: RegisterClientOptions): RegisterClient {
   const sendPlainly = createSend(options);
   const send: Send = async (exchange) => {

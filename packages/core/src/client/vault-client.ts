@@ -27,13 +27,16 @@ export interface ObjectQuery {
   readonly subject?: string;
   readonly recordClass?: string;
   readonly state?: VaultObject["state"];
-  /** The name of the recorder's source that the record number begins with, like `unit-12`. */
+  /** Only recordings of this device. Their record numbers begin with its name, like `unit-12`. */
   readonly device?: string;
   /** Recorded on this day, like `2026-12-18`: by the time in its name or its file's date, or else by when it was stored. */
   readonly day?: string;
-  /** Of `day`, like `America/Denver`. Default: UTC. */
+  /** The time zone of `day`, like `America/Denver`. Default: UTC. */
   readonly timeZone?: string;
-  /** Filed under this case. Capitals, punctuation and leading zeros are ignored. */
+  /**
+   * Only objects that are filed under this case number. Upper and lower case, punctuation and leading zeros are
+   * ignored.
+   */
   readonly case?: string;
   /** Leaves out the proofs that are stored beside recordings. */
   readonly withoutProofs?: boolean;
@@ -53,7 +56,8 @@ export interface VaultClient {
   cancelUpload(id: string): Promise<void>;
   /**
    * Labels an upload. Safe to repeat.
-   * @returns false when the notary did not keep the label, as an older one cannot: the upload continues without it
+   * @returns false when the notary did not store the label (older versions cannot); the upload then continues without a
+   *   label
    * @throws UNAVAILABLE_SERVER
    */
   labelUpload(id: string, label: ObjectLabel): Promise<boolean>;
@@ -83,7 +87,7 @@ export interface VaultClient {
    */
   setRecordClass(recordClass: RecordClass): Promise<readonly RecordClass[]>;
   keys(): Promise<VaultKeys>;
-  /** Starts or resumes a rotation, which then runs in the background. */
+  /** Starts or resumes a rotation of the vault's keys, which then runs in the background. */
   rotate(options?: { readonly forget?: boolean }): Promise<VaultKeys>;
   sweep(): Promise<{ readonly uploads: number; readonly orphans: number }>;
 }
@@ -91,7 +95,7 @@ export interface VaultClient {
 const tus = { "tus-resumable": "1.0.0" };
 
 /**
- * @throws USAGE for an invalid address; every call POLICY_UNAUTHORISED, POLICY_FORBIDDEN, UNAVAILABLE_*
+ * @throws USAGE for an invalid address; the client's methods throw POLICY_UNAUTHORISED, POLICY_FORBIDDEN, UNAVAILABLE_*
  * @example
  * const vault = createVaultClient({ url: "http://127.0.0.1:8080", token });
  * const { events } = await vault.custody(hash);

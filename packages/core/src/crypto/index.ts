@@ -58,7 +58,7 @@ export function rsaPublicKey(modulus: Uint8Array, exponent: Uint8Array): PublicK
 
 /**
  * The key for a signature that names this algorithm; undefined when the key does not allow it. The algorithm is the
- * key's, never just the header's claim (RFC 9053 §2). Only an RSA key has two.
+ * key's, never just the header's claim (RFC 9053 §2). Only an RSA key allows two algorithms, RS256 and PS256.
  */
 export function keyForAlgorithm(key: PublicKey, algorithm: Algorithm): PublicKey | undefined {
   if (key.algorithm === algorithm) return key;

@@ -8,7 +8,7 @@
  * RS256 (RFC 8812 §2) and PS256 (RFC 8230 §2) are for statements only.
  */
 export type Algorithm = FixedAlgorithm | RsaAlgorithm;
-/** Their keys and signatures have one length. */
+/** The algorithms whose keys and signatures have a fixed length. */
 export type FixedAlgorithm = "ES256" | "ES384" | "EdDSA" | "ML-DSA-44";
 export type RsaAlgorithm = "RS256" | "PS256";
 
@@ -16,7 +16,10 @@ export function isRsa(algorithm: Algorithm): algorithm is RsaAlgorithm {
   return algorithm === "RS256" || algorithm === "PS256";
 }
 
-/** The one exponent of RSA keys, 65,537: that of every card, and the least that FIPS 186-5 §5.4 allows. */
+/**
+ * The only RSA exponent that is accepted, 65,537. Smart cards use it, and it is the smallest that FIPS 186-5 §5.4
+ * allows.
+ */
 export const rsaExponent: Uint8Array = Uint8Array.of(1, 0, 1);
 
 /** Whether the bytes are an odd number of 2,048 to 8,192 bits, in whole bytes. */

@@ -1,4 +1,7 @@
-/** The files that a manifest leaves out. A name alone never decides, or any file could be hidden under such a name. */
+/**
+ * Recognises companions: the files that a manifest leaves out, such as proofs and system files. The content is checked
+ * as well as the name, since otherwise any file could be hidden under a companion's name.
+ */
 import { isAttestryError } from "../errors.ts";
 import { decodeSavedProof } from "../saved-proof.ts";
 import { decodeSavedText } from "../saved-text.ts";
@@ -23,8 +26,8 @@ const forms: readonly (readonly [name: RegExp, fits: (bytes: Uint8Array) => bool
   [/^\._/, beginsWith(0, 5, 0x16, 7)], // AppleDouble (RFC 1740)
   [/^(eh)?thumbs\.db$/i, beginsWith(0xd0, 0xcf, 0x11, 0xe0)],
   [/^desktop\.ini$/i, isShortText(/^\s*\[[\w.]+\]/)],
-  [/^~\$/, ({ length }) => length === 162 || length === 165], // who has it open in Word or Excel
-  [/^\.~lock\..*#$/, isShortText(/^([^,]*,){4,}[^,]*;$/)], // the same in LibreOffice
+  [/^~\$/, ({ length }) => length === 162 || length === 165], // the lock file of Word or Excel
+  [/^\.~lock\..*#$/, isShortText(/^([^,]*,){4,}[^,]*;$/)], // the lock file of LibreOffice
 ];
 
 /**

@@ -22,7 +22,10 @@ export interface Contained {
   readonly bytes: Uint8Array | undefined;
   /** The file NAME.proof beside it or in its bag's folder of proofs, as it was saved. */
   readonly proof: Uint8Array | undefined;
-  /** For a manifest: the files that it covers, but that are no documents because of their names. Paths are as `name`. */
+  /**
+   * For a manifest: the files that it covers, but that are not returned as documents because of their names (such as
+   * those of system files). Their paths have the same form as `name`.
+   */
   readonly hidden?: readonly ListedFile[];
 }
 

@@ -10,7 +10,7 @@ export { isCompanion, maxCompanionLength } from "./companion.ts";
 /** A file's path, with "/" between its parts, and its SHA-256 in hexadecimal. */
 export type ListedFile = readonly [path: string, hash: string];
 
-/** A file that is there. Its hash is undefined if it could not be read. */
+/** A file that was found in the folder. Its hash is undefined if it could not be read. */
 export type PresentFile = readonly [path: string, hash: string | undefined];
 
 /** How a folder differs from its manifest. Paths are below that folder. */
@@ -24,10 +24,13 @@ export interface ManifestReport {
   readonly unchecked: readonly string[];
 }
 
-/** Only a statement with this content type makes a file a manifest, so that notarizing an edited one does not. */
+/**
+ * A file counts as a manifest only if its statement has this content type. So an edited manifest that is notarized like
+ * an ordinary file is not accepted as a manifest.
+ */
 export const manifestContentType = "text/vnd.attestry.manifest";
 
-/** About half a million files. */
+/** The size limit of a manifest in bytes: enough for about half a million files. */
 export const maxManifestLength: number = 64 * 1024 * 1024;
 
 const heading = "# Attestry manifest 1";
@@ -39,7 +42,8 @@ const escapes = new Map([
 const unescapes = new Map([...escapes].map(([plain, escaped]) => [escaped, plain]));
 
 /**
- * The first line has a salt. Otherwise the files' names could be guessed from the log, which has all the hashes.
+ * Writes a manifest with a random salt in its first line. Without the salt, the files' names could be guessed from the
+ * log, which has all the hashes.
  * @throws USAGE_FILE for two paths that differ only in how their accents are written, or too many files
  */
 export function encodeManifest(files: readonly ListedFile[]): Uint8Array {

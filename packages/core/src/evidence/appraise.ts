@@ -66,7 +66,7 @@ function isOfKind(kind: EvidenceKind, { platform, service }: TrustedCode): boole
   return isOfPlatform && service === undefined;
 }
 
-/** A root is a certificate, or a key alone. */
+/** A root in the trust file is either a certificate or a bare public key. */
 function rootNames({ roots }: TrustedCode): string[] {
   return roots.map((der) => {
     const reader = new DerReader(der).inside();

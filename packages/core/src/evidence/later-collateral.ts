@@ -1,6 +1,7 @@
 /**
- * Collateral that a recorder obtained when it registered a recording, because that of the start was missing or had
- * expired. The recording's start cannot name it, and need not: its makers sign it (docs/format/evidence.md).
+ * Later collateral: certificates, revocation lists and the like that a recorder obtained only when it registered a
+ * recording, because the collateral from the recording's start was missing or had expired. The signed start mark cannot
+ * refer to later collateral, and need not, since its issuers sign it (docs/format/evidence.md).
  */
 import { isAttestryError } from "../errors.ts";
 import type { Appraisal } from "./appraisal.ts";
@@ -11,7 +12,10 @@ import { intelPartNames } from "./intel/parts.ts";
 
 const collateralNames = new Set([...intelPartNames, "certificates", "crl", "token"]);
 
-/** The part without which no signature of the evidence can be checked; undefined if it is there. */
+/**
+ * Names the missing part without which the evidence's signatures cannot be checked; undefined if no such part is
+ * missing.
+ */
 export function essentialLack({ kind, parts }: EvidenceBundle): string | undefined {
   if (kind === "azure-token") return parts.has("token") ? undefined : "the token of Azure Attestation";
   const hclReport = kind === "azure-vm" ? parts.get("hcl-report") : undefined;
@@ -22,7 +26,8 @@ export function essentialLack({ kind, parts }: EvidenceBundle): string | undefin
 
 /** The evidence with the later collateral in place of its own. What the hardware signed is never replaced. */
 export function withCollateral({ kind, parts }: EvidenceBundle, later: EvidenceBundle["parts"]): EvidenceBundle {
-  // On an Azure machine the host turns the stored hardware report into a quote, and may not have answered at first.
+  // On an Azure machine the host turns the stored hardware report into a quote, and may not have answered when the
+  // recording began. So a missing quote may be added later too.
   const isTaken = (name: string): boolean =>
     collateralNames.has(name) || (kind === "azure-vm" && name === "quote" && !parts.has(name));
   return { kind, parts: new Map([...parts, ...[...later].filter(([name]) => isTaken(name))]) };
@@ -30,7 +35,7 @@ export function withCollateral({ kind, parts }: EvidenceBundle, later: EvidenceB
 
 /**
  * Checks the evidence with its own collateral, and with the later one only if its own is missing or not valid then.
- * @returns the name of the essential part that neither has
+ * @returns the appraisal, or the name of an essential part that is missing from both
  * @throws as `appraise`
  */
 export async function appraiseEither(
@@ -46,7 +51,10 @@ export async function appraiseEither(
   return (await attempt(withCollateral(own, later)).catch(unlessOutOfDate)) ?? first;
 }
 
-/** Whether collateral is missing, or not valid at that time. Evidence with another fault needs none: it would not help. */
+/**
+ * Whether the evidence needs later collateral, because its own is missing or not valid at the time `at`. False for
+ * evidence with another fault, which new collateral would not repair.
+ */
 export function needsCollateral(bundle: EvidenceBundle, at: number): Promise<boolean> {
   return appraiseEither(bundle, undefined, "any", at).then((found) => !isComplete(found), isOutOfDate);
 }

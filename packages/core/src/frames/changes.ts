@@ -1,4 +1,7 @@
-/** Compares a video with the signed frames wherever they are in it, and names what differs in true seconds. */
+/**
+ * Searches a video for the signed frames, wherever they are in the file, and reports what differs, in seconds of the
+ * original recording.
+ */
 import { equalBytes } from "../bytes.ts";
 import { createSha256 } from "../crypto/index.ts";
 import type { Content } from "../recording/content.ts";
@@ -15,15 +18,21 @@ import { type Examined, reportOf, toSpans } from "./part.ts";
 import { hasRun, hidesFrames, lastAtMost } from "./place.ts";
 
 interface Match extends Found {
-  /** For a run: what is added to the file's times to get the recording's. */
+  /** If a signed run was matched: the offset to add to the file's times to get the recording's times. */
   readonly shift?: number;
 }
 
 const kinds = ["missing", "altered", "moved", "repeated", "added"] as const;
-/** Milliseconds by which a remuxer may move a track against the others: without an edit list, by a few frames. */
+/**
+ * Milliseconds by which a remuxer may shift one track against the others. Without an edit list, a track can shift by a
+ * few frames.
+ */
 const drift = 300;
 
-/** Containers round times, and may compute those of sound from its length. */
+/**
+ * Milliseconds by which a frame's time may differ from the signed time. Containers round times, and may compute the
+ * times of sound frames from their lengths.
+ */
 const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : 50);
 
 export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): SegmentsReport {
@@ -80,7 +89,7 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
   };
 }
 
-/** Splits the track's frames into the signed runs, and others. */
+/** Splits the track's frames into stretches that match a signed run and stretches that match none. */
 function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: SignedFrames): Match[] {
   const known = Map.groupBy(runs.keys(), (at) => runs[at]?.fingerprint);
   const found: Match[] = [];
@@ -102,7 +111,8 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
   };
   for (let position = 0; position < track.times.length; ) {
     const same = known.get(track.fingerprintAt(position)) ?? [];
-    // Silence and still pictures repeat. Among equal runs, only the one that is due is taken, or the next after a cut.
+    // Silence and still pictures give many identical runs. Of these, only the run that follows the previous match, or
+    // the one that was recorded at this time, is accepted.
     const time = (track.times[position] as number) + (shift ?? 0);
     const due = lastAtMost(runs, ({ from }) => from, time + toleranceOf(track));
     const isDue = Math.abs((runs[due]?.times[0] ?? Number.NaN) - time) <= toleranceOf(track);
@@ -134,8 +144,8 @@ function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly
 }
 
 /**
- * For a file whose frames cannot be found: up to which second it is the signed file.
- * @param length of the signed file
+ * For a file whose frames cannot be read: uses the milestones to find up to which second it equals the signed file.
+ * @param length the signed file's length in bytes
  */
 export async function findBreak(signed: SignedFrames, content: Content, length: number): Promise<SegmentsReport> {
   let from = 0;

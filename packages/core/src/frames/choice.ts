@@ -1,9 +1,9 @@
-/** What is asked of a clip, and what comes of it. */
+/** The request for a clip (`ClipChoice`), and the resulting clip (`Clip`). */
 import { AttestryError } from "../errors.ts";
 import type { SegmentsReport, Span } from "../recording/differences.ts";
 
 export interface ClipChoice {
-  /** What the positions count. Default: the recording's own unit, which for a video is seconds. */
+  /** The unit of `from`, `to` and `without`. Default: the recording's own unit, which for a video is seconds. */
   readonly unit?: SegmentsReport["unit"] | undefined;
   readonly from?: number | undefined;
   readonly to?: number | undefined;
@@ -16,18 +16,24 @@ export interface ClipChoice {
 export interface Clip {
   /** The clip's proof file. */
   readonly proof: Uint8Array;
-  /** What it holds of the recording. */
+  /** The spans of the recording that the clip contains. */
   readonly parts: readonly Span[];
   readonly unit: SegmentsReport["unit"];
   /** Whether it begins earlier or ends later than was asked for, or more was cut out. */
   readonly isWidened: boolean;
-  /** Of the clip's container, which is the recording's; undefined where that is not known. */
+  /** The file extension of the clip's container, which is the same as the recording's; undefined if it is not known. */
   readonly extension: ".mp4" | ".mov" | ".ts" | undefined;
-  /** The clip's content. It reads the recording again. @throws VERIFY_DIGEST */
+  /**
+   * The clip's content. Each call reads the recording again.
+   * @throws VERIFY_DIGEST
+   */
   bytes(): AsyncIterable<Uint8Array>;
 }
 
-/** Whether the parts differ from the choice by more than `tolerance`, within the `whole` recording. */
+/**
+ * Whether the clip's `parts` miss a requested start, end or cut by more than `tolerance`. Requested positions outside
+ * the `whole` recording are ignored.
+ */
 export function isWidened(
   { from, to, without = [] }: ClipChoice,
   parts: readonly Span[],
@@ -47,7 +53,9 @@ export function isWidened(
   );
 }
 
-/** `data` has the span of the whole recording, and its unit. */
+/**
+ * The error for a request that selects nothing playable. Its `data` has the span of the whole recording, and the unit.
+ */
 export function nothingThere(whole: Span, unit: SegmentsReport["unit"]): AttestryError {
   const message = `There is nothing between these positions that can be played: the recording is from ${whole.from} to ${whole.to} ${unit}.`;
   return new AttestryError("USAGE", message, { data: { from: whole.from, to: whole.to, unit } });

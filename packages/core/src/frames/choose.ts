@@ -16,7 +16,10 @@ export function intervalOf(run: SignedRun): Interval {
   return { from: run.from, to: Math.max(endOf(run), run.from + 2 * slack) };
 }
 
-/** Whether decoding can resume at this run after other frames. Only H.265 can mark a cut at an open key frame. */
+/**
+ * Whether decoding can resume at this run after a cut. That needs a clean key frame, or an open one in H.265, the only
+ * codec that can mark an open key frame as following a cut.
+ */
 export function canResume({ entry, channel }: SignedRun, { tracks }: Head): boolean {
   return entry === "clean" || (entry === "open" && tracks[channel - 1]?.codec === "h265");
 }
@@ -56,7 +59,10 @@ function lastStart({ times }: SignedRun): number {
   return times.reduce((most, time) => Math.max(most, time));
 }
 
-/** The beginning moves back to a key frame; the end of a cut moves on to one. */
+/**
+ * Chooses the runs of a picture track. So that they can be decoded, the clip's start moves back to a key frame, and the
+ * end of each cut moves forward to one.
+ */
 function choosePictures(
   runs: readonly SignedRun[],
   wanted: Interval,
@@ -81,7 +87,7 @@ function choosePictures(
 }
 
 /**
- * Closes the cuts. The file's times begin at 0.
+ * Maps the chosen runs to times in the clip, which begin at 0 and have no pause where something was cut out.
  * @param seamless a channel of uncompressed sound, which can have no pause: the other tracks are moved to fit it
  */
 export function layOut(

@@ -1,4 +1,7 @@
-/** Makes a clip of a video from its signed frames, without decoding them; and a redacted file, with some replaced. */
+/**
+ * Makes a clip of a video from its signed frames, without decoding them. A redacted file is made in the same way, with
+ * some frames replaced.
+ */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
@@ -104,7 +107,7 @@ function extensionOf(video: Source): Clip["extension"] {
   return video.brands === undefined || String.fromCharCode(...video.brands.subarray(0, 2)) === "qt" ? ".mov" : ".mp4";
 }
 
-/** What is shown of a channel's runs. After a cut, that begins with the key frame. */
+/** The intervals in which a channel's runs are shown. After a cut, an interval begins at the key frame's time. */
 function shownOf(runs: readonly SignedRun[]): Interval[] {
   const isCut = (run: SignedRun, at: number): boolean =>
     run.entry === "open" && runs[at - 1]?.number !== run.number - 1;
@@ -118,7 +121,7 @@ function extentOfAll(runs: readonly SignedRun[], { duration }: SignedFrames): In
   return { from: runs.reduce((least, { from }) => Math.min(least, from), to), to: Math.min(to, duration) };
 }
 
-/** What is subtracted from a time of the recording to get the file's. */
+/** The offset to subtract from a time in the recording to get the time in the file. */
 function shiftOf({ pieces }: Layout, time: number): number {
   const { file, source } = pieces[
     Math.max(
@@ -131,7 +134,7 @@ function shiftOf({ pieces }: Layout, time: number): number {
 
 interface Located {
   readonly within: Interval | undefined;
-  /** For each of the file's tracks. */
+  /** The chosen runs with their positions, for each of the file's tracks. */
   readonly placed: readonly (readonly PlacedRun[])[];
 }
 
@@ -143,7 +146,8 @@ async function locate(
 ): Promise<Located> {
   const { layout } = signed;
   const { from, to } = extentOfAll(chosen.flat(), { ...signed, duration: Number.POSITIVE_INFINITY });
-  // Frames may need settings that only earlier frames carry, so the whole file is read if the part is not enough.
+  // Frames may need settings that only earlier frames carry, so the whole file is read if the runs are not found in the
+  // chosen range alone.
   for (const within of [{ from: from - shiftOf(layout, from) - 50, to: to - shiftOf(layout, to) + 50 }, undefined]) {
     const placed = (await hashFrames(video, within)).map((track, at) => {
       const channel = (layout.channels[at] ?? 0) - 1;
@@ -157,7 +161,7 @@ async function locate(
 
 interface Replacement {
   readonly content: Content;
-  /** In the clip's milliseconds. */
+  /** When the replacement is shown, in milliseconds of the clip. */
   readonly shown: Interval;
 }
 
@@ -198,7 +202,8 @@ async function* clippedFrames(
       }
       const isCut =
         at === 0 && frame.entry === "open" && before && (before.number !== run.number - 1 || replacements.has(before));
-      // A time code lasts as long as the whole recording.
+      // A data frame, such as a time code, can last as long as the whole recording, so it is shortened to end with the
+      // clip.
       const duration =
         track.kind === "data" ? Math.min(frame.duration, (end - (run.times[at] as number)) * ticks) : frame.duration;
       yield { ...frame, time, duration, ...(isCut && { units: afterCut(frame.units), entry: "clean" }) };
@@ -209,7 +214,7 @@ async function* clippedFrames(
 
 interface Pending {
   readonly of: Replacement;
-  /** Its next frames up to that time, in ticks. */
+  /** Yields the replacement's next frames up to `time`, which is in ticks. */
   until(time: number): AsyncGenerator<Frame>;
 }
 

@@ -16,7 +16,7 @@ const block = 1024 * 1024;
 export interface ChosenSegments extends Pick<Clip, "parts" | "unit" | "isWidened"> {
   /** The marks of the chosen segments. */
   readonly recording: Recording;
-  /** The header of a fragmented MP4, which a player needs first. It is among the chosen. */
+  /** The header of a fragmented MP4, which a player needs first. It is one of the chosen segments. */
   readonly header: SegmentMark | undefined;
 }
 
@@ -77,8 +77,8 @@ async function findHeader(first: SegmentMark, { size, read }: Content): Promise<
 }
 
 /**
- * The segments of a video at which a player cannot begin. Those of a transport stream are cut anywhere, so there it is
- * enough that a key frame begins in them.
+ * The segments of a video at which a player cannot begin. A transport stream is split into segments at arbitrary
+ * points, so a player can begin at any of its segments in which a key frame begins.
  */
 async function findNeedy(segments: readonly SegmentMark[], content: Content): Promise<ReadonlySet<SegmentMark>> {
   const video = await openVideo(readerOf(content));
@@ -100,7 +100,7 @@ async function findNeedy(segments: readonly SegmentMark[], content: Content): Pr
 
 /**
  * The content of the chosen segments, each with its mark. A segment is checked against its hash when it ends.
- * @param all the segments that the content has, one after another
+ * @param all the marks of all the segments in `content`, in order
  * @throws VERIFY_DIGEST
  */
 export async function* readSegments(

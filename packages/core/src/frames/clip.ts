@@ -13,8 +13,8 @@ import type { Redacting } from "./replace.ts";
  * A clip of a video begins at a key frame, also after each cut, so it may differ from what was asked for.
  * @param proof of the recording, or of a clip of it
  * @param content the file that the proof is for
- * @param redacting for a video whose frames were signed: replaces some. The clip's proof then covers the others, and
- * becomes the `source` of the redacted file's proof
+ * @param redacting for a video whose frames were signed: which frames to replace, and with what. The clip's proof then
+ *   covers the remaining frames, and becomes the `source` of the redacted file's proof
  * @throws USAGE when there is nothing to clip; VERIFY_DIGEST when the recording was changed in that part
  */
 export async function clipRecording(
@@ -44,7 +44,7 @@ export async function clipRecording(
   };
 }
 
-/** The proof with only these marks. */
+/** Encodes a copy of the proof file that has only the given marks. */
 export function proofOfPart(
   { statement, evidence, receipts, later }: ProofFile,
   marks: Pick<ProofFileParts, "recording" | "frames">,

@@ -7,12 +7,12 @@ import { isWhole } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 
 /**
- * What `verify` needs as `segments`: which parts of a recording, a clip or a redacted file are as they were signed, and
- * where the others are. A video is compared by its frames where they were signed.
+ * Computes the `segments` input of `verify`: which parts of a recording, a clip or a redacted file are as they were
+ * signed, and where the other parts are. A video is compared frame by frame if its frames were signed.
  * @param digest SHA-256 of the file
  * @param content the file; it is read only if its hash does not show that it is the whole recording
  * @returns undefined if the proof is of no recording, if the file is needed and missing, or if it is not the redacted
- * file that was signed
+ *   file that was signed
  */
 export async function compareContent(
   proof: ProofFile,

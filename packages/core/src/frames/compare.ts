@@ -32,7 +32,8 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
   const report = { ...findChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
   const isEnough = report.isRemux || second === undefined || (hasFrames && (!file.isMp4 || unit === "bytes"));
   if (isEnough) return report;
-  // A stream has segments too. They are found anywhere, also after damage at which the reader of an MP4 has to stop.
+  // A recorded stream has signed segments as well as signed frames. Segments can be found anywhere in the file, even
+  // after damage that stops the MP4 reader, so they may give the more precise report.
   const bySegments = await compareRecording(recording, content);
   const lost = ({ missing, altered }: SegmentsReport): number =>
     joined(
@@ -43,7 +44,11 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
   return !hasFrames || lost(bySegments) <= lost(report) + 250 ? bySegments : report;
 }
 
-/** @param namesSource whether the redacted file's statement names the recording, which those of early versions do not */
+/**
+ * Compares a redacted file with the recording that it was made from.
+ * @param namesSource whether the redacted file's statement names the recording; early versions wrote statements that do
+ *   not
+ */
 export async function compareRelease(
   source: Recorded,
   content: Content,
@@ -59,7 +64,10 @@ export async function compareRelease(
   return video === undefined ? { ...report, parts: [] } : { ...report, channels: video.tracks.map(({ kind }) => kind) };
 }
 
-/** Undefined also if the device signed marks that cannot be read: then nothing can be shown by frames. */
+/**
+ * The proof's signed frames. Undefined if it has none, or if the device signed marks that cannot be parsed; the file
+ * then cannot be compared by frames.
+ */
 function signedOf({ frames }: Recorded): SignedFrames | undefined {
   try {
     return frames && parseFrames(frames);

@@ -33,7 +33,7 @@ function compare(proof: ProofFile, bytes: Uint8Array): Promise<SegmentsReport | 
   return compareContent(proof, sha256(bytes), contentOf(bytes));
 }
 
-/** "missing 1 4-6": the kind, the channel and the seconds. */
+/** Lists each difference as its kind, channel and seconds, such as "missing 1 4-6". */
 function differences(report: SegmentsReport | undefined): string[] {
   return (["missing", "altered", "moved", "repeated", "added"] as const).flatMap(
     (kind) => report?.[kind].map(({ channel = "", from, to }) => `${kind} ${channel} ${from}-${to}`) ?? [],
@@ -94,7 +94,7 @@ describe("a changed video", () => {
     assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [[], false, true]);
   });
 
-  test("without its index, it is known up to which second the file is the signed one", async () => {
+  test("if a truncated MP4 has lost its index, the report still says up to which second it is intact", async () => {
     const mdat = Buffer.from(original).indexOf("mdat") - 4;
     const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
     // The index moves to the end, where cameras have it. A box of its length keeps the offsets right.
@@ -106,7 +106,7 @@ describe("a changed video", () => {
   });
 
   for (const container of ["mp4", "transport"] as const) {
-    test(`no byte of ${container} that is changed or cut off makes the reader throw`, async () => {
+    test(`the reader of ${container} does not throw, wherever the file is changed or truncated`, async () => {
       const bytes = videoOf(framesOf(1).slice(0, 9), container);
       const own = await signVideo(bytes);
       for (const at of positions(Math.min(bytes.length - 1, 1400))) {
@@ -188,7 +188,7 @@ describe("a clip", () => {
     assert.deepEqual([report?.isIntact, report?.total], [false, 1]);
   });
 
-  test("with any byte of its proof's frames changed is malformed, or not intact", async () => {
+  test("is reported as malformed or not intact if any byte of the frame marks in its proof is changed", async () => {
     const { proof: bytes, content } = await clipOf(proof, original, { from: 2, to: 3 });
     const start = Buffer.from(bytes).indexOf("attestry/frames-part");
     const end = Buffer.from(bytes).indexOf("attestry/recording-part");
@@ -228,7 +228,7 @@ describe("a redacted file", () => {
     assert.equal(hasNoOriginalPicture(report), false);
   });
 
-  test("may be any video if all of its pictures were replaced", async () => {
+  test("is flagged as having no original picture if all of its pictures were replaced", async () => {
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 1 }])), true);
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 2 }])), false);
   });

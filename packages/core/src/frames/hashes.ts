@@ -14,7 +14,7 @@ export interface HashedTrack {
   entryAt(position: number): Entry;
   isHiddenAt(position: number): boolean;
   fingerprintAt(position: number): number;
-  /** SHA-256 of the hashes of these frames. */
+  /** SHA-256 of the hashes of `count` frames, starting at `position`. */
   digestOf(position: number, count: number): Uint8Array;
 }
 
@@ -22,7 +22,10 @@ export interface HashedTrack {
 const pageSize = 1024;
 const entries: readonly Entry[] = ["none", "clean", "open"];
 
-/** One for each of the video's tracks. @param within as in `Media.frames` */
+/**
+ * Hashes the frames of each of the video's tracks.
+ * @param within a range in the file's milliseconds; frames outside it may be left out
+ */
 export async function hashFrames(media: Media, within?: Interval): Promise<HashedTrack[]> {
   const tracks: ReturnType<typeof createHashedTrack>[] = [];
   const own = (position: number): (typeof tracks)[number] => {
@@ -35,7 +38,7 @@ export async function hashFrames(media: Media, within?: Interval): Promise<Hashe
 
 function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): void } {
   const [times, durations, ends]: [number[], number[], number[]] = [[], [], []];
-  /** Each holds the hashes of its frames, then a byte of flags for each. */
+  /** Each page holds the hashes of its frames, followed by one byte of flags for each frame. */
   const pages: Uint8Array[] = [];
   const pageOf = (position: number): Uint8Array => pages[Math.floor(position / pageSize)] as Uint8Array;
   const flagsAt = (position: number): number => pageOf(position)[32 * pageSize + (position % pageSize)] as number;
@@ -69,11 +72,11 @@ function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): voi
   };
 }
 
-/** Short parts are gathered here, since each call of the hash costs as much as two kilobytes of content. */
+/** A buffer that collects short inputs, since each call of the hash function costs as much as hashing two kilobytes. */
 const scratch = new Uint8Array(2048);
 const scratchView = new DataView(scratch.buffer);
 
-/** SHA-256 of the prefix, and of each unit after its length in four bytes. */
+/** SHA-256 of the prefix followed by the units, each preceded by its length in four bytes. */
 function hashUnits(prefix: ArrayLike<number>, units: readonly Uint8Array[]): Uint8Array {
   let hash: Hasher | undefined;
   let at = prefix.length;

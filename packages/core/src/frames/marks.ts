@@ -8,7 +8,7 @@ import { type Entry, maxFrames, maxTracks, type Track } from "../media/media.ts"
 import type { FrameTree, Layout } from "../recording/frame-tree.ts";
 
 export interface Head {
-  /** The file's own time at the video's time 0. */
+  /** The time in the signed file that corresponds to time 0 of the marks. */
   readonly origin: number;
   /** Where the last frame that is shown ends. */
   readonly duration: number;
@@ -16,14 +16,14 @@ export interface Head {
   readonly tracks: readonly Pick<Track, "kind" | "codec" | "view">[];
 }
 
-/** Consecutive frames of a track, about a second long. None needs a later run to be decoded. */
+/** Consecutive frames of a track, about a second long. Decoding a run never needs frames of a later run. */
 export interface Run {
   readonly channel: number;
   /** Counts the channel's runs from 0 on. */
   readonly number: number;
   readonly from: number;
   readonly duration: number;
-  /** Of its first frame. */
+  /** Whether a decoder can begin at the run's first frame. */
   readonly entry: Entry;
   /** The first four bytes of its first frame's hash. */
   readonly fingerprint: number;
@@ -33,13 +33,13 @@ export interface Run {
   readonly times: readonly number[];
 }
 
-/** The beginning of the signed file. It locates damage in a file whose index is lost. */
+/** The hash of a prefix of the signed file. Milestones locate the damage in a file whose index of frames is lost. */
 export interface Milestone {
-  /** Bytes. */
+  /** The prefix's length in bytes. */
   readonly length: number;
-  /** All frames before this time are within these bytes. */
+  /** All frames before this time are within the prefix. */
   readonly time: number;
-  /** The first 16 bytes of their SHA-256. */
+  /** The first 16 bytes of the prefix's SHA-256. */
   readonly digest: Uint8Array;
 }
 
@@ -52,7 +52,7 @@ export interface SignedFrames extends Head {
   /** The runs that the proof has, for each channel in order. */
   readonly runs: readonly (readonly SignedRun[])[];
   readonly milestones: readonly Milestone[];
-  /** Where the file that the proof is for has them. */
+  /** Maps the tracks and times of the file that the proof is for to those of the recording. */
   readonly layout: Layout;
 }
 
@@ -87,7 +87,10 @@ function evenTimes(from: number, duration: number, count: number): number[] {
   return Array.from({ length: count }, (_, at) => from + (at * duration) / count);
 }
 
-/** Twice the number, less one if it is negative, in groups of seven bits with the lowest first. */
+/**
+ * Encodes a signed difference of times as a zigzag varint (0, -1, 1, … become 0, 1, 2, …), in groups of seven bits with
+ * the lowest first.
+ */
 function encodeStep(step: number): number[] {
   const bytes: number[] = [];
   let rest = step < 0 ? -2 * step - 1 : 2 * step;
@@ -161,7 +164,7 @@ function refuse(): never {
 }
 
 export interface SignedTrack {
-  /** From 1 on. */
+  /** The track's number in the recording, starting at 1. */
   readonly channel: number;
   readonly kind: Track["kind"];
 }

@@ -16,14 +16,14 @@ export interface Examined {
 
 interface Judged {
   readonly channel: number;
-  /** In the recording's milliseconds. */
+  /** When the track shows original frames, in milliseconds of the recording. */
   readonly original: readonly Interval[];
   readonly changed: readonly Interval[];
   /** Number of runs that are original. */
   readonly count: number;
 }
 
-/** What a clip holds; undefined unless that is all of the proof's runs and nothing else. */
+/** The report on an intact clip. Undefined unless the file has all of the proof's runs and nothing else. */
 export function checkClip(signed: SignedFrames, file: Examined): SegmentsReport | undefined {
   const judged = judge(signed, file);
   const { total } = reportOf(signed);
@@ -32,7 +32,7 @@ export function checkClip(signed: SignedFrames, file: Examined): SegmentsReport 
   return { ...reportOf(signed), isIntact: true, parts: partsOf(signed, judged) };
 }
 
-/** As `compareRedacted`, second by second. */
+/** Reports which channels and seconds of a redacted file are original. Unlike `compareRedacted`, it compares frames. */
 export function checkRedacted(signed: SignedFrames, file: Examined): SegmentsReport {
   const judged = judge(signed, file);
   const spans = (which: "original" | "changed", isAdded: boolean): Span[] =>
@@ -48,7 +48,7 @@ export function checkRedacted(signed: SignedFrames, file: Examined): SegmentsRep
   };
 }
 
-/** A report that names no difference, and calls nothing intact. */
+/** An empty report for callers to fill in: it has no differences, and `isIntact` is false. */
 export function reportOf({ runs, tracks }: SignedFrames): SegmentsReport {
   const nothing = { missing: [], altered: [], moved: [], repeated: [], added: [], gaps: [] };
   const total = runs.reduce((sum, { length }) => sum + length, 0);
@@ -73,7 +73,10 @@ interface Playing extends PlacedRun {
   readonly shown: Interval;
 }
 
-/** A run shows what was recorded only after the frames that it refers to, which go back to a key frame. */
+/**
+ * Selects the runs that play as recorded. A run does so only if it is preceded by the frames that it refers to, back to
+ * a key frame.
+ */
 function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: number): Playing[] {
   const playing: Playing[] = [];
   for (const one of placed) {
@@ -87,7 +90,7 @@ function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: nu
   return playing;
 }
 
-/** When the other frames are shown. */
+/** The intervals, in milliseconds of the recording, in which the track shows frames that are not in a `playing` run. */
 function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: SignedFrames): Interval[] {
   const isOriginal = new Uint8Array(track.times.length);
   for (const { run, position } of playing) isOriginal.fill(1, position, position + run.times.length);
@@ -104,7 +107,10 @@ function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: 
   );
 }
 
-/** Merges neighbours. @param intervals ascending */
+/**
+ * Merges intervals that overlap or adjoin.
+ * @param intervals ascending
+ */
 export function joined(intervals: readonly Interval[]): Interval[] {
   const merged: Interval[] = [];
   for (const { from, to } of intervals) {
@@ -115,7 +121,7 @@ export function joined(intervals: readonly Interval[]): Interval[] {
   return merged;
 }
 
-/** @param intervals ascending, and `removed` too */
+/** Subtracts `removed` from `intervals`. Both lists must be in ascending order. */
 function without(intervals: readonly Interval[], removed: readonly Interval[]): Interval[] {
   const kept: Interval[] = [];
   let next = 0;
@@ -131,13 +137,19 @@ function without(intervals: readonly Interval[], removed: readonly Interval[]): 
   return kept;
 }
 
-/** In seconds. What lies before time 0 is not shown. */
+/**
+ * Converts intervals in milliseconds to spans in seconds. Negative times become 0, since frames before time 0 are not
+ * shown.
+ */
 export function toSpans(intervals: readonly Interval[], channel?: number): Span[] {
   const seconds = (time: number): number => Math.max(0, Math.round(time)) / 1000;
   return intervals.map(({ from, to }) => ({ from: seconds(from), to: seconds(to), ...(channel && { channel }) }));
 }
 
-/** The spans of the first picture stand for all, if every picture and sound is there for about the same time. */
+/**
+ * The original spans to report. If all picture and sound tracks cover about the same times, only the first track's
+ * spans are listed, without a channel; otherwise each channel's are.
+ */
 export function partsOf({ tracks }: SignedFrames, judged: readonly Pick<Judged, "channel" | "original">[]): Span[] {
   const ofKind = (kind: string): (readonly Interval[])[] =>
     tracks.flatMap((track, at) =>

@@ -6,14 +6,14 @@ import type { Run, SignedRun } from "./marks.ts";
 
 export interface PlacedRun {
   readonly run: SignedRun;
-  /** Of its first frame in the file's track. */
+  /** The position of the run's first frame in the file's track. */
   readonly position: number;
 }
 
 /** Milliseconds by which the tracks of a clip may overlap at a cut, since frames of sound and picture differ in length. */
 const overlap = 25;
 
-/** What is added to a time of the file to get the recording's. */
+/** The offset to add to a time in the file to get the time in the recording. */
 export function shiftAt({ pieces }: Layout, time: number): number {
   const { file, source } = pieces[
     Math.max(
@@ -64,7 +64,8 @@ export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout
       .map((at) => (at < next ? undefined : runs[at]))
       .find((run) => {
         if (run === undefined || !hasRun(track, position, run, shift, tolerance)) return false;
-        // A run lies within one piece, or the tracks could show different times together.
+        // A run must lie within one piece of the layout. Otherwise two tracks could play different moments of the
+        // recording at the same time.
         return run.times.every((signed) => shiftAt(layout, signed - shift - overlap) <= shift);
       });
   };

@@ -12,8 +12,8 @@ export interface Redacting {
   /** The seconds of the recording to replace, each with its channel. More may be replaced, never less. */
   readonly spans: readonly Span[];
   /**
-   * Returns a video whose first track is what the change shows instead, in the codec and container of the recording.
-   * Its pictures begin with a key frame, and are not reordered.
+   * Returns a video whose first track replaces the span that `change` names, in the codec and container of the
+   * recording. Its pictures begin with a key frame, and are not reordered.
    */
   replacement(change: Change): Promise<Content>;
 }
@@ -23,7 +23,7 @@ export interface Change {
   /** Seconds of the recording. */
   readonly from: number;
   readonly to: number;
-  /** The second of the clipped file at which it begins. It differs from `from` if that file is a clip itself. */
+  /** The second at which the change begins in the input file. It differs from `from` if the input is itself a clip. */
   readonly at: number;
 }
 
@@ -53,8 +53,8 @@ export function extentOf(group: readonly SignedRun[]): Interval {
 }
 
 /**
- * The replacement's frames as frames of that track of the clip. Each is valid until the next is asked for.
- * @param shown when, in the clip's milliseconds
+ * Yields the replacement's frames, retimed for the clip's `target` track. Each is valid until the next is asked for.
+ * @param shown when the replacement is shown, in milliseconds of the clip
  * @throws USAGE_FILE
  */
 export async function* replacementFrames(

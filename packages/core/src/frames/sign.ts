@@ -16,7 +16,7 @@ export interface IndexedVideo {
   readonly duration: number;
   /**
    * The leaves of its tree.
-   * @param room the most bytes for them; a long video gets longer runs to fit
+   * @param room the limit on their total size in bytes; a long video gets longer runs to fit
    */
   marks(room: number, prefixes?: Prefixes): Uint8Array[];
 }
@@ -29,7 +29,7 @@ export interface Prefixes {
 
 /** The longest run in milliseconds, where the frames allow it: a second, also at 29.97 frames a second. */
 const second = 1010;
-/** No encoder reorders this many frames, so the times are wrong. */
+/** No encoder reorders more frames than this, so a video that seems to do so has wrong times. */
 const maxReordered = 600;
 
 /**
@@ -77,7 +77,7 @@ export function frameTreeOf(marks: readonly Uint8Array[]): { readonly tree: Fram
   return { tree, head: { size: tree.size, rootHash: rootOf(tree) } };
 }
 
-/** By time, so that a clip's marks are neighbours in the tree. Each channel keeps its own order. */
+/** Sorts runs by time, so that a clip's marks are neighbours in the tree. Each channel's runs stay in their order. */
 function inOrder(runs: readonly Run[]): Run[] {
   let latest = 0;
   const timed = runs.map((run) => {
@@ -98,7 +98,10 @@ interface Cut {
   readonly time: number;
 }
 
-/** The positions before which all frames are shown earlier than all after; undefined if the times are out of order. */
+/**
+ * Finds the positions where a run can begin: those where every earlier frame is shown before every later frame.
+ * Undefined if more than `maxReordered` frames are out of order.
+ */
 function cutsOf(times: readonly number[]): Cut[] | undefined {
   const earliest = Float64Array.from(times);
   for (let at = times.length - 2; at >= 0; at--)
@@ -114,7 +117,10 @@ function cutsOf(times: readonly number[]): Cut[] | undefined {
   return cuts;
 }
 
-/** Each run ends at the last key frame within reach, or else at the last cut. */
+/**
+ * The positions at which a picture track's runs begin. The next run begins at the last key frame within `longest`
+ * milliseconds, or, if there is none, at the last of `cuts` in that time.
+ */
 function pictureStarts(track: HashedTrack, cuts: readonly Cut[], longest: number): number[] {
   const starts: number[] = [];
   const end = shownUntil(track);
@@ -132,7 +138,10 @@ function pictureStarts(track: HashedTrack, cuts: readonly Cut[], longest: number
   return starts;
 }
 
-/** Sound and data begin a run with the picture, so that a clip can cut all tracks at the same time. */
+/**
+ * The positions at which the runs of a sound or data track begin. A run begins wherever a picture run does, so that a
+ * clip can cut all tracks at the same time.
+ */
 function otherStarts({ times }: HashedTrack, bounds: readonly number[], longest: number): number[] {
   const starts: number[] = [];
   let [next, began] = [1, Number.NEGATIVE_INFINITY];
@@ -172,7 +181,7 @@ function toRuns(track: HashedTrack, channel: number, origin: number, starts: rea
   });
 }
 
-/** The track's average where its container gives no durations. */
+/** The duration of the frame at `position`; the track's average if the container gives no durations. */
 export function durationAt({ track, times, durations }: HashedTrack, position: number): number {
   const average = ((times.at(-1) as number) - (times[0] as number)) / Math.max(1, times.length - 1);
   return durations[position] || (track.kind === "data" ? 0 : Math.min(second, Math.max(0, average)));
@@ -185,14 +194,14 @@ function shownUntil(track: HashedTrack): number {
   return times.length === 0 ? 0 : (times[last] as number) + durationAt(track, last);
 }
 
-/** One for about each second. */
+/** Makes about one milestone for each second of the video. */
 function milestonesOf(
   tracks: readonly HashedTrack[],
   { step, digests }: Prefixes,
   origin: number,
   duration: number,
 ): Milestone[] {
-  // The earliest frame that ends after each number of steps.
+  // For each number of steps: the earliest time of a frame that is not completely within that prefix of the file.
   const earliest = new Float64Array(digests.length + 1).fill(duration);
   for (const { times, ends } of tracks.filter(({ track }) => track.kind !== "data")) {
     for (const [at, end] of ends.entries()) {

@@ -2,7 +2,10 @@
 
 const rates = [96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8000, 7350];
 
-/** The part of an AudioSpecificConfig that ADTS can hold; all of it where ADTS cannot describe the stream. */
+/**
+ * Returns the first two bytes of an AudioSpecificConfig, which are all that ADTS can hold; or the whole config if ADTS
+ * cannot describe the stream.
+ */
 export function aacSettings(config: Uint8Array): Uint8Array {
   const [first = 0, second = 0] = config;
   const isPlain = first >> 3 <= 4 && (((first & 7) << 1) | (second >> 7)) < rates.length && ((second >> 3) & 15) > 0;
@@ -20,7 +23,9 @@ export interface AdtsFrame {
 
 export const adtsHeaderLength = 7;
 
-/** Undefined unless a header of exactly one frame begins here. */
+/**
+ * Parses the ADTS header at the start of `bytes`. Undefined if there is none, or if it announces more than one frame.
+ */
 export function parseAdts(bytes: Uint8Array): AdtsFrame | undefined {
   const [sync = 0, flags = 0, a = 0, b = 0, c = 0, d = 0, blocks = 0] = bytes.subarray(0, adtsHeaderLength);
   const [index, header] = [(a >> 2) & 15, flags & 1 ? 7 : 9];

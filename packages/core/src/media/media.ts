@@ -4,8 +4,8 @@
  */
 
 /**
- * The bytes from `from` up to `to`; fewer only at the end of the content. With `isBrief`, the reader needs them only
- * until its next read, and needs nothing before `from` again unless the file's frames are out of order.
+ * The bytes from `from` up to `to`; fewer only at the end of the content. With `isBrief`, the caller promises to use
+ * them only until its next read, and needs nothing before `from` again unless the file's frames are out of order.
  */
 export type Read = (from: number, to: number, isBrief?: boolean) => Promise<Uint8Array>;
 
@@ -13,7 +13,10 @@ export type TrackKind = "picture" | "sound" | "data";
 
 export interface Track {
   readonly kind: TrackKind;
-  /** The codecs whose frames are stored differently in each container are named; all others are taken as they are. */
+  /**
+   * Only codecs whose frames are stored differently in each container have a name here. The frames of "other" codecs
+   * are used unchanged.
+   */
   readonly codec: "h264" | "h265" | "aac" | "other";
   /** Ticks a second. */
   readonly timescale: number;
@@ -71,7 +74,10 @@ export interface Interval {
   readonly to: number;
 }
 
-/** More than a day of picture and sound. The bound keeps a crafted index from exhausting memory. */
+/**
+ * The limit on the number of frames: more than a day of picture and sound. It keeps a crafted index from exhausting
+ * memory.
+ */
 export const maxFrames = 8_000_000;
 export const maxTracks = 64;
 
@@ -96,7 +102,7 @@ export function numbers(length: number, values: ArrayLike<number>): Uint8Array {
   return bytes;
 }
 
-/** Ends the frames where the file becomes unreadable, and notes the damage. */
+/** Yields frames until the file becomes unreadable, and then records the damage instead of throwing. */
 export async function* untilDamage(
   batches: AsyncIterable<readonly Frame[]>,
   flaws: Flaws,

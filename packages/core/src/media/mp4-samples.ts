@@ -38,7 +38,10 @@ export function* tableSamples({ tables, pcm }: Mp4Track, track: number): Generat
   if (number < count) throw new Unreadable();
 }
 
-/** Returns the next value of a table of counts and signed values; always 0 without a table. */
+/**
+ * Returns a function that yields the next value of a run-length table (pairs of a count and a signed value). Without a
+ * table, that function always returns 0.
+ */
 function runsOf(table: Uint8Array | undefined): () => number {
   if (table === undefined) return () => 0;
   let [at, left, value] = [8, 0, 0];

@@ -11,7 +11,7 @@ export interface Mp4Track extends Track {
   readonly settings: readonly Uint8Array[];
   /** For H.264 and H.265: bytes of each unit's length. */
   readonly lengthSize: number;
-  /** For uncompressed sound, whose samples are too small to be frames. */
+  /** For uncompressed sound: how its samples, which are too small to be frames themselves, are grouped into frames. */
   readonly pcm: { readonly bytesPerSample: number; readonly samplesPerFrame: number } | undefined;
   /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
@@ -30,7 +30,10 @@ export interface Mp4Track extends Track {
   };
 }
 
-/** The only box of that type. Players differ in which of two they take. @throws Unreadable */
+/**
+ * The body of the only box of that type. Two such boxes are refused, since players differ in which one they use.
+ * @throws Unreadable
+ */
 export function onlyBox(body: Uint8Array, type: string): Uint8Array {
   return optionalBox(body, type) ?? unreadable();
 }
@@ -112,7 +115,7 @@ const settingBoxes = new Set(["av1C", "vpcC", "dOps", "dfLa", "dac3", "dec3", "a
 
 function decoderOf(kind: Track["kind"], { type, body }: Box): Pick<Mp4Track, "codec" | "settings" | "lengthSize"> {
   if (kind === "data") return { codec: "other", settings: [], lengthSize: 0 };
-  if (type === "encv" || type === "enca") unreadable(); // its keys and vectors are outside the frames
+  if (type === "encv" || type === "enca") unreadable(); // encrypted: keys and vectors are outside the frames
   // §12.1.3, §12.2.3; QuickTime's later versions of a sound description are longer.
   const extensions = body.subarray(kind === "picture" ? 78 : ([28, 44, 64][numberAt(body, 8, 2)] ?? 28));
   const codec = nalCodecs.get(type);
@@ -148,7 +151,7 @@ function parseStream(body: Uint8Array): { readonly objectType?: number; readonly
   return { objectType, config: body.subarray(at, at + Math.max(0, length)) };
 }
 
-/** A frame of uncompressed sound is 10 milliseconds. */
+/** Detects uncompressed sound, whose samples are grouped into frames of 10 milliseconds. Undefined for other tracks. */
 function pcmOf({ body }: Box, tables: Uint8Array, timescale: number): Mp4Track["pcm"] {
   const [durations, size] = [onlyBox(tables, "stts"), numberAt(onlyBox(tables, "stsz"), 4, 4)];
   if (size === 0 || numberAt(durations, 4, 4) !== 1 || numberAt(durations, 12, 4) !== 1) return undefined;

@@ -35,7 +35,7 @@ interface Placed {
 }
 
 const mebibyte = 1024 * 1024;
-/** The most bytes of a header or of a frame. */
+/** The size limit of a header or a frame, in bytes. */
 const largest = 128 * mebibyte;
 
 /** @throws Unreadable */

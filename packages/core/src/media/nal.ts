@@ -88,7 +88,8 @@ export function createNalReader(
   const { delimiter, settings: settingTypes, lastSlice } = types[codec];
   let settings = initial;
   return (sample, stored) => {
-    // No intact frame has an empty unit, so a damaged sample cannot equal one.
+    // A damaged sample gets an empty unit in front. No intact frame has one, so the sample can never pass for an intact
+    // frame.
     if (stored === undefined) return { entry: "none", settings, units: [new Uint8Array(), sample] };
     const [units, given]: [Uint8Array[], Uint8Array[]] = [[], []];
     let entry: Entry | undefined;

@@ -36,13 +36,13 @@ export function trackOf(pid: number, streamType: number, descriptors: Uint8Array
 }
 
 interface Surroundings {
-  /** The latest time of any track, in ticks; not a number at first. */
+  /** The latest time of any track, in ticks; NaN before the first time stamp. */
   readonly clock: { latest: number };
   readonly flaws: Flaws;
   emit(frame: Frame): void;
 }
 
-/** The payload of a packet, with that of the packets without a time that continue it. */
+/** The payload of a packet, followed by the payloads of any later packets that continue it and have no time stamp. */
 interface Unit {
   readonly time: number;
   readonly isRandomAccess: boolean;
@@ -120,7 +120,7 @@ export function createStream(track: TransportTrack, position: number, around: Su
   };
 }
 
-/** The time stamp in the period of the clock that is nearest to `near`. */
+/** Reads the packet's time stamp. Time stamps wrap around, so the value nearest to `near` is chosen. */
 function timeOf(packet: Uint8Array, near: number): number {
   const high = ((packet[9] as number) >> 1) & 7;
   const time = high * 2 ** 30 + (numberAt(packet, 10, 2) >> 1) * 2 ** 15 + (numberAt(packet, 12, 2) >> 1);

@@ -13,7 +13,7 @@ interface Table {
   readonly factor: number;
   readonly times: number[];
   readonly sizes: number[];
-  /** From the first frame of the file. */
+  /** Each frame's offset in bytes, counted from the first frame of the file. */
   readonly offsets: number[];
   /** Numbers of the key frames, from 1. */
   readonly keys: number[];
@@ -22,7 +22,10 @@ interface Table {
 
 const movieScale = 90_000;
 
-/** @param repeatsSettings whether each key frame gets its parameter sets, as a track needs that has several encoders */
+/**
+ * @param repeatsSettings whether each key frame gets its parameter sets, which is needed if a track mixes frames from
+ *   several encoders
+ */
 export function createMp4Writer(source: Mp4, repeatsSettings: boolean): Writer {
   const tables = source.tracks.map((track): Table => {
     const factor = track.kind === "sound" || track.timescale >= 1000 ? 1 : Math.ceil(1000 / track.timescale);

@@ -17,7 +17,8 @@ export interface Writer {
 }
 
 /**
- * When to decode each frame of a track: in the rhythm in which they are shown, and just early enough.
+ * When to decode each frame of a track: at the display times in ascending order, all moved just early enough that no
+ * frame is decoded after it is due.
  * @param shown the frames' times, in decoding order
  */
 export function decodingTimes(shown: readonly number[]): number[] {

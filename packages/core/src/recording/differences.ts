@@ -30,7 +30,10 @@ export interface SegmentsReport {
   readonly parts?: readonly Span[] | undefined;
   /** For a video that was compared by its frames: what each channel holds, starting with channel 1. */
   readonly channels?: readonly ("picture" | "sound" | "data")[] | undefined;
-  /** Whether the file is not the signed one, and has exactly its pictures and sound, as after a lossless remux. */
+  /**
+   * Whether the file differs from the signed file but has exactly the same pictures and sound, as after a lossless
+   * remux.
+   */
   readonly isRemux?: boolean | undefined;
 }
 

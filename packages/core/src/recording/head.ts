@@ -1,4 +1,7 @@
-/** What a statement signs of a recording's tree. Statements are read in many places that need nothing else of recordings. */
+/**
+ * The size and root hash of a recording's tree, which a statement signs. This is a module of its own because much code
+ * reads statements without needing the rest of `recording/`.
+ */
 import { asArray, asBytes, asInteger, type CborValue } from "../cose/cbor.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
 

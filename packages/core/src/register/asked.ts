@@ -13,7 +13,10 @@ export interface AskedFor {
   readonly draft: Step;
 }
 
-/** The notary adds the arrival, the numbers of new records, and the ledger commitment, which is recomputed here. */
+/**
+ * Whether the stored step is the requested draft. The notary may add only the number and time of arrival, the numbers
+ * of new records, and the ledger commitment, which is recomputed here.
+ */
 export function isAsAsked(stored: Step, { draft, ...known }: AskedFor): boolean {
   const step: Step = { ...stored, ledger: undefined };
   if (stepHash({ ...step, at: draft.at }) !== stepHash(withNumbers(draft, numbersGiven(draft, stored)))) return false;

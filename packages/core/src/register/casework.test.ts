@@ -43,7 +43,7 @@ test("invalid field rules and number formats are refused, and the error names th
     assert.throws(() => parseRules(edited(birthRules, members)), place);
 });
 
-test("the notary may fill in placeholders, and change no other number", () => {
+test("the notary may replace placeholders with record numbers, but may not change any other number", () => {
   const rules = parseRules(landRules);
   const draft: Step = {
     ...{ register: "land", rules: rules.hash, record: "4711", version: 1, name: "split" },
@@ -64,7 +64,7 @@ test("the notary may fill in placeholders, and change no other number", () => {
   assert.ok(!isAsAsked(withNumbers(lodged, new Map([["4711b", "9"]])), { rules, record: undefined, draft }));
 });
 
-test("an update adds what a rule file lacks at the end, and keeps what the office has changed", () => {
+test("updating a rule file appends the missing rules, and preserves the office's own changes", () => {
   const { fields: _, numbers: __, ...file } = JSON.parse(birthRules);
   const { "declare-on-paper": ___, "certify-on-paper": ____, ...steps } = file.steps;
   const old = JSON.stringify({

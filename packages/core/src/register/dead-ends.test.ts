@@ -20,7 +20,7 @@ test("an office cannot approve if it is empty, or held only by the applicant or 
   assert.deepEqual(vacant({ officer: [], clerk: ["ana"] }, "ana", [["clerk", "officer"]]), []);
 });
 
-test("rules that need two approvers of their next version cannot have one person in both offices", () => {
+test("rules can never be amended if that needs two offices and one person alone holds both", () => {
   const locks = (officer: string[], senior: string[]) =>
     locksItself({ amend: [["officer"], ["senior"]], officials: { officer, senior } });
   assert.deepEqual([locks(["ana"], ["ana"]), locks(["ana"], []), locks(["ana", "eva"], ["ana"])], [true, false, false]);

@@ -23,14 +23,14 @@ export function findVacancies(
   return open.filter((_, at) => !filled.has(at));
 }
 
-/** What to do about them, as a sentence; empty if there are none. */
+/** A message that names the vacancies and says what to do; empty if there are none. */
 export function describeVacancies(vacancies: readonly Need[]): string {
   if (vacancies.length === 0) return "";
   const offices = vacancies.map((need) => need.join(" or ")).join(", ");
   return `Nobody can approve as ${offices}: nobody fills two offices, or one for their own application. An administrator must appoint somebody, or the applicant withdraw and let a party apply.`;
 }
 
-/** If only a step can lift this entry, not an approval: the steps made for ending it. Otherwise undefined. */
+/** The names of the steps that end this blocking entry; undefined if an approval can lift the entry. */
 export function stepsToEnd(
   { entries, steps }: Pick<Rules, "entries" | "steps">,
   { as, entry }: Missing,

@@ -109,7 +109,10 @@ export function examine({ rules, record, others = [], step, approvals, lifts, no
   return signing;
 }
 
-/** An imported record is taken as it is, and a step that may not set a field cannot be blamed for its absence. */
+/**
+ * Refuses a step that moves a record into a state without a field that the state requires. Imports are exempt, and so
+ * are steps that are not allowed to set the field.
+ */
 function checkRequired({ fields }: Rules, rule: StepRule, record: RecordState): void {
   if (rule.to === undefined || isTakingOver(rule)) return;
   for (const [name, { required }] of Object.entries(fields)) {

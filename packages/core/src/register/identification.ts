@@ -1,19 +1,22 @@
-/** The steps that give one key the rights of somebody who was known only by name, record by record. */
+/**
+ * Identification: a person who was known only by name gets a key, and one step for each record moves their rights to
+ * that key.
+ */
 import { held } from "./holders.ts";
 import type { Party, RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
 import { share } from "./share.ts";
 import type { Change, Step } from "./step.ts";
 
-/** The name of the step that does it; undefined if the rules have none. */
+/** The name of the rules' identification step; undefined if the rules have none. */
 export function identifyingStep({ steps }: Rules): string | undefined {
   return Object.entries(steps).find(([, { replaces, checks }]) => replaces && checks.includes("by name"))?.[0];
 }
 
 /**
- * The draft for one record.
- * @param parties the person's parties in it: an import makes one for each share and entry. A ledger replaces one at a
- *   time, so there the draft has only the first.
+ * Drafts the identification step for one record.
+ * @param parties the parties that represent the person in the record; an import creates one for each share and entry. A
+ *   ledger replaces one party per step, so for a register on a ledger the draft has only the first.
  */
 export function draftIdentification(
   rules: Rules,
@@ -29,7 +32,9 @@ export function draftIdentification(
   return { ...about, name: identifyingStep(rules) ?? "", change, instruments, applicant, at: { number: 0, time: 0 } };
 }
 
-/** Whether two steps give the same key somebody's rights, on the same documents. */
+/**
+ * Whether two steps belong to the same identification: they move rights to the same key, and cite the same documents.
+ */
 export function isSameIdentification({ steps }: Rules, one: Step, other: Step): boolean {
   const caseOf = ({ name, applicant, instruments }: Step): string => [name, applicant, ...instruments].join();
   return steps[one.name]?.replaces === true && caseOf(one) === caseOf(other);

@@ -29,7 +29,8 @@ export function placeholdersOf({ record, version, change }: Step): string[] {
 
 /**
  * The numbers for a step's placeholders. They contain its application's number, so no two applications get the same.
- * @param attempt above 0 if an imported or typed number was in the way
+ * @param attempt above 0 if an earlier proposal was already in use, as the number of an imported or manually numbered
+ *   record
  */
 export function proposeNumbers(pattern: string, step: Step, attempt = 0): Map<string, string> {
   const year = String(new Date(step.at.time * 1000).getUTCFullYear());

@@ -1,6 +1,7 @@
 /**
  * Steps that a clerk or conveyancer takes for people without a key, on a signed paper or a power of attorney
- * (docs/format/register.md). The step's ground replaces the approval of those people alone.
+ * (docs/format/register.md). The `ground` in the step's rule replaces the approval of those people only; parties with a
+ * key must still approve.
  */
 import type { Missing, Signing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
@@ -13,13 +14,17 @@ export function isRepresented({ ground, replaces, checks }: StepRule): boolean {
   return ground !== undefined && !replaces && checks.includes("by name");
 }
 
-/** @throws Refused if the history would say that somebody was represented, although everybody has a key */
+/**
+ * Refuses a step by a representative if every party has a key, since the history would then falsely say that somebody
+ * was represented.
+ * @throws Refused
+ */
 export function checkRepresented({ rules, rule, step, losers }: Signing): void {
   if (!isRepresented(rule) || rules.held.length === 0 || [...losers, ...partiesIn(step.change)].some(isByName)) return;
   refuse("PARTY", `Everybody in this change has a key and approves it personally. Do not use "${step.name}".`);
 }
 
-/** Those who lose or gain by such a step, have a key, and have not approved yet. */
+/** For a step by a representative: the parties who lose or gain by it, have a key, and have not approved yet. */
 export function findUnrepresented({ rule, losers, takers, signed }: Signing): Missing[] {
   if (!isRepresented(rule)) return [];
   const concerned = [

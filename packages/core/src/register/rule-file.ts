@@ -30,11 +30,17 @@ import {
 import { checkVisibility, parseVisibility } from "./visibility.ts";
 import type { WrittenApproval } from "./written-approval.ts";
 
-/** The most recently parsed files. Writing a version reads the same text several times, at milliseconds each. */
+/**
+ * A cache of the most recently parsed files. Writing a new version parses the same text several times, and each parse
+ * takes milliseconds.
+ */
 const recent = new Map<string, Rules>();
 const maxRecent = 16;
 
-/** The same text may return the same object. @throws MALFORMED_RULES */
+/**
+ * Parses a rule file. Results are cached, so the same text may return the same object.
+ * @throws MALFORMED_RULES
+ */
 export function parseRules(text: string): Rules {
   const rules = recent.get(text) ?? parseRuleFile(text);
   recent.delete(text);

@@ -1,4 +1,4 @@
-/** Brings what a later version of Attestry has added to a shipped rule file into a register's own file. */
+/** Updates a register's own rule file with the rules that a later version of Attestry has added to the shipped file. */
 import { parseRules } from "./rule-file.ts";
 
 type Table = Record<string, unknown>;

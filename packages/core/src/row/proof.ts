@@ -23,7 +23,7 @@ const format = "attestry-row/1";
 
 /** Bytes of a cell's salt. */
 export const saltLength = 16;
-/** The most bytes of a row's proof that verifiers read. */
+/** The size limit of a row's proof in bytes; verifiers read no more. */
 export const maxRowProofLength: number = 32 * 1024 * 1024;
 
 /** SHA-256(02 ‖ salt ‖ 00) for null, and SHA-256(02 ‖ salt ‖ 01 ‖ text) otherwise. */
@@ -45,7 +45,9 @@ export interface ShownRow {
 export interface RowEvidence {
   /** For each column of the table: its salt if it is shown, and its hash otherwise. */
   readonly cells: readonly Uint8Array[];
-  /** The SHA-256 of all salts of the row, with which its value ends. */
+  /**
+   * The SHA-256 of all the row's salts. The row's value in the table's map is its cells' hashes followed by this hash.
+   */
   readonly salts: Uint8Array;
   readonly path: MapPath;
   /** The texts of the table's description and of the scan's document. */
@@ -78,7 +80,7 @@ export function isRowProof(text: string): boolean {
 }
 
 export interface ReadRowProof {
-  /** Proved only if the verdict says so. */
+  /** What the proof claims. It is proved only if `verify()` then accepts `proof` and `digest`. */
   readonly row: ShownRow & { readonly key: readonly string[]; readonly hidden: number };
   /** For `verify()`: the proof file, and a digest that is the statement's only if the row is as the scan had it. */
   readonly proof: Uint8Array;

@@ -1,4 +1,7 @@
-/** A scan's report (docs/format/guard.md): how many rows changed, and which alarms it raised. It has no key or value. */
+/**
+ * A scan's report (docs/format/guard.md): how many rows changed, and which alarms it raised. It contains no row's key
+ * or values.
+ */
 import { asCount, asHash, asList, asMembers, asString, orNull, parseDocument } from "./shape.ts";
 
 export interface RowCounts {
@@ -26,7 +29,7 @@ export interface ScanReport {
   readonly every: number | null;
   readonly tables: readonly (RowCounts & { readonly name: string })[];
   readonly alarms: readonly Finding[];
-  /** What people should know, but is no alarm. */
+  /** Findings that people should know of, but that raise no alarm. */
   readonly notices: readonly Finding[];
   /** A keyed hash of the list of changed rows, which stays with the guard. */
   readonly changes: string;

@@ -20,7 +20,10 @@ export interface Evidence {
   readonly history?: Uint8Array;
   /** For a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
-  /** Collateral for `hardware` whose own was missing or had expired when the recording was registered; also a bundle. */
+  /**
+   * A bundle of collateral for `hardware`, obtained at registration because the original collateral was missing or had
+   * expired.
+   */
   readonly collateral?: Uint8Array;
   /** Renewals. Each covers an earlier state of the proof with newer algorithms (docs/format/renewal.md). */
   readonly renewals?: readonly Uint8Array[];
@@ -30,7 +33,7 @@ export interface Evidence {
   readonly laterUnknown?: string | undefined;
 }
 
-/** Room for some ten cosignatures with ML-DSA-44. */
+/** The size limit of a signed note in bytes: enough for about ten cosignatures with ML-DSA-44. */
 export const maxNoteLength = 65_535;
 
 export function encodeEvidence(evidence: Evidence): CborMap {

@@ -5,7 +5,7 @@ import { isSubject } from "./statement.ts";
 export interface FileSubject {
   /** Letters, digits, dots and dashes. */
   readonly device: string;
-  /** Below the watched folder, with slashes. */
+  /** The file's path relative to the watched folder, with slashes. */
   readonly file: string;
   /** 1 for the first content that the device signed under this name, 2 for the next. */
   readonly version: number;
@@ -27,8 +27,8 @@ export function parseFileSubject(subject: string): FileSubject | undefined {
 }
 
 /**
- * What a recording's subject says about its origin. Both are the signer's claims.
- * @returns `began`, for a stream like `cam-7-20261218T164400Z.mp4`: milliseconds of Unix time
+ * Reads the device's name and the start time from a recording's subject. Both are only the signer's claims.
+ * @returns `began` only for a stream like `cam-7-20261218T164400Z.mp4`, in milliseconds of Unix time
  */
 export function parseRecordingName(subject: string): { readonly device: string; readonly began?: number } | undefined {
   const file = parseFileSubject(subject);

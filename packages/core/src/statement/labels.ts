@@ -56,15 +56,21 @@ export const label = {
    */
   recordingMarks: -65_601,
   recordingPart: "attestry/recording-part",
-  /** The tree of a video's frames: [size, root hash]. Beside the statement: its marks, labelled as a recording's are. */
+  /**
+   * The tree of a video's frames: [size, root hash]. Its marks are beside the statement: under the integer label
+   * `frameMarks` for a whole video, and under the text label `framesPart` for a clip (see `recordingMarks`).
+   */
   frames: "attestry/frames",
   frameMarks: -65_604,
   framesPart: "attestry/frames-part",
   /** For a redacted file: [leaf hash of the recording's statement, its subject, reason or null]. */
   redaction: "attestry/redaction",
-  /** Beside the statement of a recording: the hardware evidence that its start names. An integer for the same reason. */
+  /**
+   * Beside the statement of a recording: the hardware evidence that its start names. The label is an integer, which
+   * older versions ignore.
+   */
   hardware: -65_602,
-  /** Beside it: collateral for that evidence, obtained when the recording was registered. */
+  /** Beside the statement: collateral for the hardware evidence, obtained when the recording was registered. */
   collateral: -65_609,
   /**
    * In the statement's header, for a redacted file: the proof file of the source recording. The label is an integer,

@@ -182,7 +182,10 @@ function readRecording({ unprotected }: Sign1, { recording: head, after }: State
   return recording;
 }
 
-/** A clip by frames has only the start of its recording, so that it is never taken for the whole. */
+/**
+ * Reads the marks of a video's frames. The proof of a clip must have only the recording's start mark, so that the clip
+ * is never mistaken for the whole recording.
+ */
 function readFrames(
   { unprotected }: Sign1,
   { frames: head }: Statement,

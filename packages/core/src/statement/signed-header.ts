@@ -23,7 +23,10 @@ const understood: ReadonlySet<unknown> = new Set([
   label.redaction,
 ]);
 
-/** As `parseSign1`, for a statement or a proof file: `crit` may list the headers that a verifier reads. */
+/**
+ * Parses the COSE_Sign1 of a statement or proof file. Its `crit` header may list only headers that the verifier
+ * understands.
+ */
 export function parseEnvelope(bytes: Uint8Array, refusal: ErrorCode = code): Sign1 {
   return parseSign1(bytes, refusal, { understood });
 }
@@ -73,7 +76,7 @@ export function parseIssuedAt(value: CborValue | undefined): number | undefined 
   return asInteger(Number.isSafeInteger(seconds) ? seconds : undefined, "The time (iat)", code);
 }
 
-/** IANA "CoAP Content-Formats": those of files. */
+/** The numbers from IANA's "CoAP Content-Formats" that stand for media types of files. */
 const contentFormats: Readonly<Record<number, string>> = {
   0: "text/plain; charset=utf-8",
   21: "image/gif",

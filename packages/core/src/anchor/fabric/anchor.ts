@@ -21,7 +21,7 @@ export interface FabricAnchor {
   readonly configurations: readonly FabricBlock[];
   /** The block with all its transactions, which are needed because the header has one hash over all of them. */
   readonly block: FabricBlock;
-  /** Which of them stored the checkpoint, from 0. */
+  /** Which of the block's transactions stored the checkpoint, from 0. */
   readonly transaction: number;
 }
 
@@ -30,7 +30,10 @@ const code = "MALFORMED_ANCHOR";
 /** The size limit of an anchor, so that a proof file with several anchors stays below the limit for proof files. */
 const maxFabricAnchorLength: number = 1024 * 1024;
 
-/** A larger anchor is packed. The others keep the form that every version reads. */
+/**
+ * An anchor of more bytes than this is compressed (`packing.ts`). Smaller anchors stay uncompressed, so that older
+ * versions can read them.
+ */
 const maxPlainLength = 150_000;
 
 const members = [

@@ -16,11 +16,11 @@ const maxUnpackedLength: number = 16 * 1024 * 1024;
 
 /** A copy takes up to nine bytes, so shorter repetitions are left as they are. */
 const shortestCopy = 16;
-/** How many earlier places that begin with the same bytes are compared. */
+/** How many earlier positions that begin with the same bytes are compared. */
 const mostCandidates = 32;
 const hashBits = 20;
 
-/** The pieces of each item. */
+/** Compresses the items, and returns the pieces of each. */
 export function pack(items: readonly Uint8Array[]): Piece[][] {
   const all = concatBytes(...items);
   const view = new DataView(all.buffer, all.byteOffset, all.length);
@@ -29,7 +29,8 @@ export function pack(items: readonly Uint8Array[]): Piece[][] {
     for (let step = 0; step < shortestCopy; step += 4) hash = Math.imul(hash ^ view.getInt32(at + step), 0x9e3779b1);
     return hash >>> (32 - hashBits);
   };
-  // The newest place of each hash, and for each place the previous one with its hash.
+  // Hash chains: `newest` has the latest position of each hash, and `previous` has, for each position, the one before
+  // it with the same hash.
   const newest = new Int32Array(2 ** hashBits).fill(-1);
   const previous = new Int32Array(all.length);
   let indexed = 0;

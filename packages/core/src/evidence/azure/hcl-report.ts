@@ -50,7 +50,11 @@ interface RuntimeData {
   }[];
 }
 
-/** @param read gives the parsed runtime data @throws MALFORMED_EVIDENCE */
+/**
+ * Reads the TPM's attestation key from the runtime data.
+ * @param read returns the parsed runtime data
+ * @throws MALFORMED_EVIDENCE
+ */
 export function attestationKeyOf(read: () => unknown): SubjectKey {
   try {
     const { keys = [] } = read() as RuntimeData;

@@ -55,7 +55,10 @@ export async function appraiseToken(
   return tpm === undefined ? appraisal : withTpmQuote(appraisal, paravisorsKey(claims, said.platform), tpm);
 }
 
-/** The service repeats the runtime data only if the hardware report has its hash. */
+/**
+ * Reads the virtual TPM's attestation key from the token's runtime data. That data can be trusted, since the service
+ * copies it into the token only if the hardware report has its hash.
+ */
 function paravisorsKey(claims: Claims, platform: Platform): SubjectKey {
   // Only the paravisor runs at level 0. The guest system could get a report with any data, but not of that level.
   if (platform === "tdx" || (platform === "sev-snp" && claims["x-ms-sevsnpvm-vmpl"] === 0))
@@ -72,7 +75,7 @@ function checkTime({ nbf, exp }: Claims, at: number): void {
   });
 }
 
-/** The report names the same enclave as the token. */
+/** Checks that the VBS report names the same enclave as the token. */
 function checkVbsReport(
   bytes: Uint8Array,
   { platform, code, signer, isDebug }: Pick<Appraisal, "platform" | "code" | "signer" | "isDebug">,

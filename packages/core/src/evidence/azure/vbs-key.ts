@@ -1,6 +1,6 @@
 /**
  * The claims of a token for a key in Windows' virtualization-based security. The service has checked the measured boot
- * against its policy, and the secure kernel's claim on the key. Their names are those of Microsoft's sample
+ * against its policy, and the secure kernel's claim on the key. The claims' names are those of Microsoft's sample
  * (microsoft/Attestation-Client-Samples, sample_vbs_protected_key_att.cpp).
  */
 import { decodeBase64Url, encodeHex } from "../../bytes.ts";
@@ -38,7 +38,7 @@ function bytesOf(claims: unknown, ...path: readonly string[]): Uint8Array {
   try {
     if (typeof text === "string") return decodeBase64Url(text);
   } catch {
-    // It is reported below, like a missing claim.
+    // An unreadable claim is reported below, like a missing claim.
   }
   throw malformed(`The Azure Attestation token lacks the claim ${path.join(".")}, or it has another type.`);
 }

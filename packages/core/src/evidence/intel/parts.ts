@@ -2,7 +2,7 @@
 import { type EvidenceBundle, partOf } from "../bundle.ts";
 import type { IntelCollateral } from "./collateral.ts";
 
-/** docs/format/evidence.md */
+/** The name of each part in a bundle (docs/format/evidence.md). */
 const names: Readonly<Record<keyof IntelCollateral, string>> = {
   tcbInfo: "tcb-info",
   tcbInfoSignature: "tcb-info-signature",

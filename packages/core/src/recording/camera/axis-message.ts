@@ -6,7 +6,7 @@ import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { type GroupFacts, hashesIn, hashLength, type Layout, type Message, readFields, sizedAt } from "./message.ts";
 
 const tag = { general: 1, key: 2, hashes: 4, signature: 5, algorithm: 7, vendor: 129 } as const;
-/** A message with none of the flags `newer` has the first format. */
+/** A message is in Axis's first format if none of the flag bits in `newer` is set. */
 const flag = { escaped: 0x80, newer: 0x70 } as const;
 const layout: Layout = {
   uuid: encodeUtf8("Signed Video...0"),
@@ -24,12 +24,12 @@ export function readAxisMessage(unit: Uint8Array, header: number): Message | und
   const { flags, fields, covered } = found;
   const [signature, algorithm, vendor] = [tag.signature, tag.algorithm, tag.vendor].map((name) => fields.get(name));
   const isFirstFormat = (flags & flag.newer) === 0;
-  // A version, the length of the attestation, the attestation, and the certificates.
+  // The vendor field has a version, the length of the attestation, the attestation, and the certificates.
   const certificatesAt = 2 + (vendor?.[1] ?? 0);
   return {
     standard: "Axis signed video",
     covered: covered((flags & flag.escaped) !== 0),
-    // A version and a status come first; in version 1 also what is signed.
+    // The signature follows a version and a status byte; version 1 has a third byte, which says what is signed.
     signature: signature && sizedAt(signature, signature[0] === 1 ? 3 : 2),
     hashes: hashesIn(fields.get(tag.hashes)),
     general: readGeneral(fields.get(tag.general)),
@@ -37,7 +37,8 @@ export function readAxisMessage(unit: Uint8Array, header: number): Message | und
     certificates: vendor?.subarray(certificatesAt),
     attestation: vendor?.subarray(2, certificatesAt),
     coversNext: isFirstFormat,
-    // Without a list, the first format signs a chain of hashes in place of the message.
+    // Without a list of hashes, the first format signs a chain of hashes instead of the message, which is not
+    // supported.
     isUnsupported:
       (algorithm !== undefined && encodeHex(algorithm) !== sha256Field) || (isFirstFormat && !fields.has(tag.hashes)),
   };

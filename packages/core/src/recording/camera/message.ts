@@ -20,10 +20,10 @@ export interface Message {
   readonly isUnsupported?: boolean;
 }
 
-/** About the group of pictures, or the part of one, that a message is about. */
+/** What a message states about the group of pictures, or the part of a group, that it covers. */
 export interface GroupFacts {
   readonly group: number;
-  /** Slices and messages. */
+  /** The number of slices and messages. */
   readonly count: number;
   /** SHA-256 of all their hashes, in order. */
   readonly hash: Uint8Array;
@@ -41,7 +41,7 @@ export interface Fields {
 export interface Layout {
   readonly uuid: Uint8Array;
   readonly signatureTag: number;
-  /** The bytes of a field's length; undefined: not a tag. */
+  /** The size in bytes of the length that follows this tag; undefined if the value is not a valid tag. */
   lengthSize(tag: number): 1 | 2 | undefined;
 }
 

@@ -19,7 +19,7 @@ const layout: Layout = {
   lengthSize: (name) => (name >= 1 && name <= tag.last ? 2 : undefined),
 };
 
-/** The bytes that a message says it has, up to 64 KiB; 0 for another unit. */
+/** The length in bytes that an ONVIF message declares, at most 64 KiB; 0 if the unit is not such a message. */
 export function onvifLength(start: Uint8Array, header: number): number {
   const { position = 0, length = 0 } = payloadOf(start, header, layout) ?? {};
   return Math.min(position + length, 0x1_0000);

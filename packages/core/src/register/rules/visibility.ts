@@ -1,6 +1,6 @@
 /**
- * Who sees what in the shipped registers. A rule file without the member `visibility` gets the same, so registers from
- * before that member existed are restricted without a vote.
+ * Who sees what in the shipped registers. A rule file without the member `visibility` gets these defaults, so registers
+ * from before that member existed are restricted without an amendment of their rules.
  */
 import { hidesLink, type Rules } from "../rules.ts";
 

@@ -1,4 +1,7 @@
-/** Whether a file's content is what a manifest was made for (C2PA 2.2 §9.2, §15.12): its hash, without what the signer left out. */
+/**
+ * Checks that a file's content is what a manifest was made for (C2PA 2.2 §9.2, §15.12), by hashing the content without
+ * the parts that the signer excluded.
+ */
 import { equalBytes } from "../../../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, type CborMap } from "../../../cose/cbor.ts";
 import type { DigestName } from "../../../timestamp/digest.ts";

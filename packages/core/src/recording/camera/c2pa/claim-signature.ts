@@ -70,8 +70,9 @@ export async function checkClaimSignature(
 }
 
 /**
- * Why the certificates do not count at that time, as a clause; undefined if they do. An earlier time counts only by the
- * stamp of a trusted authority (§15.8), since anybody can make a stamp of any time.
+ * Returns a clause that says why the certificates were not valid; undefined if they were. They are checked as of the
+ * signature's time stamp only if its authority is trusted (§15.8), since anybody can make a stamp of any time;
+ * otherwise as of `at`.
  */
 export function validityFault({ chain, stamp }: ClaimSignature, { at }: CameraOptions): string | undefined {
   const invalidAt = (time: number): Certificate | undefined =>

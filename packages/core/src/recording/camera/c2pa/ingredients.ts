@@ -20,7 +20,8 @@ interface Ingredient {
 }
 
 /**
- * The worst finding among all ingredients, and theirs. Undefined when the content was not made from other files.
+ * The worst finding among all ingredients, including ingredients of ingredients. Undefined when the content was not
+ * made from other files.
  * @throws MALFORMED_EVIDENCE
  */
 export async function checkIngredients(
@@ -92,7 +93,7 @@ async function judge(
   const digest = digestNames.get(textOf(reference.get("alg")) ?? "sha256");
   if (digest === undefined || kept.some(({ isAsSigned }) => isAsSigned === undefined)) return unchecked;
   // The hash is that of the whole manifest, or before version 1.3 that of its claim. After a redaction only the hash of
-  // the signature still fits.
+  // the signature still matches.
   const isHashOf = (named: CborValue | undefined, bytes: Uint8Array | undefined): boolean =>
     named instanceof Map &&
     bytes !== undefined &&

@@ -1,7 +1,7 @@
 /**
- * A stream that was signed as an initial segment and media segments, each a file of its own (C2PA 2.2 §A.5.4), and
- * then joined. The manifest has the initial segment's hash and one row of the others' Merkle tree; each of those carries
- * its path to that row.
+ * A stream that was signed as an initial segment and media segments, each a file of its own (C2PA 2.2 §A.5.4), and then
+ * joined. The manifest has the initial segment's hash and one row of the media segments' Merkle tree; each media
+ * segment carries its path to that row.
  */
 import { concatBytes, equalBytes } from "../../../bytes.ts";
 import { asArray, asBytes, asInteger, asMap, type CborMap, type CborValue, decodeCbor } from "../../../cose/cbor.ts";
@@ -85,7 +85,7 @@ function hashesOf(map: CborMap | undefined): Uint8Array[] {
   return asArray(map?.get("hashes") ?? [], "A list of hashes", code).map((hash) => asBytes(hash, "A hash", code));
 }
 
-/** A hash without a sibling is its own parent. */
+/** Whether the Merkle path leads from the leaf to its hash in `row`. A node without a sibling moves up unchanged. */
 function leadsToRow(
   leaf: Uint8Array,
   location: number,

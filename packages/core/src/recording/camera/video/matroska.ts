@@ -4,7 +4,7 @@ import { lengthSizeOf, mostBytes, unitsIn, type Video } from "./video.ts";
 
 const id = { track: 0xae, number: 0xd7, codec: 0x86, configuration: 0x63a2, simpleBlock: 0xa3, block: 0xa1 } as const;
 const cluster = 0x1f43b675;
-/** Segment, Tracks, TrackEntry, Cluster and BlockGroup: their children are read as if they followed them. */
+/** Segment, Tracks, TrackEntry, Cluster and BlockGroup: their children are read as if there were no nesting. */
 const parents = new Set([0x18538067, 0x1654ae6b, id.track, cluster, 0xa0]);
 const codecs = new Map<string, Video["codec"]>([
   ["V_MPEG4/ISO/AVC", "H.264"],
@@ -17,7 +17,7 @@ interface Element {
   read(): Promise<Uint8Array>;
 }
 
-/** Undefined when there is no such video. */
+/** Undefined when the file has no H.264 or H.265 track. */
 export async function readMatroska(content: Content): Promise<Video | undefined> {
   const tracks: Map<number, Uint8Array>[] = [];
   for await (const { name, read } of elementsOf(content)) {
