@@ -11,12 +11,12 @@ import { makeFolder, syncFolder, syncFolderSync } from "./folder.ts";
 type Content = string | Uint8Array;
 
 export interface AtomicOptions {
-  /** As for `open`. Default 0o666. */
+  /** The file's permissions, as for `fs.open`. Default 0o666. */
   readonly mode?: number | undefined;
   /** Missing folders are created with this mode. Without it, a missing folder is an error. */
   readonly folderMode?: number;
   /**
-   * What is on stable storage at the return. With `content`, a power cut leaves the old file or the new one; with
+   * What is flushed to disk before the call returns. With `content`, a power cut leaves the old file or the new; with
    * `content-and-name`, the new one. Default: nothing, so a power cut may leave an empty file.
    */
   readonly sync?: "content" | "content-and-name" | undefined;
@@ -62,7 +62,7 @@ export async function writeAtomically(
   if (options.sync === "content-and-name") await syncFolder(dirname(path));
 }
 
-/** As `writeAtomically`. @param content may be a function that supplies its pieces one by one */
+/** The synchronous form of `writeAtomically`. @param content may be a function that writes the pieces one by one */
 export function writeAtomicallySync(
   path: string,
   content: Content | ((write: (piece: Content) => void) => void),
@@ -128,7 +128,10 @@ function createSync(path: string, options: AtomicOptions): number {
   }
 }
 
-/** Folders are created only after an open has failed, which saves a system call for each file. @throws any other error */
+/**
+ * Creates the file's folder after opening the file has failed. Not checking first saves a system call per file.
+ * @throws `error`, unless it reports a missing folder and `folderMode` is set
+ */
 function makeMissingFolder(path: string, error: unknown, { folderMode }: AtomicOptions): void {
   if (folderMode === undefined || (error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
   makeFolder(dirname(path), folderMode);

@@ -1,4 +1,7 @@
-/** Adds a guard, changes its settings, and releases its slot. Nothing is stored before the source was examined. */
+/**
+ * Adds a guard, changes its settings, and drops its replication slot. Settings are stored only after the source
+ * database has been checked.
+ */
 import { hash, randomBytes } from "node:crypto";
 import { mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -17,18 +20,21 @@ export interface AddOptions
   /** The data folder. */
   readonly data: string;
   readonly tables: readonly string[];
-  /** `TABLE:COLUMN`, for each column of a key. */
+  /** The columns that identify a table's rows, each as `TABLE:COLUMN`. */
   readonly keys?: readonly string[] | undefined;
   /** `TABLE:RULE`. */
   readonly rules?: readonly string[] | undefined;
   readonly vouch?: boolean | undefined;
-  /** `replace`: new settings for the same state. `restart`: a new state. The next scan raises an alarm for either. */
+  /**
+   * What to do if the guard exists. `replace` changes its settings and keeps its state; `restart` begins with an empty
+   * state. The next scan raises an alarm for either.
+   */
   readonly existing?: "replace" | "restart" | undefined;
 }
 
 export interface Added {
   readonly layouts: readonly Layout[];
-  /** The application's token, if a new one was made. The guard stores only its hash. */
+  /** The token with which the application sends vouchers, if a new one was made. The guard stores only its hash. */
   readonly token: string | undefined;
 }
 
@@ -89,7 +95,7 @@ export async function addGuard(
   });
 }
 
-/** Describes each table, and reads the rules with the names of its columns. */
+/** Reads each table's layout from the source, and parses the table's rules against its column names. */
 async function examineTables(
   { tables: names, keys = [], rules = [] }: AddOptions,
   reading: Pick<Settings, "source" | "passwordFile" | "encoding">,
@@ -123,7 +129,7 @@ async function examineTables(
   }
 }
 
-/** Renames the folder of a guard that begins anew, since its state may be evidence. */
+/** Renames the folder of a guard that is restarted. It is not deleted, since the old state may be evidence. */
 async function setAside(folder: string, drivers: Drivers): Promise<void> {
   await withLock(folder, async () => {
     let settings: Settings | undefined;

@@ -1,4 +1,4 @@
-/** Sends the notary each scan's report, so that it can tell the people on duty. A report has no key and no value. */
+/** Sends each scan's report to the notary, which alerts the people on duty. Reports contain no row keys or values. */
 import { AttestryError } from "@attestry/core";
 import type { GuardReport, NotaryClient } from "@attestry/core/client";
 import { readScan } from "./state/scans.ts";
@@ -8,7 +8,7 @@ import type { State } from "./state/state.ts";
 const [mostScans, enough] = [100, 500_000];
 
 /**
- * Sends the newest report, and then all that the notary says it lacks. Every scan must be registered.
+ * Sends the newest report, then any earlier ones that the notary lacks. All scans must already be in the log.
  * @throws UNAVAILABLE_*, and the notary's refusal
  */
 export async function deliverReports(state: State, notary: NotaryClient, newest: number): Promise<void> {

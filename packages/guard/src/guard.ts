@@ -15,7 +15,7 @@ export interface Guard {
   readonly drivers: Drivers;
 }
 
-/** Close its `state` afterwards. @param data the data folder @throws USAGE */
+/** Opens an existing guard. The caller must close its `state`. @param data the data folder @throws USAGE */
 export function openGuard(data: string, name: string, drivers: Drivers): Guard {
   const folder = guardFolder(data, name);
   if (!hasState(folder))
@@ -23,7 +23,7 @@ export function openGuard(data: string, name: string, drivers: Drivers): Guard {
   return { state: openState(folder), drivers };
 }
 
-/** A changed row that raised an alarm, or, without a key, a finding about a table or the guard. */
+/** A changed row that raised an alarm, or a finding about a whole table or the guard (then `key` is null). */
 export type Alarm =
   | Change
   | (Omit<Finding, "reason"> & { readonly scan: number; readonly key: null; readonly reasons: readonly string[] });
@@ -35,7 +35,7 @@ export interface ScanResult extends RowCounts {
   readonly kind: StoredScan["kind"];
   readonly time: string;
   readonly entry: number | undefined;
-  /** The first thousand of each. */
+  /** `changes` and `alarms` list at most the first thousand. */
   readonly changes: readonly Change[];
   readonly alarms: readonly Alarm[];
   readonly alarmCount: number;
@@ -47,7 +47,7 @@ const reasonsOfRows = ["append-only", "fixed", "closed", "unvouched", "unstreame
 
 /**
  * Runs one step (a scan, or a read of the stream) and registers it. `tell` receives all findings that were not reported
- * yet, including those of a process that was killed first. It is not called if the stream had no changes.
+ * yet, including those of a process that was killed before reporting. It is not called if there is no new scan.
  * @throws USAGE, UNAVAILABLE_*, CONFLICT_LOCKED, VERIFY_AUDIT when the state differs from the log
  */
 export function scanGuard(
@@ -79,7 +79,7 @@ export function scanGuard(
   });
 }
 
-/** What the scans from one number to another found. @throws VERIFY_AUDIT */
+/** Sums up the findings of the scans numbered `from` to `to`, inclusive. @throws VERIFY_AUDIT */
 export function summarise(state: State, from: number, to: number): ScanResult {
   const counts = { added: 0, changed: 0, removed: 0, alarmCount: 0 };
   const [changes, alarms, notices]: [Change[], Alarm[], Finding[]] = [[], [], []];

@@ -1,4 +1,7 @@
-/** The guard's statements in the log: each names the one before, and the newest must be the one that the state has. */
+/**
+ * Registers the guard's scans in the log. Each scan contains the hash of the previous one, and the log's newest scan
+ * must also be in the guard's local state.
+ */
 import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { guardSubject, scanContentType } from "@attestry/core/row";
@@ -10,14 +13,14 @@ import { damaged, type State } from "./state/state.ts";
 export interface Issuer {
   readonly notary: NotaryClient;
   readonly signer: Signer;
-  /** CWT `iss`. */
+  /** The issuer's name in the statements (the CWT claim `iss`). */
   readonly issuer: string;
   readonly chain?: readonly Uint8Array[] | undefined;
-  /** The notary's vault. It is called only when values are to be stored, since it needs a token. */
+  /** Opens the notary's vault. This needs a token, so it is called only when there are values to store. */
   vault(): VaultClient;
   /** Warns the user of a failure that leaves the scan valid. The next scan repeats what failed. */
   warn(what: string, error: unknown): void;
-  /** Adds advice for the user to a refusal. */
+  /** Adds advice for the user to the error with which the notary refused a statement. */
   explainRefusal?(error: AttestryError): AttestryError;
 }
 
@@ -27,7 +30,7 @@ export function signScan({ signer, issuer, chain }: Issuer, name: string, hash: 
   return signStatement({ ...claims, issuedAt }, signer, { ...(chain && { chain }) });
 }
 
-/** The hash of the newest scan that the log has of this issuer's guard. */
+/** The hash of the newest scan in the log by this issuer and for the guard `name`. */
 export async function newestInLog(
   { notary, issuer }: Pick<Issuer, "notary" | "issuer">,
   name: string,
@@ -66,7 +69,11 @@ async function compareWithLog(state: State, notary: NotaryClient, issuer: string
   throw damaged("the log has a newer scan of this guard. The state is an older copy, or a second copy is running");
 }
 
-/** Makes the log and the state agree. @returns the newest scan @throws VERIFY_AUDIT, and the notary's refusal */
+/**
+ * Registers the stored scans that the log lacks.
+ * @returns the newest scan
+ * @throws VERIFY_AUDIT, and the notary's refusal
+ */
 export async function registerScans(state: State, issuer: Issuer): Promise<StoredScan | undefined> {
   const missing = await compareWithLog(state, issuer.notary, issuer.issuer);
   const signedBy = readLastScan(state)?.issuer ?? issuer.issuer;
@@ -81,14 +88,19 @@ export async function registerScans(state: State, issuer: Issuer): Promise<Store
   return readLastScan(state);
 }
 
-/** A scan that is in the log. @param number default: the newest that is registered @throws USAGE, VERIFY_AUDIT */
+/**
+ * Reads a stored scan, and checks it against its entry in the log.
+ * @param number default: the newest registered scan
+ * @throws USAGE, VERIFY_AUDIT
+ */
 export async function loggedScan(
   state: State,
   notary: NotaryClient,
   number?: number,
 ): Promise<StoredScan & { readonly entry: number }> {
   const last = readLastScan(state);
-  // A scan that is named by its number needs only its own entry, so a backup proves the scans that it has.
+  // A scan requested by number is checked only against its own entry, not against the log's newest scan. So an older
+  // backup of the state can still prove its scans.
   const isNamed = number !== undefined && last?.entry !== undefined;
   const [pending] = last === undefined || isNamed ? [] : await compareWithLog(state, notary, last.issuer);
   const newest = pending === undefined ? (last?.number ?? 0) : pending.number - 1;

@@ -17,18 +17,21 @@ export interface RowQuestion {
   readonly table: string;
   /** For a key of several columns: their values with commas between them, or as a JSON array. */
   readonly key: string;
-  /** Default: all. The key's columns are always shown. */
+  /** The columns to show in the proof. Default: all. The key's columns are always shown. */
   readonly columns?: readonly string[] | undefined;
-  /** Default: the newest. */
+  /** The number of the scan as of which the row is proved. Default: the newest. */
   readonly scan?: number | undefined;
-  /** For values that the vault keeps: the vault, and the purpose that it records. */
+  /** Opens the vault, if the values are stored there. The vault records `purpose` as the reason for reading them. */
   vault(): VaultClient;
   readonly purpose: string;
 }
 
 type Values = Map<string, string | null>;
 
-/** @returns the text of the proof's file @throws USAGE, NOT_FOUND, VERIFY_DIGEST when a value is not the scan's any more */
+/**
+ * @returns the text of the proof's file
+ * @throws USAGE, NOT_FOUND; VERIFY_DIGEST if a value has changed since the scan and the old one was not stored
+ */
 export async function proveRow(
   guard: Guard,
   notary: NotaryClient,
@@ -76,7 +79,7 @@ export async function proveRow(
   return { row, text: encodeRowProof(row, evidence) };
 }
 
-/** Erases a row's earlier values, also of a table that is guarded no more. @throws as `eraseEarlier` */
+/** Erases a row's earlier values, even if its table is no longer guarded. @throws as `eraseEarlier` */
 export function eraseRow(
   { state }: Guard,
   vault: () => VaultClient,
@@ -90,7 +93,7 @@ export function eraseRow(
   throw usage(`No scan has a table ${question.table}.`);
 }
 
-/** A column's name, or several with commas between them. @throws USAGE */
+/** Parses a column name, or a comma-separated list of them. @throws USAGE */
 function columnsOf(text: string, { name: table, columns }: TableDescription): string[] {
   const names = columns.map(({ name }) => name);
   const wanted = names.includes(text) ? [text] : text.split(",");

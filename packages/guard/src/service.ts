@@ -1,4 +1,7 @@
-/** A guard as a service: it scans at intervals, follows the stream between scans, and outlasts failures of either side. */
+/**
+ * A guard as a service: it scans at intervals, follows the stream between scans, and retries after failures of the
+ * source or the notary.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Guard, type ScanResult, scanGuard } from "./guard.ts";
 import type { Issuer } from "./log.ts";
@@ -6,7 +9,7 @@ import type { Issuer } from "./log.ts";
 export interface ServiceOptions {
   /** Seconds from the start of one scan to that of the next. */
   readonly every: number;
-  /** Seconds between two looks at the stream, and before the first retry after a failure. */
+  /** Seconds between two reads of the stream, and before the first retry after a failure. */
   readonly poll: number;
   readonly signal: AbortSignal;
   onResult(result: ScanResult): void;

@@ -1,10 +1,10 @@
-/** What a guard was told to do. Each scan registers the hash of these settings, so a change to them shows. */
+/** A guard's settings. Each scan registers their hash, so any change to them is detected. */
 import { AttestryError } from "@attestry/core";
 
 export type Rule =
   | { readonly kind: "append-only" }
   | { readonly kind: "fixed"; readonly column: string }
-  /** A row is closed if the column has that value; without one, if the column is not null. */
+  /** A closed row must not change. It is closed if the column equals `value` or, without `value`, is not null. */
   | { readonly kind: "closed"; readonly column: string; readonly value?: string };
 
 export interface TableSettings {
@@ -16,21 +16,21 @@ export interface TableSettings {
 
 export interface Settings {
   readonly name: string;
-  /** 32 random bytes in hexadecimal, under which the keys of rows are hashed. */
+  /** 32 random bytes in hexadecimal: the secret with which the rows' keys are hashed. */
   readonly secret: string;
   /** The source's address, without a password. */
   readonly source: string;
   readonly passwordFile?: string | undefined;
-  /** Of an exported table. */
+  /** The character encoding, if the source is an exported file. */
   readonly encoding?: string | undefined;
   readonly tables: readonly TableSettings[];
-  /** The publication whose changes are followed. */
+  /** The PostgreSQL publication whose changes are followed by logical replication. */
   readonly publication?: string | undefined;
   /** The SHA-256 of the application's token, if every change must be vouched for. */
   readonly vouchToken?: string | undefined;
   /** Whether the rows' values are kept, so that earlier ones can be proved. */
   readonly keep?: boolean | undefined;
-  /** The record class in which the vault keeps the values that are no longer current. */
+  /** If set, values that are no longer current are moved to the vault, under this record class. */
   readonly vault?: string | undefined;
   /** The most rows to read in a second. */
   readonly rate?: number | undefined;
@@ -38,7 +38,7 @@ export interface Settings {
   readonly follows?: string | undefined;
 }
 
-/** The name is part of a folder's, a subject and a replication slot's. @throws USAGE */
+/** Checks a guard's name, which is used in a folder name, a subject and a replication slot's name. @throws USAGE */
 export function checkName(name: string): void {
   if (/^[a-z0-9][a-z0-9_-]{0,39}$/.test(name)) return;
   throw usage(`A guard's name has up to 40 small letters, digits, "-" and "_", and starts with a letter or digit.`);
@@ -48,7 +48,7 @@ export function usage(message: string): AttestryError {
   return new AttestryError("USAGE", message);
 }
 
-/** Splits `TABLE:REST`. A table's name may have colons, so the longest name that fits is taken. @throws USAGE */
+/** Splits `TABLE:REST`. A table's name may have colons, so the longest matching name is taken. @throws USAGE */
 export function splitTable(option: string, text: string, tables: readonly string[]): [table: string, rest: string] {
   const table = longest(tables.filter((name) => text.startsWith(`${name}:`)));
   if (table === undefined) throw usage(`${option} ${text}: begin with the name of a --table, and a colon.`);

@@ -21,10 +21,10 @@ import { keyHasher, mapValueOf, viewOf } from "./state/cells.ts";
 import { readScan } from "./state/scans.ts";
 import { type State, withLock } from "./state/state.ts";
 
-/** What `kept` has: the values, where they were moved to, or that they were erased. */
+/** The content of the column `kept`: the row's values, the hash of their object in the vault, or an erasure marker. */
 type Kept = Row | { readonly vault: string } | { readonly erased: true };
 
-/** A version that is no longer current. It was that of the scans from `since` up to, but not including, `until`. */
+/** A version that is no longer current. It was valid for the scans from `since` up to, but not including, `until`. */
 interface Earlier {
   readonly tbl: number;
   readonly name: string;
@@ -65,7 +65,10 @@ export async function moveToVault(state: State, issuer: Issuer, signal?: AbortSi
   }
 }
 
-/** The same bytes each time, so that an erasure also finds a copy that a crash left in the vault. */
+/**
+ * The content of a version's object in the vault. It is deterministic, so that an erasure, which searches by hash, also
+ * finds a duplicate that a crash left there.
+ */
 function contentOf(state: State, { name: table, text: key, since, until, cells, kept }: Earlier): Uint8Array {
   const { name: guard, secret } = state.settings();
   // The content's hash is public, so the values must not be guessable from it.
@@ -97,13 +100,13 @@ export async function readKept(text: string, vault: () => VaultClient, purpose: 
 
 export interface Erasure {
   readonly table: TableDescription;
-  /** As `keyText` gives it. */
+  /** The row's key, in the form that `keyText` returns. */
   readonly key: string;
   /** Only the version that this scan saw. Default: all that are no longer current. */
   readonly scan?: number | undefined;
   readonly order: string;
   readonly purpose: string;
-  /** Without it nothing is erased, and the result says what would be. */
+  /** If false, nothing is erased, and the result says what would be. */
   readonly isConfirmed: boolean;
 }
 

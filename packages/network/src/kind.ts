@@ -14,7 +14,9 @@ export interface NetworkKind extends Membership {
   /** Creates every member's keys, and the first block or this kind's equivalent. The folder contains only the plan. */
   create(network: NetworkFolder): Promise<void>;
 
-  /** @throws USAGE_FILE if the plan disagrees with what cannot change any more, NOT_FOUND if a part is missing */
+  /**
+   * @throws USAGE_FILE if the plan contradicts what was fixed at the network's creation, NOT_FOUND if a part is missing
+   */
   check(network: NetworkFolder): Promise<void>;
 
   /** @throws USAGE for a version of the nodes' program that is known not to work */
@@ -31,7 +33,7 @@ export interface NetworkKind extends Membership {
 
   /**
    * Why an anchor sent to this healthy node would not become final, or what else its member must do, with the fix.
-   * @param url from its `Observation`
+   * @param url the node's address, as `observe` returned it
    */
   findAnchoringProblem?(network: NetworkFolder, node: MemberNode, url: string): Promise<string | undefined>;
 
@@ -62,7 +64,7 @@ export interface NetworkKind extends Membership {
 
 /**
  * Adds and removes members. membership.ts handles the files, their signatures and the plan. A request has the member's
- * card as its field `card`, and `accept` saves it in `members/`.
+ * card (its public addresses or certificates) as its field `card`, and `accept` saves the card in `members/`.
  */
 export interface Membership {
   /** What a newcomer needs beside the plan. No secrets. @throws UNAVAILABLE_LEDGER */
@@ -96,7 +98,7 @@ export interface Membership {
   /** Reissues a member's certificates. @returns a request that the members accept */
   renew?(network: NetworkFolder, member: string): Promise<Fields>;
 
-  /** Signs and verifies requests. Without it, no request can change a member's card. */
+  /** Signs and verifies requests. If a kind has no signer, no request can change an existing member's card. */
   readonly requests?: RequestSigner;
 }
 
@@ -148,7 +150,7 @@ export interface StartedNetwork {
 }
 
 export interface Observation {
-  /** Null if it does not run on this machine. */
+  /** The node's address; null if the node does not run on this machine. */
   readonly url: string | null;
   readonly height?: number | undefined;
   /** The hash of its first block. */
@@ -170,7 +172,7 @@ export interface ChannelAccess {
 }
 
 export interface ChainAccess {
-  /** JSON-RPC address of one of its nodes; another node's where none of its own runs. */
+  /** The JSON-RPC address of one of the member's nodes or, if none of them runs, of another member's node. */
   readonly url: string;
   /** All fallback nodes, the best first. */
   readonly urls: readonly string[];
@@ -200,7 +202,7 @@ export interface LedgerAccess {
 }
 
 export interface Ballot {
-  /** Whether it is done; otherwise other members have to vote too. */
+  /** Whether the change is decided; otherwise other members have to vote too. */
   readonly decided: boolean;
   /** If undecided: the votes so far. */
   readonly votes?: readonly VoteCount[] | undefined;
@@ -237,7 +239,7 @@ export interface MadeFiles {
     readonly node: string;
     /** Its path below the network's folder. */
     readonly from: string;
-    /** Where it goes, on the machine that runs the node; undefined if it goes into a secret of the cluster. */
+    /** The key's path on the machine that runs the node; undefined if the key goes into a secret of the cluster. */
     readonly path: string | undefined;
   }[];
 }

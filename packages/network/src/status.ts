@@ -27,7 +27,7 @@ export interface NodeStatus {
 export interface StatusOptions {
   /** Sends a test anchor for each member that this folder acts for. It stays on the ledger. Default: false */
   readonly sendsAnchors?: boolean | undefined;
-  /** How long it may take to become final. Default: ample time for the kind of network. */
+  /** How long a test anchor may take to become final. Default: ample time for the kind of network. */
   readonly patienceMs?: number | undefined;
 }
 
@@ -53,7 +53,10 @@ export async function readStatus(path: string, options: StatusOptions = {}): Pro
 const withProblem = (node: NodeStatus, problem: string | undefined): NodeStatus =>
   problem === undefined ? node : { ...node, healthy: false, problem };
 
-/** Sends one anchor, through the first of a member's nodes that takes it from here. @returns why it is not final */
+/**
+ * Sends one test anchor, through the first of a member's nodes that this folder can send anchors through.
+ * @returns why the anchor did not become final; undefined if there was no failure
+ */
 async function testAnchoring(
   network: NetworkFolder,
   nodes: readonly NodeStatus[],

@@ -44,7 +44,7 @@ interface Case {
   readonly bundle?: Uint8Array;
 }
 
-/** Verifies a recording signed inside an enclave of that platform against `trustFile.evidence`. */
+/** Verifies a recording that was signed in an enclave of `platform`. `evidence` goes into the trust file. */
 async function judge(platform: TestPlatform, evidence: object[] | undefined, one: Case = {}): Promise<Report> {
   const { signer = testSigner() } = one;
   const log = testLog("log.example.gov/1", now);

@@ -66,8 +66,8 @@ export async function examineEvidence(
 }
 
 /**
- * Throws the error again. If its only cause is a root key that the trust file does not name, the message gets the
- * measurement, as a claim: it is what the reader would have to put into the trust file.
+ * Rethrows the error. If its only cause is a root key that the trust file does not name, the code measurement that the
+ * evidence claims is added to the message, since the reader would need it for the trust file.
  */
 async function withClaimedCode(
   error: unknown,

@@ -1,4 +1,4 @@
-/** What a verifier is given. */
+/** The inputs of a verification. */
 import type { SegmentsReport } from "../recording/differences.ts";
 import type { Trust } from "../trust.ts";
 import type { RenewalContext } from "./renewal.ts";

@@ -22,7 +22,7 @@ export interface RenewalContext {
   readonly rehash?: ((hash: RenewalHash) => Promise<Uint8Array>) | undefined;
 }
 
-/** A state of the proof, the trust to verify it with, and the checks that say why. */
+/** A current or earlier version of the proof, the trust settings to verify it with, and its renewals' checks. */
 export interface ProofState {
   readonly proof: ProofFile;
   readonly trust: Trust;
@@ -185,7 +185,7 @@ function withoutWeakRoots<T extends Pick<Trust, "timeStampRoots">>(named: T, rul
   };
 }
 
-/** A part of a recording is proven by the segments in its proof, so those must be the covered ones. */
+/** A part of a recording is proven by the segments in its proof, so the renewal must cover those same segments. */
 function isSamePart(proof: ProofFile, covered: ProofFile, digest: Uint8Array | undefined): boolean {
   const isWhole = digest !== undefined && equalBytes(digest, proof.statement.digest);
   return (

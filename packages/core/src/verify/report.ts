@@ -64,10 +64,10 @@ export interface TimeBound {
   readonly time: number;
   /** Who says so: "witness example.org/w1", "the log's own clock". */
   readonly basis: string;
-  /** The kind of clock and, in `names`, its name: `basis` in a form for programs. */
+  /** The kind of clock. With `names`, this is the machine-readable form of `basis`. */
   readonly source: "log" | "witnesses" | "ledger" | "authority";
   readonly names: readonly string[];
-  /** Whether that is independent of the log's operator. */
+  /** Whether that clock is independent of the log's operator. */
   readonly independent: boolean;
 }
 
@@ -90,7 +90,7 @@ export interface VouchedBy {
    * - `nobody`
    */
   readonly signer: "trust_file" | "authority" | "log" | "nobody";
-  /** As `TimeBound.source`. */
+  /** The kind of clock that gives the time; `nobody` if there is none. */
   readonly time: TimeBound["source"] | "nobody";
   /** Whether both signer and time are confirmed without relying on the log's operator. */
   readonly independent: boolean;

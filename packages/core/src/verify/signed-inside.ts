@@ -22,7 +22,7 @@ const states: Readonly<Record<Level, string>> = {
   Revoked: "revoked by its maker",
 };
 
-/** For people, from the check's facts: "Signed by code 5f1e… inside an SGX enclave, up to date when it signed." */
+/** Turns the check's facts into a sentence: "Signed by code 5f1e… inside an SGX enclave, up to date when it signed." */
 export function signedInside({ platform, code, name, level, firmware }: NonNullable<Check["facts"]>): string {
   const state = firmware === undefined ? "" : `, with firmware ${firmware}`;
   const what = name ?? `code ${code}`;

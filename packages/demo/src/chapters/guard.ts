@@ -1,4 +1,4 @@
-/** Guard a database that is not Attestry's: edit it behind its application's back, and see the row named. */
+/** The chapter on guarding an agency's database: the visitor edits a row directly, and the guard reports that row. */
 import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { eleanorsHouse } from "../county/land.ts";
@@ -10,7 +10,7 @@ import { type Chapter, trusted } from "./chapter.ts";
 export interface GuardView {
   /** The first rows of the assessor's table, as they are now. */
   readonly rows: readonly { readonly account: number; readonly owner: string; readonly value: number }[];
-  /** The account that the visitor edits, and its lawful value. */
+  /** The account that the visitor edits, and (in `value`) its correct value before the edit. */
   readonly account: number;
   readonly value: number;
 }

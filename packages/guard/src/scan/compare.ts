@@ -9,7 +9,7 @@ import type { Sorter } from "./sorter.ts";
 import { keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
 
-/** @param by `missed` if the stream should have shown every difference */
+/** @param by `missed` if the replication stream was complete, so that any difference found here bypassed it */
 export async function compareTable(
   { number, keep }: Step,
   table: TableStep,

@@ -1,4 +1,4 @@
-/** Applies the stream's changes to the stored rows, one write at a time. */
+/** Applies the changes from PostgreSQL's replication stream to the stored rows, one write at a time. */
 import { type CellSource, hasValue, isKnown, keyText, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
 import { prefixes } from "../state/tree.ts";
@@ -6,10 +6,10 @@ import type { Tuple } from "../stream/pgoutput.ts";
 import type { Streamed } from "../stream/slot.ts";
 import type { Step, TableStep } from "./table.ts";
 
-/** A tuple by the names of its columns. A generated column is not among them. */
+/** A row's values from the stream, by column name. The stream leaves out generated columns. */
 type Sent = ReadonlyMap<string, Tuple[number]>;
 
-/** Returns the function that takes the stream's messages. @param tables by their object ids */
+/** Returns a handler for the stream's messages. @param tables the guarded tables, by PostgreSQL object id */
 export function follower(step: Step, tables: ReadonlyMap<number, TableStep>): (message: Streamed, xid: number) => void {
   const sentColumns = new Map<number, readonly string[]>();
   const compared = (relation: number): TableStep[] =>
@@ -34,7 +34,10 @@ function remove(table: TableStep, before: Version, xid: number): void {
   table.rows.replace(before, undefined);
 }
 
-/** Undefined if the key's columns had other names at the time; the next scan then finds the change. */
+/**
+ * The row's key as text. Undefined if the key's columns had other names when the row was written; the next scan then
+ * finds the change.
+ */
 function keyOf({ layout }: TableStep, sent: Sent | undefined, otherwise?: Sent): string | undefined {
   const values = layout.key.map((name) => sent?.get(name) ?? otherwise?.get(name));
   return values.every((value) => typeof value === "string") ? keyText(values) : undefined;

@@ -4,7 +4,7 @@ import type { Finding, ScanReport, TableDescription } from "@attestry/core/row";
 import { hashChanges } from "../state/changes.ts";
 import type { Step } from "./table.ts";
 
-/** @param first the tables that had nothing to be compared with: all their rows are new, and none is listed */
+/** @param first the tables with no earlier scan to compare with: all their rows are new, and none is listed */
 export function makeReport(
   { state, number, alarms, notices }: Step,
   described: readonly TableDescription[],

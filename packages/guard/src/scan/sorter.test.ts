@@ -5,11 +5,11 @@ import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { createSorter } from "./sorter.ts";
 
-test("texts of any length come back in the order of their keys, also from parts that are divided again", (t) => {
+test("texts of any length come back in the order of their keys, also if a large partition is split again", (t) => {
   const folder = temporaryFolder(t);
   const pairs = Array.from({ length: 3000 }, (_, at) => {
     const key = hash("sha256", String(at));
-    // Two parts are crowded, one with keys that differ only at their ends.
+    // The partitions "ab" and "cd" get a third of the keys each. The keys in "cd" differ only in their last digits.
     const common = at % 3 === 0 ? "ab" : at % 3 === 1 ? "cd".repeat(30) : "";
     const rest = at % 3 === 1 ? (9999 - at).toString(16) : key.slice(common.length);
     return [common + rest, `é${"✓".repeat(at % 500 === 0 ? 40_000 : at % 50)}${at}`] as const;

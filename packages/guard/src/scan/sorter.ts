@@ -1,6 +1,6 @@
 /**
  * Sorts any number of texts by their keys, in little memory. The keys are hashes, so their first byte divides them
- * evenly; a part that is too large to be sorted in memory is divided again by the next byte.
+ * evenly into 256 partitions (`parts`). One that is too large to sort in memory is divided again by the next byte.
  */
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
@@ -9,26 +9,26 @@ import { join } from "node:path";
 export interface Sorter {
   /** @param key 64 hexadecimal digits @param text without a line feed */
   add(key: string, text: string): void;
-  /** After the last `add`: frees the memory. */
+  /** Call it after the last `add`: it writes out the buffered texts and frees the buffer. */
   end(): void;
   sorted(): Generator<readonly [key: string, text: string]>;
   close(): void;
 }
 
 const keyLength = 64;
-/** Bytes of a part that are written at once. */
+/** The size of each partition's write buffer, in bytes. */
 const blockLength = 32_768;
 
 /**
- * @param folder for its file, which loses its name at once, so that no value outlasts the process
- * @param mostBytes of a part that is sorted in memory
- * @param depth how many bytes all keys have in common
+ * @param folder where the temporary file is created; it is unlinked at once, so that no value outlasts the process
+ * @param mostBytes the size of the largest partition that is sorted in memory
+ * @param depth how many leading bytes all keys have in common
  */
 export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): Sorter {
   const path = join(folder, randomUUID());
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);
-  /** For each part: the offset and length of its blocks in the file, and the lines that are not written yet. */
+  /** For each partition: the offsets and lengths of its blocks in the file, its bytes written, and those buffered. */
   const parts = Array.from({ length: 256 }, () => ({ blocks: [] as number[], bytes: 0, waiting: 0 }));
   type Part = (typeof parts)[number];
   let buffer = Buffer.allocUnsafe(256 * blockLength);
@@ -94,7 +94,7 @@ export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): 
   };
 }
 
-/** Compares numbers first, which is several times faster than comparing texts. */
+/** Sorts by key. Seven digits of each key are first compared as a number, which is several times faster than text. */
 function inOrder<T extends readonly [string, string]>(pairs: readonly T[], depth: number): T[] {
   const ranked = pairs.map((pair) => ({ pair, rank: Number.parseInt(pair[0].slice(2 * depth, 2 * depth + 7), 16) }));
   return ranked.sort((a, b) => a.rank - b.rank || (a.pair[0] < b.pair[0] ? -1 : 1)).map(({ pair }) => pair);

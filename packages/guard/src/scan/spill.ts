@@ -1,5 +1,5 @@
 /**
- * Reads a table into a temporary file, and gives its rows back in the order of the map. So a scan needs the same memory
+ * Reads a table into a temporary file, which returns its rows sorted by hashed key. So a scan needs the same memory
  * for any number of rows, writes its state in order, and holds the snapshot only while it reads.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
@@ -10,12 +10,12 @@ import type { Sorter } from "./sorter.ts";
 import type { TableStep } from "./table.ts";
 
 export interface ReadOptions {
-  /** The most rows in a second. */
+  /** The maximum number of rows to read per second. */
   readonly rate: number | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
-/** Adds a line for each row: its key in the map, and its values as a JSON array. */
+/** Adds each row to the sorter: its hashed key, and its values as a JSON array. */
 export async function spillTable(
   snapshot: Snapshot,
   { layout, rows }: TableStep,
@@ -35,7 +35,7 @@ export async function spillTable(
   sorter.end();
 }
 
-/** Returns the function that gives a row's key as text. It throws USAGE for a key with an empty column. */
+/** Returns the function that gives a row's key as text. That function throws USAGE if a key column is null. */
 export function keyReader({ name, key, columns }: TableStep["layout"]): (row: Row) => string {
   const places = key.map((column) => columns.findIndex((one) => one.name === column));
   return (row) => {

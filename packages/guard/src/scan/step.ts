@@ -1,6 +1,7 @@
 /**
- * One step of a guard: a scan, or the stream's changes since the last step. The rows, the list of changes, the place in
- * the stream and the signed statement become durable in one transaction; what cannot be undone comes after that.
+ * One step of a guard: a full scan, or a read of the replication stream since the last step. The rows, the list of
+ * changes, the position in the stream and the signed statement are stored in one transaction. Actions that cannot be
+ * undone (deleting used vouchers, advancing the replication slot) come after its commit.
  */
 import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
 import type { Settings } from "../settings.ts";
@@ -29,13 +30,16 @@ export interface StepOptions {
 interface StepContext {
   readonly state: State;
   readonly drivers: Drivers;
-  /** Checked against the log. */
+  /** The previous scan, already checked against the log. */
   readonly last: StoredScan | undefined;
-  /** Gives the signed statement of a scan's hash. */
+  /** Signs a statement about a scan's hash. */
   sign(hash: string): Promise<Uint8Array>;
 }
 
-/** Stores a scan, unless the stream was to be followed and had nothing. The caller holds the guard's lock. */
+/**
+ * Runs a step and stores it as a scan, unless it only read the stream and found no changes. The caller holds the
+ * guard's lock.
+ */
 export async function takeStep(context: StepContext, options: StepOptions): Promise<void> {
   const { state, drivers, last } = context;
   const settings = state.settings();
@@ -59,7 +63,7 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     state.write("place", place);
     state.db.exec("COMMIT");
     matcher?.forgetUsed(snapshot.time);
-    // If this fails, the next step advances the slot, and skips what it has seen.
+    // A failure is harmless: the next step skips the transactions already applied, and advances the slot.
     if (place !== undefined) await stream?.advance(place).catch(() => {});
   } finally {
     await opened.disposeAsync();

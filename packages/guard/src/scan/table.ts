@@ -1,4 +1,4 @@
-/** One table during a step: what changed in its definition, and whether each changed row may have changed. */
+/** One table during a step: what changed in its definition, and whether the rules allow each row's change. */
 import type { Column, Finding, TableDescription } from "@attestry/core/row";
 import type { Rule } from "../settings.ts";
 import type { Layout } from "../sources/source.ts";
@@ -23,11 +23,14 @@ export interface Step {
 export interface Found {
   readonly key: string;
   readonly text: string;
-  /** In the layout of the previous scan. Undefined for a new row. */
+  /** The stored row, with the columns of the previous scan. Undefined for a new row. */
   readonly before: Version | undefined;
   /** The new values of the columns that changed. Undefined for a removed row. */
   readonly values: ReadonlyMap<string, string | null> | undefined;
-  /** The stream's transaction; `missed` if a scan found what a complete stream did not show. */
+  /**
+   * How the change was found: in the stream (its transaction id), or by a `scan`. `missed` means by a scan, although
+   * the stream was complete and should have shown it.
+   */
   readonly by: number | "scan" | "missed";
 }
 
@@ -36,12 +39,15 @@ export interface TableStep {
   /** The columns of the stored rows. Undefined if there is nothing to compare with. */
   readonly columns: readonly Column[] | undefined;
   readonly rows: TableWriter;
-  /** Call it before the stored row is replaced. */
+  /** Checks a change against the rules, and records it. Call it before the stored row is replaced. */
   judge(found: Found): void;
   finish(): TableDescription;
 }
 
-/** If a new type changes the text of more rows than this, or of most, it gets one alarm and not one for each row. */
+/**
+ * If a column's new type changes the text of more rows than this, or of over half the table, there is one alarm for the
+ * column instead of one for each row.
+ */
 const mostRetyped = 100;
 
 export function openTableStep(
@@ -97,7 +103,7 @@ export function openTableStep(
     const isOneWrite = typeof by === "number";
     if (values === undefined) return matcher.isRemovalVouched(name, text, isOneWrite) ? [] : stored;
     if (old !== undefined) return matcher.unvouched(name, text, values, isOneWrite);
-    // A new row's key is in its voucher, and its empty columns need none.
+    // A voucher for a new row need not list the key columns (it names the key already), nor columns that are null.
     const given = [...values].filter(([column, value]) => value !== null && !key.includes(column));
     return matcher.unvouched(
       name,
@@ -130,7 +136,7 @@ export function openTableStep(
       };
       const reasonsBeside = (excused: readonly string[]): string[] =>
         Object.keys(concerned).filter((reason) => concerned[reason]?.some((column) => !excused.includes(column)));
-      // A key in another type may have another text, and its row then looks removed and added.
+      // If a key column's type changed, the key's text may differ too. The row then seems to be removed and added.
       const excused = kind === "changed" ? retyped : key.some((column) => retyped.includes(column)) ? columns : [];
       const isDoubtful = columns.some((column) => excused.includes(column));
       doubtful += Number(isDoubtful);

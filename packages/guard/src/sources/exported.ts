@@ -10,7 +10,11 @@ export interface ExportedTable {
   readonly rows: readonly { readonly cells: readonly string[] }[];
 }
 
-/** @param wanted columns of the header row @throws USAGE, USAGE_FILE */
+/**
+ * Reads one exported table.
+ * @param wanted column names that the header row is expected to have
+ * @throws USAGE, USAGE_FILE
+ */
 export type ReadExport = (
   path: string,
   options: {

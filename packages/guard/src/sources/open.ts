@@ -25,7 +25,10 @@ export function isPostgres(source: string): boolean {
   return /^postgres(ql)?:\/\//.test(source);
 }
 
-/** The address as it is stored: a file's path is absolute. @throws USAGE, which does not repeat the address */
+/**
+ * Returns the source's address in the form that is stored, with a file's path made absolute.
+ * @throws USAGE, whose message leaves out the address, since that may contain a password
+ */
 export function parseSource(text: string): string {
   const [, kind, path] = file.exec(text) ?? [];
   if (path !== undefined) return `${kind}:${resolve(path)}`;
@@ -49,7 +52,10 @@ export function openSnapshot(settings: SourceSettings, drivers: Drivers, scratch
   return openSqlServer(async () => drivers.sqlServer(addressOf(settings)), tables);
 }
 
-/** The server's address with the password of the password file, which is read each time. @throws USAGE_FILE */
+/**
+ * The server's address, with the password added from the password file, which is read on each call.
+ * @throws USAGE_FILE
+ */
 export function addressOf({ source, passwordFile }: Pick<Settings, "source" | "passwordFile">): string {
   if (passwordFile === undefined) return source;
   const url = new URL(source);

@@ -22,7 +22,7 @@ const settings = [
   "quote_all_identifiers = off",
   "row_security = off", // a policy that would hide rows is then an error
   "lock_timeout = '5s'",
-  // A guard that hangs must not keep its snapshot, and with it dead rows, for ever.
+  // A guard that hangs must not hold its snapshot for ever, since that stops VACUUM from removing dead rows.
   "idle_in_transaction_session_timeout = '10min'",
 ];
 

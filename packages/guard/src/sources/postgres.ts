@@ -1,4 +1,4 @@
-/** PostgreSQL 13 and later as a source. It needs SELECT alone. */
+/** PostgreSQL 13 and later as a source. The guard's login needs only the SELECT privilege. */
 import { type TableSettings, usage } from "../settings.ts";
 import { openSession, type PostgresConnection } from "./postgres-session.ts";
 import {
@@ -15,7 +15,7 @@ import {
 
 export interface Relation {
   readonly id: number;
-  /** With its schema, quoted. */
+  /** The table's quoted name, with its schema. */
   readonly sql: string;
   /** `pg_class.relkind`. */
   readonly kind: string;
@@ -30,7 +30,8 @@ export async function openPostgres(
     const relations: Relation[] = [];
     for (const { name } of tables) relations.push(await findRelation(session, name));
     await session.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
-    // The lock of any SELECT, taken before the snapshot: a table that is rewritten after that would look empty (§13.6).
+    // Takes the lock that SELECT would take, but before the snapshot. Otherwise a table that is rewritten after the
+    // snapshot would look empty (PostgreSQL's manual, §13.6).
     for (const { sql, kind } of relations)
       if ("rpv".includes(kind)) await session.query(`LOCK TABLE ${sql} IN ACCESS SHARE MODE`);
     const time = Date.now();
@@ -58,11 +59,14 @@ export async function openPostgres(
   }
 }
 
-/** A standby has no position of its own, and can only be scanned. */
+/** Reads the snapshot and the write-ahead log's position. A standby has no such position, and can only be scanned. */
 const markQuery = `SELECT pg_current_snapshot(),
   CASE WHEN pg_is_in_recovery() THEN '0/0' ELSE pg_current_wal_insert_lsn() END`;
 
-/** `SCHEMA.TABLE`, or a table of the schema `public`, or the only one of that name. No search path counts. */
+/**
+ * Finds a table by `SCHEMA.TABLE` or by its bare name. If several schemas have that name, `public` is chosen. The
+ * search path is ignored.
+ */
 export async function findRelation(session: PostgresConnection, name: string): Promise<Relation> {
   const found = (await session.query(
     `SELECT c.oid, nspname, relname, relkind FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
@@ -118,8 +122,8 @@ export async function* fetchAll(
 }
 
 /**
- * Ends the scan when somebody waits for its lock. Only TRUNCATE and changes of a table's definition do, but every
- * writer would wait behind them.
+ * Aborts the scan when another session waits for the scan's table lock. Only TRUNCATE and changes of a table's
+ * definition wait for that lock, but every writer would then queue behind them.
  */
 async function* givingWay(
   session: PostgresConnection,

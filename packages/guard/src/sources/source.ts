@@ -1,4 +1,7 @@
-/** The interface of what a guard reads. A source never writes, and returns values as text that no setting affects. */
+/**
+ * The interface to a source: the database or files that a guard reads. It never writes, and returns values as text
+ * whose format depends on no setting of the database.
+ */
 import { AttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
 import { type TableSettings, usage } from "../settings.ts";
@@ -16,22 +19,22 @@ export interface Layout {
 export interface Snapshot {
   /** Milliseconds since 1970. */
   readonly time: number;
-  /** In the order of the settings. */
+  /** One for each table, in the order of the tables in the settings. */
   readonly layouts: readonly Layout[];
-  /** PostgreSQL only: what relates the snapshot to the stream. */
+  /** PostgreSQL only: the snapshot's position in the replication stream. */
   readonly mark?: Mark;
   /** Every row, in any order, in batches of at most `most`. */
   rows(layout: Layout, most: number): AsyncIterable<readonly Row[]>;
   /** Returns the row with that key if the table has it, and possibly other rows too. */
   find(layout: Layout, key: readonly string[]): Promise<readonly Row[]>;
-  /** May be called again. */
+  /** Safe to call more than once. */
   close(): Promise<void>;
 }
 
 export interface Mark {
-  /** `pg_current_snapshot()`: which transactions the snapshot has. */
+  /** `pg_current_snapshot()`: which transactions are visible in the snapshot. */
   readonly snapshot: string;
-  /** They all committed before this position of the write-ahead log. */
+  /** All visible transactions committed before this position of the write-ahead log. */
   readonly position: string;
   /** Each table's object id, in the order of the layouts. */
   readonly relations: readonly number[];
@@ -58,19 +61,19 @@ export function noSuchTable(name: string): AttestryError {
   return usage(`The source has no table ${name}. ${cure}`);
 }
 
-/** The source failed, perhaps only for now. */
+/** The error for a source that cannot be read, perhaps only temporarily. */
 export function unreadable(why: string, cause?: unknown): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", `The source cannot be read: ${why} Nothing was registered.`, {
     cause,
   });
 }
 
-/** An identifier in standard SQL. */
+/** Quotes an identifier as in standard SQL. */
 export function quoteName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-/** The characters after which a batch ends, so that wide rows need no more memory than narrow ones. */
+/** The number of characters after which a batch ends, so that wide rows need no more memory than narrow ones. */
 export const batchLength = 250_000;
 
 export function lengthOf(row: Row): number {

@@ -6,9 +6,9 @@ import { type Layout, layoutOf, noSuchTable, type Row, type Snapshot, unreadable
 
 /** A session of the driver. Its errors have SQL Server's `number`, and no password. */
 export interface SqlServerSession {
-  /** Statements with the text parameters @1, @2, … */
+  /** Runs statements with the text parameters @1, @2, … */
   run(text: string, values: readonly string[]): Promise<{ readonly rows: readonly (readonly unknown[])[] }>;
-  /** Statements whose settings and transactions persist. */
+  /** Runs statements whose settings and open transactions stay in effect for the session. */
   batch(text: string): Promise<unknown>;
   /** A query's rows, in batches of at most `most`; the server waits while a batch is used. */
   stream(text: string, most: number): AsyncIterable<readonly (readonly unknown[])[]>;
@@ -61,7 +61,10 @@ export async function openSqlServer(
   }
 }
 
-/** The table's layout, and its quoted name. It is `SCHEMA.TABLE`, or of the schema `dbo`, or the only one of that name. */
+/**
+ * Returns the table's layout and quoted name. The table is found by `SCHEMA.TABLE` or by its bare name. If several
+ * schemas have that name, `dbo` is chosen.
+ */
 async function describe(query: Query, table: TableSettings): Promise<[Layout, string]> {
   const found = (await query(
     `SELECT CONVERT(nvarchar(20), object_id), SCHEMA_NAME(schema_id), name FROM sys.objects
@@ -91,7 +94,10 @@ async function describe(query: Query, table: TableSettings): Promise<[Layout, st
   return [layoutOf(table, columns, keyNames), `${bracket(schema)}.${bracket(name)}`];
 }
 
-/** A filter hides rows from every login without an error, and only VIEW DEFINITION shows that there is one. */
+/**
+ * Refuses a table with a row security filter, which silently hides rows from any login. Detecting such a filter needs
+ * the permission VIEW DEFINITION.
+ */
 async function checkRowSecurity(query: Query, id: string, table: string): Promise<void> {
   if (!(await hasPermission(query, "VIEW DEFINITION")))
     throw usage("The login cannot tell whether row security hides rows from it. GRANT VIEW DEFINITION to it.");
@@ -131,7 +137,7 @@ function asText({ name, type }: Column): string {
   return `CONVERT(nvarchar(max), ${bracket(name)}${style === undefined ? "" : `, ${style}`})`;
 }
 
-/** The server converts text to the column's type by itself, except to bytes. */
+/** The SQL for a text parameter. The server converts it to the column's type implicitly, unless that is binary. */
 function fromText({ type }: Column, parameter: string): string {
   return bytes.test(type) ? `CONVERT(varbinary(900), ${parameter}, 1)` : parameter;
 }

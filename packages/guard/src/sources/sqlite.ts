@@ -36,7 +36,8 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
     return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
   } catch (error) {
     await close();
-    throw (error as NodeJS.ErrnoException).code === "ENOSPC" ? error : translate(error); // that is the guard's own disk
+    // ENOSPC means that the guard's own disk is full, so it is not reported as a failure of the source.
+    throw (error as NodeJS.ErrnoException).code === "ENOSPC" ? error : translate(error);
   }
 }
 
@@ -68,7 +69,7 @@ function readers(db: DatabaseSync): Pick<Snapshot, "rows" | "find"> {
       yield batch;
     },
     async find(layout, key) {
-      // A column without a type converts nothing, so the key is sought as text, as a number and as bytes.
+      // SQLite does not convert values for a column without a type, so the key is tried as text, number and bytes.
       const tests = layout.key.map((name) => `${quoteName(name)} IN (?, CAST(? AS NUMERIC), unhex(substr(?, 3)))`);
       const values = key.flatMap((text) => [text, text, text]);
       return [...select(layout, `WHERE ${tests.join(" AND ")}`, values)];
@@ -124,7 +125,7 @@ async function readableFile(given: string, copy: string): Promise<string> {
     if (readHeader(path)[18] === 2 && existsSync(`${path}-wal`)) return path;
     const before = restingState(path);
     if (before !== undefined) {
-      rmSync(copy, { force: true }); // it has the file's mode, which may not allow writing
+      rmSync(copy, { force: true }); // an earlier copy has the source's mode, which may be read-only
       await copyFile(path, copy, constants.COPYFILE_FICLONE);
       if (restingState(path) === before) return copy;
     }

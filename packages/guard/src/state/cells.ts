@@ -6,7 +6,7 @@
 import { createHmac, hash, randomBytes } from "node:crypto";
 import { saltLength } from "@attestry/core/row";
 
-/** 32 characters. */
+/** A SHA-256 hash as a Latin-1 string of 32 characters. */
 export type Hash = string;
 
 export function sha256(bytes: Uint8Array): Hash {
@@ -22,7 +22,7 @@ export function keyText(values: readonly string[]): string {
   return values.length === 1 ? (values[0] as string) : JSON.stringify(values);
 }
 
-/** Returns the function that gives a row's key in its table's map, in hexadecimal. */
+/** Returns the function that hashes a row's key. The hash, in hexadecimal, is its key in the table's Merkle map. */
 export function keyHasher(secret: string, table: string): (text: string) => string {
   const key = createHmac("sha256", Buffer.from(secret, "hex")).update(`table ${table}`).digest("hex");
   // This is five times faster than HMAC. Length extension cannot yield another key's hash, because SHA-256's padding
@@ -36,7 +36,7 @@ function saltsAt(cells: Buffer): number {
   return ((cells.length - 32) / cellLength) * 32 + 32;
 }
 
-/** The row's value in the map. */
+/** The row's value in the Merkle map: the cells' hashes and the hash of the salts, without the salts themselves. */
 export function mapValueOf(cells: Buffer): Buffer {
   return cells.subarray(0, saltsAt(cells));
 }
@@ -50,7 +50,7 @@ export function saltOf(cells: Buffer, column: number): Buffer {
   return cells.subarray(start, start + saltLength);
 }
 
-/** Whether the salts are those that the row's value names. */
+/** Whether the stored salts match the stored hash of the salts. */
 export function hasOwnSalts(cells: Buffer): boolean {
   const at = saltsAt(cells);
   return Number.isInteger(at) && sha256(cells.subarray(at)) === cells.toString("latin1", at - 32, at);
@@ -80,13 +80,13 @@ export function isKnown(cells: Buffer, column: number): boolean {
   return hashOf(cells, column).some((byte) => byte !== 0);
 }
 
-/** What a cell is made from: a value, the number of an earlier cell that stays, or undefined if it is not known. */
+/** What a cell is made from: a new value, the index of an unchanged cell to copy, or undefined if it is unknown. */
 export type CellSource = string | null | number | undefined;
 
 let random = Buffer.alloc(0);
 let used = 0;
 
-/** @param earlier the cells to which numbers refer */
+/** @param earlier the row's previous cells, from which sources that are indexes are copied */
 export function makeCells(sources: readonly CellSource[], earlier?: Buffer): Buffer {
   const length = 32 + cellLength * sources.length;
   if (used + length > random.length) [random, used] = [randomBytes(Math.max(length, 65_536)), 0];

@@ -1,4 +1,4 @@
-/** The list of the rows that a scan found changed. It has their keys, so it stays with the guard. */
+/** The list of the rows that a scan found changed. It contains their keys, so it is never sent to the notary. */
 import { createHmac } from "node:crypto";
 import type { StoredScan } from "./scans.ts";
 import { damaged, type State } from "./state.ts";
@@ -11,7 +11,7 @@ export interface Change {
   readonly kind: "added" | "changed" | "removed";
   /** The columns that changed; all of them for a row that was added or removed. */
   readonly columns: readonly string[];
-  /** Why it is an alarm; empty if it is none. */
+  /** Why the change raises an alarm; empty if it raises none. */
   readonly reasons: readonly string[];
   /** The number of its transaction, if the stream showed it. */
   readonly transaction: number | null;
@@ -30,7 +30,7 @@ export function changeWriter({ db }: State): (change: Change, otherwise?: readon
   };
 }
 
-/** Replaces the reasons of the changes that a column's new type explains with those stored as `otherwise`. */
+/** For each change that a column's new type explains, replaces its reasons with the stored `otherwise` reasons. */
 export function explainByType({ db }: State, scan: number, table: string): void {
   db.prepare("UPDATE changes SET reasons = otherwise WHERE scan = ? AND tbl = ? AND otherwise IS NOT NULL").run(
     scan,
@@ -38,7 +38,7 @@ export function explainByType({ db }: State, scan: number, table: string): void 
   );
 }
 
-/** In the order in which they were found; unchecked. */
+/** A scan's changes in the order in which they were found. They are not checked against the report's hash. */
 function* listChanges({ db }: State, scan: number): Generator<Change> {
   const page = db.prepare("SELECT * FROM changes WHERE scan = ? AND seq > ? ORDER BY seq LIMIT 1000");
   for (let rows = page.all(scan, -1); rows.length > 0; rows = page.all(scan, rows.at(-1)?.["seq"] as number))
@@ -59,7 +59,7 @@ export function hashChanges(state: State, scan: number, visit?: (change: Change)
   return hash.digest("hex");
 }
 
-/** The changes of a scan, once they are known to be those that its report names. @throws VERIFY_AUDIT */
+/** Returns a scan's changes, after checking them against the hash in its report. @throws VERIFY_AUDIT */
 export function readChanges(state: State, { number, report }: StoredScan): Iterable<Change> {
   if (hashChanges(state, number) !== report.changes) throw damaged(`the changes of scan ${number} were altered`);
   return listChanges(state, number);

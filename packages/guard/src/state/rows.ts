@@ -1,11 +1,14 @@
-/** The stored rows of one table. A bucket is checked against the scan's root before any of its rows is used. */
+/**
+ * The stored rows of one table. A bucket (the rows whose hashed keys share a prefix) is checked against the scan's root
+ * hash before any of its rows is used.
+ */
 import type { MapPath } from "@attestry/core/map";
 import type { TableDescription } from "@attestry/core/row";
 import { type Hash, hasOwnSalts, keyHasher, mapValueOf, sha256, viewOf } from "./cells.ts";
 import { damaged, type State } from "./state.ts";
 import { branchesTo, hashLeaf, hashSubtrees, prefixLength, rootOf, type Subtree } from "./tree.ts";
 
-/** A row as it was from one scan on. */
+/** One version of a row, first seen in the scan numbered `since`. */
 export interface Version {
   /** `key` is the row's hashed key in the map; `text` is the same key in readable form. */
   readonly key: string;
@@ -28,7 +31,7 @@ export interface TableWriter {
   replace(before: Version | undefined, after: Version | undefined): void;
   /** Stores or drops the values of a row that did not change. */
   keep(key: string, kept: string | null): void;
-  /** Takes all current rows of a bucket from the caller, so that they need not be read again. */
+  /** Updates a bucket's hash from `versions`, which must be all its current rows. This saves reading them again. */
   settle(prefix: string, versions: readonly Version[]): void;
   finish(): Pick<TableDescription, "rows" | "root">;
 }

@@ -19,7 +19,7 @@ export interface ScanTexts {
 }
 
 export interface StoredScan extends Omit<Scan, "report" | "tables"> {
-  /** Of its document: the statement's digest. */
+  /** The hash of the scan's document, which is the digest in its statement. */
   readonly hash: string;
   readonly report: ScanReport;
   readonly tables: readonly TableDescription[];

@@ -1,6 +1,6 @@
 /**
- * A guard's folder and its SQLite database. The database is not trusted: what it says counts only as far as its hashes
- * lead to the guard's newest statement in the log.
+ * A guard's folder and its SQLite database. The database is not trusted: its content is used only after its hashes
+ * have been checked against the guard's newest statement in the log.
  */
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ export interface State {
   close(): void;
 }
 
-/** A version of a row, or of a bucket, is that of the scans from `since` up to, but not including, `until`. */
+/** A version of a row, or of a bucket, is valid for the scans from `since` up to, but not including, `until`. */
 const schema = `
   CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
   CREATE TABLE scans (number INTEGER PRIMARY KEY, document TEXT NOT NULL, report TEXT NOT NULL, tables TEXT NOT NULL,
@@ -49,7 +49,7 @@ export function hasState(folder: string): boolean {
   return existsSync(join(folder, "state.db"));
 }
 
-/** The error for a state that does not lead to the log. */
+/** The error for a stored state that does not match the log. */
 export function damaged(what: string): AttestryError {
   const cure =
     "Restore the guard's folder from its newest backup, or begin anew, which is logged: attestry guard add … --restart";

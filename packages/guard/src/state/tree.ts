@@ -1,11 +1,11 @@
 /**
- * The tree of docs/format/map.md over a sorted list. A table's rows are grouped by the first 12 bits of their keys, so
- * the root and a row's path need only one such bucket in memory, and the hashes of the others.
+ * The Merkle tree of docs/format/map.md, from a sorted list. A table's rows are grouped into buckets by the first 12
+ * bits of their keys. Computing the root or a row's path needs only one bucket in memory, and the others' hashes.
  */
 import { emptyMapRoot, type MapPath } from "@attestry/core/map";
 import { type Hash, putHash, sha256 } from "./cells.ts";
 
-/** A leaf under its key, or a bucket under its prefix; both in hexadecimal. */
+/** The hash of a leaf or of a bucket. `key` is the leaf's key or the bucket's prefix, in hexadecimal. */
 export interface Subtree {
   readonly key: string;
   readonly hash: Hash;
@@ -39,13 +39,13 @@ export function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = 
   return sha256(nodeInput);
 }
 
-/** In hexadecimal. */
+/** The table's root hash, in hexadecimal. */
 export function rootOf(buckets: readonly Subtree[]): string {
   const root = buckets.length === 0 ? Buffer.from(emptyMapRoot) : Buffer.from(hashSubtrees(buckets), "latin1");
   return root.toString("hex");
 }
 
-/** The branches from the subtree that has the key up to the top of the list. */
+/** The Merkle path from the subtree that contains `key` up to the root of all subtrees in `sorted`. */
 export function branchesTo(sorted: readonly Subtree[], key: string): MapPath["branches"] {
   const branches: MapPath["branches"][number][] = [];
   for (let [from, to] = [0, sorted.length]; to - from > 1; ) {

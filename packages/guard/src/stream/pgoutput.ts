@@ -7,7 +7,7 @@ export type Tuple = readonly (string | null | undefined)[];
 export type Message =
   | { readonly kind: "begin"; readonly commit: bigint; readonly xid: number }
   | { readonly kind: "relation"; readonly relation: number; readonly columns: readonly string[] }
-  /** `before` has at least the key; an update sends it only if the key changed. */
+  /** `before` has at least the key's columns. An update may leave it out unless the key changed. */
   | { readonly kind: "row"; readonly relation: number; readonly before?: Tuple; readonly after?: Tuple }
   | { readonly kind: "truncate"; readonly relations: readonly number[] };
 
@@ -68,7 +68,7 @@ export function encodePosition(position: bigint): string {
 export interface Visibility {
   /** No transaction from this one on had finished. */
   readonly xmax: bigint;
-  /** Whether the snapshot has what a committed transaction did. */
+  /** Whether a committed transaction's changes are visible in the snapshot. */
   has(xid: number): boolean;
 }
 

@@ -1,13 +1,16 @@
-/** Whether a publication sends every change of the guarded tables, and harms none. */
+/** Checks that a PostgreSQL publication sends every change of the guarded tables, and makes no updates fail. */
 import type { Settings } from "../settings.ts";
 import { findRelation, type Relation } from "../sources/postgres.ts";
 import type { PostgresConnection } from "../sources/postgres-session.ts";
 import { quoteName } from "../sources/source.ts";
 
 export interface Publication {
-  /** Changes whenever the publication does, even if that is undone: each row of the catalogue has its own version. */
+  /**
+   * Differs after any change to the publication, even one that was reverted, because it is made of the row versions
+   * (`xmin`) in PostgreSQL's catalogue.
+   */
   readonly version: string;
-  /** Why changes could be missing, with the cure. */
+  /** Why changes could be missing from the stream, and how to fix that. */
   readonly fault: string | undefined;
 }
 
@@ -28,7 +31,7 @@ export async function examinePublication(session: PostgresConnection, settings: 
   let isListed = true;
   for (const [at, relation] of relations.entries()) {
     fault ??= await faultOfTable(session, relation, settings.tables[at]?.key);
-    // The last two columns exist from PostgreSQL 15 on.
+    // `prqual` (row filter) and `prattrs` (column list) exist only from PostgreSQL 15 on, so they are read via JSON.
     const listed = await session.query(
       `SELECT 1 FROM pg_publication_rel r WHERE prpubid = $1 AND prrelid = $2
          AND to_jsonb(r) ->> 'prqual' IS NULL AND to_jsonb(r) ->> 'prattrs' IS NULL`,

@@ -14,13 +14,13 @@ import { type Mark, quoteName } from "../sources/source.ts";
 import { encodePosition, type Message, parseMessage, parsePosition, parseSnapshot } from "./pgoutput.ts";
 import { examinePublication, type Publication } from "./publication.ts";
 
-/** Where a step left the stream. */
+/** The position in the stream at the end of a step. */
 export interface Place {
   readonly snapshot: string;
-  /** How far the stream was read, and how far the slot may be advanced. */
+  /** `read` is how far the stream was read; `done` is how far the slot may be advanced. */
   readonly read: string;
   readonly done: string;
-  /** The publication's version, and whether it had every change. */
+  /** The publication's version. `isWhole` says whether the publication covered every change of the guarded tables. */
   readonly version: string;
   readonly isWhole: boolean;
 }
@@ -31,17 +31,17 @@ export type Gap = "slot-lost" | "slot-moved" | "publication" | "late";
 export type Streamed = Extract<Message, { kind: "relation" | "row" | "truncate" }>;
 
 export interface Stream {
-  /** As known before reading. */
+  /** A gap that is already known before the stream is read. */
   readonly gap: Gap | undefined;
   readonly publication: Publication;
-  /** Whether the server bounds what the slot may hold. */
+  /** Whether the server limits how much write-ahead log the slot may retain (`max_slot_wal_keep_size`). */
   readonly isBounded: boolean;
   /**
    * Passes each change up to the snapshot to `take`, in order.
-   * @returns `isComplete` if the changes lead to the snapshot, provided that no write bypassed replication
+   * @returns `isComplete`: whether these are all changes since the last step, unless a write bypassed replication
    */
   read(mark: Mark, take: (message: Streamed, xid: number) => void): Promise<StreamResult>;
-  /** Lets the server forget the changes up to a place that is durable. */
+  /** Lets the server discard the changes up to `place`, which the guard must have stored durably. */
   advance(place: Place): Promise<void>;
   close(): Promise<void>;
 }
@@ -62,7 +62,7 @@ function connect(settings: Settings, drivers: Drivers): Promise<PostgresConnecti
   return openSession(async () => drivers.postgres(addressOf(settings)));
 }
 
-/** Checks that the stream can be followed without harm; creates nothing. @throws USAGE, with the cure */
+/** Checks that the stream can be followed without harm; creates nothing. @throws USAGE, which says how to fix it */
 export async function checkStream(settings: StreamSettings, drivers: Drivers): Promise<void> {
   const session = await connect(settings, drivers);
   try {
@@ -155,9 +155,9 @@ async function examineSlot(
 interface Reader extends Pick<Stream, "gap" | "publication"> {
   readonly session: PostgresConnection;
   readonly slot: string;
-  /** Of the publication. */
+  /** The publication's name. */
   readonly name: string;
-  /** Undefined if the slot is new. */
+  /** The position at the end of the previous step. Undefined if the slot is new. */
   readonly last: Place | undefined;
 }
 
@@ -178,7 +178,7 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
   const [now, before] = [parseSnapshot(mark.snapshot), parseSnapshot(last?.snapshot ?? mark.snapshot)];
   const query = `SELECT encode(data, 'base64') FROM pg_logical_slot_peek_binary_changes($1, $2, NULL,
     'proto_version', '1', 'publication_names', $3)`;
-  /** The commit of the first transaction that the snapshot lacks: the slot must keep it. */
+  /** The commit position of the first transaction not visible in the snapshot. The slot must not advance past it. */
   let kept: bigint | undefined;
   let [xid, isWanted] = [0, false];
   try {
@@ -205,9 +205,9 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
 }
 
 /**
- * Only what is flushed can be read, and an asynchronous commit is visible before that, for up to three times
- * `wal_writer_delay`. The log's end may stay unflushed for longer if it is no commit, so the wait is bounded. A commit
- * that it misses is found by the next step, as the gap `late`.
+ * Waits until the write-ahead log is flushed up to `position`. The stream has only flushed commits, but an asynchronous
+ * commit is visible in snapshots earlier, by up to three times `wal_writer_delay`. Records other than commits may stay
+ * unflushed for longer, so the wait has a limit. The next step reports a commit that was missed as the gap `late`.
  */
 async function awaitFlush(session: PostgresConnection, position: string): Promise<string> {
   const query = `SELECT pg_current_wal_flush_lsn(), pg_current_wal_lsn(), setting FROM pg_settings WHERE name = 'wal_writer_delay'`;

@@ -4,11 +4,11 @@ import { DatabaseSync } from "node:sqlite";
 import type { Voucher } from "./voucher.ts";
 
 export interface Inbox {
-  /** They are durable when it returns. */
+  /** Stores the vouchers durably before it returns. */
   add(vouchers: readonly Voucher[]): void;
-  /** Oldest first. An id is never given twice. */
+  /** The vouchers for one row, oldest first. Ids are never reused. */
   about(table: string, key: string): { readonly id: number; readonly voucher: Voucher }[];
-  /** Removes those vouchers, and all that came before a time in milliseconds. */
+  /** Removes the vouchers with these ids, and all received earlier than `before` (milliseconds since 1970). */
   remove(ids: Iterable<number>, before: number): void;
   close(): void;
 }

@@ -1,4 +1,4 @@
-/** The guard's one route, `POST /v1/vouchers`. Errors are problem details (RFC 9457), as the notary's. */
+/** The guard's one route, `POST /v1/vouchers`. Errors are problem details (RFC 9457), like the notary's errors. */
 import { hash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type RequestListener } from "node:http";
@@ -13,7 +13,7 @@ import { parseVouchers } from "./voucher.ts";
 export interface ListenOptions {
   readonly host: string;
   readonly port: number;
-  /** PEM. */
+  /** The certificate and private key, in PEM. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
 }
 

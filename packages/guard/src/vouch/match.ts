@@ -10,7 +10,10 @@ export interface Matcher {
    */
   unvouched(table: string, key: string, values: ReadonlyMap<string, string | null>, isOneWrite: boolean): string[];
   isRemovalVouched(table: string, key: string, isOneWrite: boolean): boolean;
-  /** After the scan is durable. @param time of its snapshot, in milliseconds */
+  /**
+   * Deletes used and expired vouchers. Call it after the scan is committed.
+   * @param time the time of the scan's snapshot, in milliseconds since 1970
+   */
   forgetUsed(time: number): void;
   close(): void;
 }

@@ -1,11 +1,11 @@
-/** What an application says of a change that it is about to commit (docs/guard.md). */
+/** A voucher: an application's announcement of a change that it is about to commit (docs/guard.md). */
 import { isDeepStrictEqual } from "node:util";
 import { AttestryError } from "@attestry/core";
 import { keyText } from "../state/cells.ts";
 
 export interface Voucher {
   readonly table: string;
-  /** As `keyText` gives it. */
+  /** The row's key, in the form that `keyText` returns. */
   readonly key: string;
   readonly removed: boolean;
   /** The new values, in JSON's types. */
@@ -61,7 +61,7 @@ export function allows({ values, columns }: Voucher, column: string, text: strin
   return columns.includes(column) || (Object.hasOwn(values, column) && isSame(values[column], text));
 }
 
-/** Compares a value as a driver gives it to an application with the source's text. */
+/** Whether a voucher's value (a JSON boolean, number, time or object) equals the text that the source returns. */
 function isSame(value: unknown, text: string | null): boolean {
   if (value === null || text === null || value === text) return value === text;
   if (typeof value === "boolean") return (value ? ["t", "true", "1"] : ["f", "false", "0"]).includes(text);
@@ -74,7 +74,7 @@ function isSame(value: unknown, text: string | null): boolean {
   }
 }
 
-/** Milliseconds; a time without a zone counts as UTC. NaN for other text. */
+/** Parses a timestamp into milliseconds since 1970; one without a zone counts as UTC. NaN for other text. */
 function instantOf(text: string): number {
   const [, day, time, zone = "Z"] =
     /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d+)?)(Z|[+-]\d\d(?::\d\d)?)?$/.exec(text) ?? [];

@@ -95,7 +95,7 @@ function prepare(parts: Record<string, Uint8Array>): Record<string, Uint8Array> 
   return parts;
 }
 
-/** By style: its number format, if that has only zeros and separators (§18.8.31). */
+/** For each cell style, its number format if that has only zeros and separators, otherwise undefined (§18.8.31). */
 function digitPatterns(styles: string): (string | undefined)[] {
   const idOf = (tag: string): string | undefined => /numFmtId="(\d+)"/.exec(tag)?.[1];
   const formats = styles.match(/<numFmt [^<>]*>/g) ?? [];

@@ -1,4 +1,4 @@
-/** Outlines as cells hold them: GeoJSON geometries (RFC 7946), or well-known text (OGC 06-103r4 §7). */
+/** Reads outlines of land from table cells: GeoJSON geometries (RFC 7946), or well-known text (OGC 06-103r4 §7). */
 
 export type Point = readonly [x: number, y: number];
 /** The outer ring, then its holes. Each ring ends with its first point. */

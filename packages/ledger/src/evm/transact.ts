@@ -34,7 +34,10 @@ export async function readReceipt(rpc: Rpc, sent: SentTransaction): Promise<Rece
 /** Milliseconds for which a node that has the transaction may be unreachable or busy. */
 const longestAbsence = 60_000;
 
-/** Sends a transaction that `transact` then waits for, as its `previous`. @throws as `sendTransaction` */
+/**
+ * Sends a transaction without waiting. To wait for it, pass the result to `transact` as `previous`.
+ * @throws as `sendTransaction`
+ */
 export function sendAhead(sending: Omit<Sending, "previous" | "save">): Promise<SentTransaction> {
   return sendTransaction({ ...sending, save: async () => {} });
 }

@@ -1,4 +1,7 @@
-/** Tests that a transaction becomes final as an anchor would. A real anchor needs a log that the contract knows. */
+/**
+ * Tests that a transaction becomes final as an anchor would. The test cannot send a real anchor, since the contract
+ * accepts those only for registered logs.
+ */
 
 import { encodeFunctionData } from "viem";
 import { abi } from "./abi.ts";
@@ -8,8 +11,8 @@ import { type SentTransaction, sendTransaction } from "./send.ts";
 import { readReceipt } from "./transact.ts";
 
 /**
- * Returns a function that sends the contract a transaction that changes nothing, keeps it pending as an anchor is kept,
- * and tells whether it is final. Call it until it is.
+ * Returns a function to poll until it returns true. Its first call sends the contract a transaction that changes
+ * nothing. Later calls resend that transaction if needed, as for an anchor. Each call returns whether it is final.
  * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER from that function
  */
 export function createTrialCall(connection: Connection, account: EvmAccount): () => Promise<boolean> {

@@ -17,7 +17,10 @@ interface Journal {
 /** The number of invalid transactions after which an operator must investigate. */
 const mostAttempts = 100;
 
-/** `Ledger.submitAnchor`. @param patience milliseconds after which a transaction that is in no block is sent again */
+/**
+ * Implements `Ledger.submitAnchor`.
+ * @param patience milliseconds after which a transaction that is in no block is sent again
+ */
 export async function submitAnchor(
   channel: Channel,
   caller: Caller,
@@ -53,7 +56,7 @@ export async function signAnchorCall(
   return ["anchor", origin, String(size), root, encodeHex(log.publicKey.bytes), encodeHex(signature)];
 }
 
-/** The first attempt that is not in a block yet; undefined when one took effect. */
+/** The number of the first attempt whose transaction is in no block yet; undefined if an attempt has succeeded. */
 async function findAttempt(channel: Channel, caller: Caller, target: AnchorTarget): Promise<number | undefined> {
   for (let attempt = 0; attempt < mostAttempts; attempt++) {
     const outcome = await channel.outcomeOf(transactionOf(caller, target, attempt));

@@ -34,7 +34,7 @@ async function setUp(t: TestContext): Promise<Record<"home" | "founders" | "poli
   return { home, founders, police, request };
 }
 
-test("a newcomer gets the same network map as the members, and no secret leaves its member's keys", async (t) => {
+test("a newcomer gets the members' network map, and each member's secrets stay in its key folder", async (t) => {
   const { home, founders, police, request } = await setUp(t);
   await acceptMember(founders, request);
   assert.equal((await cardsIn(police)).length, 3);

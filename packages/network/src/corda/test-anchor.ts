@@ -13,15 +13,17 @@ import { localNodes } from "./prepare.ts";
 /** The bridge drops a request while it is busy, for example with another log's first anchor. */
 const resendMs = 5000;
 
-/** `NetworkKind.sendTestAnchor`. A node's first flow can take minutes on a busy machine. */
+/** Implements `NetworkKind.sendTestAnchor`. A node's first flow can take minutes on a busy machine. */
 export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, patienceMs = 180_000): Promise<boolean> {
   const bridge = await findBridge(network, node);
   if (bridge === undefined) return false;
-  // Always the same log, since the bridge reports a log as failing until one of its anchors succeeds.
+  // Every test uses the same log. The bridge reports a log as failing until one of its anchors succeeds, so a log that
+  // was used only once could be reported for ever.
   const signer = testSigner(bridge.token);
   const { ledger } = await connectCorda({ ...bridge, logKey: signer.publicKey });
   const readSize = async (): Promise<number> => (await ledger.readNewest?.(testOrigin))?.size ?? 0;
-  // The size must grow. A node that has lost its disk does not know the last size, so the clock is a lower bound.
+  // Each anchor's tree size must exceed the previous one. A node that has lost its disk does not know that size, so the
+  // size is at least the current time in seconds.
   const target = testAnchor(Math.max((await readSize()) + 1, Math.floor(Date.now() / 1000)));
   let sentAt = Number.NEGATIVE_INFINITY;
   const isFinal = async (): Promise<boolean> => {
@@ -38,7 +40,7 @@ export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, p
   return true;
 }
 
-/** Undefined if this folder sends no anchors through the node. @throws USAGE_FILE */
+/** How to reach the node's bridge; undefined if this folder sends no anchors through the node. @throws USAGE_FILE */
 async function findBridge(
   network: NetworkFolder,
   { name, member, host, rpc }: MemberNode,

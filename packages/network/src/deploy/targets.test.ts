@@ -45,7 +45,7 @@ for (const kind of Object.keys(kinds)) {
   for (const target of ["compose", "kubernetes", "systemd"]) await writeFiles(path, target, join(home, kind, target));
 }
 
-test("only the ports for members are open, and no member's files have a key of another", () => {
+test("only the ports that members need are open, and no member's files contain another member's key", () => {
   for (const [kind, ports] of Object.entries(kinds)) {
     const found = (file: string, form: RegExp): string[] => [
       ...new Set([...read(`${kind}/${file}`).matchAll(form)].map(([, port]) => port ?? "")),
@@ -82,7 +82,7 @@ test("install.sh refuses a Java that is too old for Besu before it changes anyth
 });
 
 // glibc's getent.c, `hosts_keys`: `hosts` prints only the IPv6 address of a name that has both.
-test("a host with two kinds of address is dialled by IPv4, which the firewall admits", () => {
+test("a host with both IPv4 and IPv6 addresses is dialled by IPv4, which the firewall admits", () => {
   const getent = `getent() { [ "$1" = ahostsv4 ] && printf '192.0.2.1 %s\\n' "STREAM $2" DGRAM RAW || echo "2001:db8::1 $2"; }`;
   const hosts = run("sh", "-c", `${getent}\n${printHosts([{ name: "county-1", host: "county.invalid" }])}`);
   assert.equal(hosts, "192.0.2.1 county-1\n");
@@ -118,7 +118,7 @@ test("a trial of geth is deployed as Besu, and a member's own folder gives the s
   assert.deepEqual((await writeFiles(own, "systemd", join(home, "ethereum/systemd"), { dryRun: true })).written, []);
 });
 
-test("a member's folder is never reported as unused, and the trial does not overwrite it once it has started", async () => {
+test("a member's folder is never reported as unused, and once started is not overwritten from the trial", async () => {
   const out = join(home, "ethereum/compose");
   writeFileSync(join(out, "court/network/contract.json"), "{}");
   const { left, keep } = await writeFiles(join(out, "court/network"), "compose", out);
@@ -220,7 +220,7 @@ test("Prometheus accepts the settings, and raises the alarm when blocks stop or 
   });
   const input_series = [
     { series: 'ethereum_blockchain_height{node="court-1"}', values: "0+60x10 600+0x10" },
-    // Besu 26.8.0, DefaultSynchronizer. This machine's Prometheus sees no other node.
+    // This metric (Besu 26.8.0, DefaultSynchronizer) shows the lag, as each Prometheus sees only its own node.
     { series: 'ethereum_best_known_block_number{node="court-1"}', values: "0+60x21" },
   ];
   const tests = [

@@ -1,4 +1,4 @@
-/** Whether a member's anchors get into blocks. A chain may produce only empty ones, or lack the contract. */
+/** Checks that a member's anchors get into blocks. A chain may produce only empty blocks, or lack the contract. */
 import { existsSync } from "node:fs";
 import { isAttestryError } from "@attestry/core";
 import { connect, createTrialCall, type Finality, isWriter, openAccountFile } from "@attestry/ledger/evm";
@@ -48,8 +48,8 @@ async function includesTransactions(rpc: Rpc, account: string, patienceMs: numbe
 }
 
 /**
- * `NetworkKind.sendTestAnchor`. The contract stores anchors only for logs that the members have voted in, so the test is
- * a transaction of the member's account to that contract.
+ * Implements `NetworkKind.sendTestAnchor`. The contract stores anchors only for logs that the members have voted in, so
+ * the test instead sends that contract a transaction that changes nothing, from the member's account.
  * @param ruleOf When a block is final, and how many blocks that can take.
  */
 export const testAnchorSender =

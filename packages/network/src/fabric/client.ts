@@ -1,5 +1,5 @@
 /**
- * A member's own node, as its administrator uses it. All calls throw UNAVAILABLE_LEDGER if it gives no answer, and
+ * The calls that a member's administrator makes to its node. All throw UNAVAILABLE_LEDGER if it gives no answer, and
  * POLICY_LEDGER if it refuses.
  */
 import { X509Certificate } from "node:crypto";

@@ -19,7 +19,7 @@ import { type Consenter, makeFirstBlock } from "./first-block.ts";
 import { createMember, type FabricCard, openCard, readKey, renewCertificates, replaceNodeKeys } from "./members.ts";
 import { quorumOf } from "./quorum.ts";
 
-/** A member with its real keys, as core's test kit signs with them. */
+/** Loads a member's real keys in the form that core's test kit needs for signing. */
 async function signerOf(
   folder: string,
   { name, organisation, nodes: [node], ...card }: FabricCard,
@@ -49,7 +49,9 @@ interface History {
   remove(name: string): Promise<void>;
 }
 
-/** Each function is one round of changes. The second is the worst case: a proof can skip no configuration. */
+/**
+ * Each function is one round of changes. The second is the worst case: a proof must include every configuration block.
+ */
 const histories: Readonly<Record<string, (history: History, round: number) => Promise<void>>> = {
   async "guests come and go, and certificates are renewed"({ folder, names, create, accept, remove }, round) {
     await accept(await create(`guest${round}`));
@@ -62,13 +64,13 @@ const histories: Readonly<Record<string, (history: History, round: number) => Pr
   },
 };
 
-/** The channel's configuration blocks after fifty changes or a few more, and who signs after the last. */
+/** The channel's configuration blocks after fifty changes or a few more, and the signers of later blocks. */
 async function makeChanges(folder: string, makeRound: (history: History, round: number) => Promise<void>) {
   const names = ["county", "court", "clerk", "recorder"];
   const create = (member: string) => createMember(folder, makeMember({ member, nodes: 1 }));
   const founders = await Promise.all(names.map(create));
   const channel = new Channel(makeFirstBlock("records", founders));
-  /** By their orderers' certificates. The keys are read before their files are replaced. */
+  /** The members' keys, by orderer certificate. They are stored here because later changes replace the key files. */
   const signers = new Map<string, TestMember>();
   const administrators = new Map<string, Administrator>();
   const learn = async (card: FabricCard): Promise<void> => {
@@ -77,7 +79,7 @@ async function makeChanges(folder: string, makeRound: (history: History, round: 
   };
   for (const card of founders) await learn(card);
   const tree = (): Group => readTree(channel.blocks.at(-1) ?? assert.fail());
-  /** Only a quorum signs, with the newest keys among it, so that a proof can skip as little as possible. */
+  /** Signs with only a quorum of orderers, preferring the newest keys, so a proof can skip the fewest blocks. */
   const sign = async (block: FabricBlock, orderers: readonly Consenter[], configuration: number) => {
     const age = ({ certificate }: Consenter): number => [...signers.keys()].indexOf(certificate);
     const quorum = orderers.toSorted((a, b) => age(b) - age(a)).slice(0, quorumOf(orderers.length));

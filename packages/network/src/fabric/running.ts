@@ -120,7 +120,7 @@ export async function findAnchoringProblem(folder: NetworkFolder, { name }: Memb
   }
 }
 
-/** `NetworkKind.sendTestAnchor`. The peer chooses the endorsers, as it does for a notary. */
+/** Implements `NetworkKind.sendTestAnchor`. The peer chooses the endorsers, as it does for a notary. */
 export async function sendTestAnchor(
   folder: NetworkFolder,
   { name }: MemberNode,

@@ -8,7 +8,10 @@ import { AttestryError } from "@attestry/core";
 import type { Release } from "./releases.ts";
 
 export interface DownloadOptions {
-  /** A folder, or the address of one, that has the makers' files under their own names. Default: the makers' servers. */
+  /**
+   * A mirror to download from: a folder or URL that has the release files under their original names. Default: the
+   * makers' servers.
+   */
   readonly from?: string | undefined;
   /** Called when a download begins, with the bytes to come if they are known. */
   progress?(file: string, bytes: number | undefined): { add(bytes: number): void; end(): void };
@@ -25,7 +28,7 @@ interface Expected {
 
 const isUrl = (source: string): boolean => /^https?:\/\//.test(source);
 
-/** Without the user name, password and query that a mirror's address may have. */
+/** A mirror's address for messages: without any user name, password and query. */
 const shown = (source: string): string =>
   isUrl(source) ? `${URL.parse(source)?.origin}${URL.parse(source)?.pathname}` : source;
 

@@ -1,4 +1,4 @@
-/** `attestry install` for the programs of trial networks, and where they are afterwards. */
+/** Installs the programs that trial networks run (`attestry install`), and finds the installed ones. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";

@@ -24,7 +24,7 @@ export const versions = { geth: "1.13.15", besu: "26.8.0", fabric: "3.1.5", cord
 const platforms = ["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64"] as const;
 type Platform = (typeof platforms)[number];
 
-/** Undefined if the makers have no release that a trial can run. */
+/** This machine's platform; undefined if the programs have no releases for it. */
 export const thisPlatform: Platform | undefined = platforms.find(
   (one) => one === `${process.platform}-${process.arch}`,
 );
@@ -85,7 +85,7 @@ function temurin(
   };
 }
 
-/** For Besu. */
+/** The Java release that Besu runs on. */
 export const java25 = (platform: Platform): Release => ({
   ...temurin("jre", ["25.0.4.1", 1], platform, {
     "linux-x64": "1731a34baadec5479258ea0202e4d5d865d2efeee60cb0c7d7eb056fe96ca219",
@@ -97,7 +97,7 @@ export const java25 = (platform: Platform): Release => ({
     : "several projects that pin it",
 });
 
-/** For Corda, with the compiler for the CorDapp. */
+/** The Java release that Corda runs on. It includes the compiler, which builds the CorDapp. */
 export const java11 = (platform: Platform): Release =>
   temurin("jdk", ["11.0.28", 6], platform, {
     "linux-x64": "7dfd551795a8884b26cbb02e0301da95db40160bb194f48271dc2ef9367f50c2",
@@ -114,7 +114,7 @@ export const corda: Release = {
   checksum: cordaChecksum,
 };
 
-/** Corda's own Quasar cannot read Java 11's classes. */
+/** Replaces the Quasar library that comes with Corda, which cannot read Java 11's classes. */
 export const quasar: Release = {
   name: "quasar-0.8.0",
   url: `${maven}/co/paralleluniverse/quasar-core/0.8.0/quasar-core-0.8.0.jar`,

@@ -51,7 +51,7 @@ function* everyNode(): Generator<[what: string, read: (name: string) => string]>
   yield ["azure", (name) => written(name).exec(variables["county-1"])?.[1] ?? ""];
 }
 
-test("Besu starts with every target's files, dials all nodes, pauses while idle, and answers about blocks past 5,000", () => {
+test("Besu starts with every target's files, dials all nodes, pauses when idle, and allows any log range", () => {
   const nodes = [...everyNode()];
   assert.equal(nodes.length, 8 * 6 + 1);
   for (const [what, read] of nodes) {

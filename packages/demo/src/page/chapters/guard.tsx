@@ -1,4 +1,7 @@
-/** Guard a database that is not Attestry's: a row is edited, named and acknowledged, and proved as it was. */
+/**
+ * The chapter on guarding an agency's database: a row is edited, the guard raises an alarm, the alarm is acknowledged,
+ * and the row's earlier values are proved.
+ */
 import type { VNode } from "preact";
 import type { GuardView } from "../../chapters/guard.ts";
 import type { RanLine } from "../../stage/protocol.ts";

@@ -115,7 +115,7 @@ test("every security group lets the operator's address reach SSH, for the tunnel
   }
 });
 
-test("PostgreSQL's server is given one change at a time", () => {
+test("the template's changes to the PostgreSQL server run one after another", () => {
   assert.deepEqual(findBusyServer(deployed), []);
   assert.equal(findBusyServer(deployed.map((one: Schema) => ({ ...one, dependsOn: [] }))).length, 1);
 });

@@ -125,7 +125,7 @@ export function databaseResources(region: string): object[] {
       type: "Microsoft.DBforPostgreSQL/flexibleServers/firewallRules",
       ...postgres,
       name: `[format('{0}/notary', ${name})]`,
-      // After the database: the server refuses a change while it is busy with another.
+      // Deployed after the database, since the server refuses a change while it is busy with another.
       dependsOn: [
         `[resourceId('Microsoft.DBforPostgreSQL/flexibleServers/databases', ${name}, 'attestry')]`,
         `[${addressId("notary")}]`,

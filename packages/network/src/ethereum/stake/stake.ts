@@ -42,7 +42,10 @@ export const stake: NetworkKind = {
   targets,
 };
 
-/** A new beacon chain takes four epochs to finalize, and the previous one may have left three epochs unfinalized. */
+/**
+ * The most unfinalized blocks that are normal. A new beacon chain takes four epochs to finalize, and the previous one
+ * may have left three epochs unfinalized.
+ */
 const mostOpenBlocks = 8 * slotsPerEpoch;
 
 async function observe(network: NetworkFolder, node: MemberNode): Promise<Observation> {

@@ -16,7 +16,7 @@ export function Changes({ words, guard: { scans, days } }: { words: GuardWords; 
   const number = useNumber();
   const said = words.changes;
 
-  /** @param steps undefined where there was no scan */
+  /** @param steps the counts for each point of the plot; undefined for a point without a scan */
   function plotOf(
     steps: readonly (Counts | undefined)[],
     time: string,

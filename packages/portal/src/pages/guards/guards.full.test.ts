@@ -10,7 +10,7 @@ import { maxRowLength } from "../../verify/row.ts";
 import { words } from "../../words/en/guards.ts";
 import { verdicts } from "../../words/en/verdicts.ts";
 
-test("the page has words for every reason that reaches the notary, and core's size limit", () => {
+test("the page has a text for every reason that a guard reports, and the same size limit for proofs as core", () => {
   assert.deepEqual(Object.keys(words.reasons).sort(), reasonCodes.filter((code) => code !== "undelivered").sort());
   assert.equal(maxRowLength, maxRowProofLength);
 });

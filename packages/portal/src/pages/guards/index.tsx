@@ -27,7 +27,7 @@ export function Page({ words }: PageProps<GuardWords>): VNode {
 function Guards({ words, session }: { readonly words: GuardWords; readonly session: Session }): VNode {
   const client = useMemo(() => createGuardClient({ url: location.origin, fetch: fetchAs(session) }), [session]);
   const [reloads, setReloads] = useState(0);
-  // Not on a timer, which would keep an idle session alive.
+  // The list is not reloaded on a timer, since that would keep an idle session alive.
   const { value, problem } = useRemote(client.list, String(reloads));
   const last = useRef(value);
   last.current = value ?? last.current;

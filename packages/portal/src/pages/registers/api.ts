@@ -48,7 +48,7 @@ export async function findRecord(register: string, number: string): Promise<Regi
   }
 }
 
-/** All registers of a notary have one page for passkeys. */
+/** Finds the page on which passkeys sign. All registers of a notary share it, so the first one's rules are read. */
 export async function findSigningPage(): Promise<{ readonly register?: string; readonly page?: string | undefined }> {
   const [first] = await registers.registers();
   return first === undefined ? {} : { register: first.name, page: (await fetchRules(first.name)).page };

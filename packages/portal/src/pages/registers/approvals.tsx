@@ -9,7 +9,7 @@ import { Who } from "./who.tsx";
 
 export interface ApprovalsProps extends DisplayContext {
   readonly needed: readonly Missing[];
-  /** As in the step's rule: one of several alternatives is enough. */
+  /** The approvals that the step's rule requires. Where one lists alternatives, any of them is enough. */
   readonly choices: readonly Need[];
   /** Those who have not approved yet; undefined before the application is made. */
   readonly missing?: readonly Missing[] | undefined;
@@ -54,7 +54,7 @@ export function Approvals({ needed, choices, missing, ...telling }: ApprovalsPro
   );
 }
 
-/** "The clerk or the registrar" */
+/** Joins alternatives into a phrase: "The clerk or the registrar". */
 export function anyOf([first = "", ...others]: readonly string[], language: string): string {
   const later = others.map((one) => one.charAt(0).toLocaleLowerCase(language) + one.slice(1));
   return new Intl.ListFormat(language, { type: "disjunction" }).format([first, ...later]);

@@ -20,7 +20,7 @@ export function hasCertificate({ register, steps }: DocumentProps["record"]): bo
   return isCertifyStep(register, steps.at(-1)?.name ?? "");
 }
 
-/** Nothing, unless the record's last step grants a certificate. */
+/** Renders nothing unless the record's last step grants a certificate. */
 export function Certificate(props: DocumentProps): VNode | null {
   if (!hasCertificate(props.record)) return null;
   return (

@@ -38,7 +38,7 @@ test("a birth is shown to its mother's passkey, and to nobody else", async (t) =
   await checkAccessibility(page);
   await screenshot(page, "closed-record-stranger");
 
-  await page.evaluate(() => localStorage.clear()); // as on another device, which does not know the passkey's key
+  await page.evaluate(() => localStorage.clear()); // as on another device, which has not stored the public key
   await press("Show with your passkey");
   await page.getByText("You see only part of the record.").waitFor();
   await page.getByRole("heading", { name: "You are recognized by your passkey" }).waitFor();

@@ -1,4 +1,4 @@
-// A registry office works a whole day in the browser, each person with their least role. Then every step of every shipped
+// A registry office works a whole day in the browser, each person with minimal rights. Then every step of every shipped
 // rule file is completed from imported records. Two offices together cover both storages, registers on and off a ledger,
 // and the steps by command and in the browser. ATTESTRY_TEST_ALL_OFFICES=1 runs every combination.
 import assert from "node:assert/strict";
@@ -86,7 +86,7 @@ async function work(t: TestContext, day: Day, { isOnLedger, language }: (typeof 
   });
 }
 
-/** Uses the records that the walk with this prefix has left. */
+/** Uses the birth records created earlier in this test, whose numbers begin with `prefix`. */
 async function administerBirths({ desk, people, anybody, administrator, look }: Day, prefix: string): Promise<void> {
   const { page } = desk;
   await desk.open(people.officer, `/registers/births/records/${prefix}1`);

@@ -10,9 +10,9 @@ import { say, type Terms } from "./terms.ts";
 export interface NextProps {
   readonly terms: Terms;
   readonly application: Pick<ApplicationSummary, "name" | "reason" | "missing" | "requests">;
-  /** Undefined until they are loaded. */
+  /** Undefined until the rules are loaded. */
   readonly rules: Rules | undefined;
-  /** Without it, parties are described by their part in the step. */
+  /** The parties' names. If left out, parties are described by their role in the step. */
   readonly people?: People | undefined;
   readonly applicant?: Party | undefined;
 }
@@ -52,7 +52,7 @@ function describeNext(props: NextProps, language: string): string {
     .join(" ");
 }
 
-/** Empty if there are none. */
+/** A sentence that names the vacant offices; empty if there are none. */
 export function describeVacancies(terms: Terms, vacancies: readonly Need[], language: string): string {
   const offices = vacancies.map((need) => officesText(terms, need, language));
   return offices.length === 0 ? "" : terms.next.vacant(offices.join("; "));

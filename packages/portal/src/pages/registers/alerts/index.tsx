@@ -21,7 +21,7 @@ function readLink(): { readonly kind: "confirm" | "stop"; readonly token: string
 export function Page({ words }: PageProps<RegisterWords>): VNode {
   const [link, setLink] = useState(readLink);
   useEffect(() => {
-    // Other fragments, such as that of the link which skips the header, change nothing.
+    // Other URL fragments, such as that of the "skip to content" link, leave the current link in place.
     const follow = (): void => setLink((last) => readLink() ?? last);
     addEventListener("hashchange", follow);
     return () => removeEventListener("hashchange", follow);

@@ -1,4 +1,4 @@
-/** An application's documents: those in the vault, to read and to add to, and a comparison with one's own copy. */
+/** An application's documents: lists those in the vault, adds more, and compares them with the user's own copy. */
 import type { ApplicationDocument } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -44,7 +44,7 @@ export function Documents({ words, shown, session, onRead, onAdded }: DocumentsP
       await sendDocuments(register, number, files, session);
       holdFiles(register, number, []);
       setAdded((count) => count + 1);
-      if (shown.application.requests !== undefined) await onAdded(); // it may answer one
+      if (shown.application.requests !== undefined) await onAdded(); // the upload may answer an examiner's request
     });
   const read = ({ sha256, name = "document" }: ApplicationDocument): Promise<boolean> =>
     run(async () => onRead(new File([(await registers.readDocument(register, number, sha256)) as BlobPart], name)));

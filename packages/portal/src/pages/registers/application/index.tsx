@@ -57,7 +57,7 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
   const Body = shown?.application.withheld === true ? Withheld : Shown;
   const again = async (): Promise<void> => setNewer(await loadApplication(register, Number(number)));
   useEffect(() => {
-    // Everybody has approved, and the ledger is about to take the step.
+    // Reloads every two seconds while the step has all approvals and only waits for the ledger.
     if (shown?.application.state !== "waiting" || shown.application.reason !== undefined) return;
     const timer = setTimeout(() => void again().catch(() => setNewer({ ...shown })), 2000);
     return () => clearTimeout(timer);
@@ -94,7 +94,7 @@ function Application({ words: usual, route }: PageProps<ApplicationWords>): VNod
   );
 }
 
-/** Which land or child it is about, as far as the reader may know. */
+/** Names the land or child that the application is about, as far as the reader may see those fields. */
 function About({ record }: Pick<Loaded, "record">): VNode | null {
   const known = ["place", "address", "name", "date-of-birth", "mother", "father", "parent"].flatMap(
     (field) => record?.fields.find(({ name }) => name === field)?.value ?? [],
@@ -249,7 +249,8 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
 /** The resulting record and its required approvers, computed here from the rules in force. */
 function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof preview> {
   const now = Math.floor(Date.now() / 1000);
-  // An application survives a change of office holders; the notary decides whether its rules still apply.
+  // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
+  // change. The notary decides whether its rules still apply.
   return preview({
     rules: { ...rules, hash: step.rules },
     record: record && recordStateOf(record),

@@ -27,7 +27,7 @@ export async function loadApplication(register: string, number: number): Promise
   return { application, step, rules, record, joined: joined.flatMap((one) => one ?? []) };
 }
 
-/** @param linked the values that the page's address carries */
+/** @param linked values, such as names, that are in the fragment of the page's URL */
 export function peopleIn(
   { application, step, rules, record, joined }: Loaded,
   linked: readonly RegisterValue[] = [],

@@ -19,7 +19,7 @@ export interface TogetherProps {
   onSigned(): Promise<void>;
 }
 
-/** Those that await this device's passkey, oldest first: one page of them. */
+/** Loads one page of the related applications that await this device's passkey, oldest first. */
 async function loadTogether({ application, step, rules }: Loaded): Promise<{ all: Loaded[]; hasMore: boolean }> {
   const party = ownPasskeys()[0]?.party;
   const page = await registers.applications(step.register, { with: application.application, ...(party && { party }) });

@@ -23,7 +23,7 @@ export interface ParcelTyped {
 /** A successor record. */
 export interface PartTyped {
   readonly number: string;
-  /** Empty: the holders of the closed record. */
+  /** If empty, the successor gets the holders of the closed record. */
   readonly holders: readonly HolderTyped[];
   readonly parcels: readonly ParcelTyped[];
   readonly place: string;
@@ -61,10 +61,10 @@ export interface Draft {
   readonly joined: readonly RegisterRecord[];
   /** Successors of the closed records. */
   readonly parts: readonly PartTyped[];
-  /** Their outlines, from the survey. */
+  /** The successors' outlines, from the survey. */
   readonly outlines: readonly Feature[];
   readonly documents: readonly { readonly file: File; readonly hash: Hash }[];
-  /** Whether the office gets a copy of them. */
+  /** Whether the office gets a copy of the documents. */
   readonly sendsDocuments: boolean;
 }
 

@@ -13,7 +13,7 @@ export function EntryPart({ words, form, rules, draft, wrong, change }: PartProp
   const { apply, terms } = words;
   const { kind } = draft;
   const rule = rules.entries[kind];
-  // An entry whose holder must approve other steps gets no end date.
+  // The form offers no expiry date for a kind of entry whose holder must approve some steps.
   const hasSay = Object.values(rules.steps).some(({ needs }) => needs.flat().includes(kind));
   return (
     <section aria-labelledby="entry">

@@ -66,7 +66,7 @@ export function Page({ words: usual, route }: PageProps<ApplicationWords>): VNod
           renew={async () => {
             const now = await load(register, number);
             const form = findForms(now.rules, now.record).find(({ name }) => name === chosen.name);
-            // Where the step is no longer possible, the form stays with what was typed, and shows the refusal.
+            // If the step is no longer possible, the old form keeps the user's input and shows the refusal.
             if (form !== undefined) setNewer({ ...now, key });
             return form ?? chosen;
           }}

@@ -32,7 +32,7 @@ export function ParticularsPart(props: PartProps): VNode {
   );
 }
 
-/** One field, as its rule types it. */
+/** The input for one field, chosen by the field's type in the rule file. */
 function Particular({
   words,
   rules,

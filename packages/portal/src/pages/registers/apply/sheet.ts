@@ -40,6 +40,9 @@ export interface Sheet extends Form {
   readonly wrong: Set<Wrong>;
   /** Stores the value, and returns its salted hash. */
   hashed(field: string, value: string): Hash;
-  /** The person's party: by their code or, where somebody acts for people without a key, by their name alone. */
+  /**
+   * The party id of a person, read from the code that was entered. In a step where somebody acts for people without a
+   * key, a person without a code gets the salted hash of their name.
+   */
   partyOf(person: PersonTyped): Party | undefined;
 }

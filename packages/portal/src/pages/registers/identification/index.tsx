@@ -86,7 +86,10 @@ interface ChooseProps extends FindProps {
   readonly parties: readonly NamedParty[];
 }
 
-/** The parties with exactly that name. Two such holders of one record are left out: they may be father and son. */
+/**
+ * The parties whose name is exactly the one searched for. If two of them hold the same record, both are left out, since
+ * they may be father and son.
+ */
 function likely(parties: readonly NamedParty[]): Party[] {
   const same = parties.filter(({ sameName, pending }) => sameName && pending === undefined);
   const isAlone = (one: NamedParty): boolean =>
@@ -101,7 +104,7 @@ function Choose({ words, register, session, rules, parties }: ChooseProps): VNod
   const [code, setCode] = useState("");
   const [files, setFiles] = useState<readonly File[]>([]);
   const [isTried, setTried] = useState(false);
-  /** The applications so far, by record, so that a second attempt goes on where the first one stopped. */
+  /** The applications so far, by record, so that a second attempt resumes where the first one stopped. */
   const [lodged, setLodged] = useState<ReadonlyMap<string, number>>(new Map());
   const [refused, setRefused] = useState<string>();
   const byRecord = Map.groupBy(parties.filter(({ party }) => chosen.includes(party)), ({ record }) => record); // biome-ignore format: one line

@@ -22,7 +22,7 @@ export interface OwnRecordsProps {
   readonly records: readonly FoundRecord[];
 }
 
-/** Each record takes a request, and a bank has many. */
+/** Records are shown ten at a time, since each needs its own request and a bank has many. */
 const pageLength = 10;
 
 export function OwnRecords({ words: usual, register, records }: OwnRecordsProps): VNode {
