@@ -33,7 +33,7 @@ async function skippedIn(folder: FileSystemDirectoryEntry, isSkipped: boolean): 
   return (await Promise.all(found)).flat();
 }
 
-/** The path that begins with the dropped folder's name; the name of a file that was dropped by itself. */
+/** A file's path, beginning with the dropped folder's name; only its name if the file was dropped by itself. */
 export function pathOf(file: File): string {
   return paths.get(file) ?? file.name;
 }
@@ -63,7 +63,7 @@ async function fileOf(entry: FileSystemFileEntry): Promise<File> {
   return file;
 }
 
-/** Browsers return a hundred at a time, and none at the end. */
+/** Reads all entries of a folder. Browsers return them in batches of a hundred, and an empty batch at the end. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader();
   const entries: FileSystemEntry[] = [];

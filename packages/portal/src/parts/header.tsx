@@ -36,7 +36,10 @@ const links: readonly Link[] = [
   { name: "help", href: "/help" },
 ];
 
-/** The pages that show stored data, where the header warns if the notary is behind. A verdict has its own warning. */
+/**
+ * The pages that show stored data. On these the header warns if the notary is behind (its log lacks entries that others
+ * have seen). The verify page has that warning in its verdict instead.
+ */
 const pagesOfRecords = ["search", "registers", "vault", "admin"];
 
 function isFor({ needs }: Link, session: Session | undefined): boolean {
@@ -45,8 +48,8 @@ function isFor({ needs }: Link, session: Session | undefined): boolean {
 
 export function Header(): VNode {
   const { words, page, language, speak } = useShell();
-  const { value: session } = useRemote(fetchSession, "session"); // unreachable: the page itself reports it if it matters
-  const [isOpen, setOpen] = useState(false); // the menu, on a small screen
+  const { value: session } = useRemote(fetchSession, "session"); // errors are left for the page to report
+  const [isOpen, setOpen] = useState(false); // whether the menu for small screens is open
   useEffect(() => setOpen(false), [page]);
   return (
     <header class="site-header">

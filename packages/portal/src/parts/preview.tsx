@@ -7,7 +7,10 @@ import { formatBytes } from "./size.ts";
 import { useBlobUrl } from "./use-blob-url.ts";
 import type { VerdictWords } from "./verdict.tsx";
 
-/** The first bytes decide, never the name: no HTML or SVG may get an address of the portal's origin. */
+/**
+ * A file's media type is taken from its first bytes, never from its name. HTML and SVG are not listed: at a URL of the
+ * portal's origin, their scripts could run as a part of the portal.
+ */
 const signatures: readonly (readonly [RegExp, string])[] = [
   [/^%PDF-/, "application/pdf"],
   [/^\x89PNG/, "image/png"],
@@ -22,7 +25,7 @@ const signatures: readonly (readonly [RegExp, string])[] = [
   [/^OggS/, "audio/ogg"],
   [/^ID3/, "audio/mpeg"],
 ];
-/** Pictures and PDF are read into memory as a whole. */
+/** The size limit in bytes for pictures and PDFs, which are read into memory as a whole. */
 const maxWhole = 100 * 1024 * 1024;
 
 interface PreviewProps {

@@ -19,11 +19,11 @@ const [header, entity] = [1, 2]; // field numbers in a feed message
 /** How a message begins: its header, whose first field is the version. */
 const messageStart = /\x0a.\x0a\x03[12]\.0/s;
 
-/** Messages are found by how they begin, so that an error page or a cut between them hides none. */
+/** Messages are found by their first bytes, so that none is lost after an HTML error page or a cut in the recording. */
 export function* readGtfs(content: Uint8Array): Generator<Sighting> {
   const text = new TextDecoder("latin1").decode(content);
   const starts = Array.from(text.matchAll(new RegExp(messageStart, "gs")), ({ index }) => index);
-  // Some feeds give no version, or another.
+  // Some feeds have no version or a different one, which the pattern misses. So always read from the start too.
   if (starts[0] !== 0) starts.unshift(0);
   for (const [at, start] of starts.entries()) yield* readFrom(content.subarray(start, starts[at + 1]), start);
 }

@@ -1,11 +1,11 @@
-/** Splits a track into the lines that may be drawn. A line across a gap would show a way that nobody recorded. */
+/** Splits a track into the lines that may be drawn. A line across a gap would show a route that nobody recorded. */
 import type { RecordingFound } from "../verify/recording.ts";
 import type { Position } from "./position.ts";
 
 /** Offsets in the file that follow a gap or a cut; `unknown` if the file has cuts whose offsets are not known. */
 export type Breaks = readonly number[] | "unknown";
 
-/** Seconds by which consecutive segments may differ without a gap. */
+/** The longest time between the end of one segment and the start of the next that is not a gap, in seconds. */
 const apart = 0.002;
 /** A pause of up to this many milliseconds does not break the line, unless the file has cuts at unknown offsets. */
 const shortPause = 3000;
@@ -13,7 +13,7 @@ const shortPause = 3000;
 export function breaksOf(recording: Pick<RecordingFound, "isIntact" | "pieces" | "gaps" | "parts">): Breaks {
   const { isIntact, pieces, gaps, parts = [] } = recording;
   if (!isIntact || (pieces.length < 2 && parts.length > 1)) return "unknown";
-  // Where positions are bytes, a gap has no length.
+  // In a recording that is measured in bytes, a gap has no length, so it must be looked up in the list of gaps.
   const afterGaps = new Set(gaps.map(({ at }) => at));
   return pieces
     .filter(({ from }, at) => from > (pieces[at - 1]?.to ?? from) + apart || afterGaps.has(from))
@@ -31,7 +31,7 @@ export function linesOf(positions: readonly Position[], breaks: Breaks): Positio
     // If the file has unknown cuts, a single missing position or a missing time may hide one, so it breaks the line.
     if (breaks === "unknown") return !(stepAt(at) >= 0 && stepAt(at) <= 1.5 * usual);
     const longest = Math.max(shortPause, 5 * usual);
-    // One wrong time stamp is no pause: the positions on either side of it fit together.
+    // A single wrong time stamp is not a pause. It is recognized by its two neighbors being close in time.
     const isBridged = [stepAt(at, 2), stepAt(at + 1, 2)].some((step) => step >= 0 && step <= longest);
     return Math.abs(stepAt(at)) > longest && !isBridged;
   }

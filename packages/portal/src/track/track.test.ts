@@ -17,7 +17,7 @@ function rounded(content: Uint8Array): unknown[] {
 const feed = vehiclePosition("1", 47, -122);
 const camera = cameraPosition(Date.UTC(2009, 0, 12, 22, 8, 22), 60.1768, 128.4268);
 
-test("other programs' samples have the same positions as those made here", { skip: lacksEvidence }, () => {
+test("sample files from other programs give the same positions as our test data", { skip: lacksEvidence }, () => {
   assert.deepEqual(readTracks(sample("gtfs/vehicle_position.pb")), readTracks(feed));
   const real = sample("klv/st0601.bin");
   assert.deepEqual(rounded(real), rounded(camera));

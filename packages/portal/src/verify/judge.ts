@@ -73,12 +73,12 @@ function isOfRecording(proof: Uint8Array): boolean {
     const { recording, source } = parseProofFile(proof);
     return recording !== undefined || source !== undefined;
   } catch (error) {
-    if (isAttestryError(error)) return false; // the verdict says what is wrong with it
+    if (isAttestryError(error)) return false; // the verdict says what is wrong with the proof
     throw error;
   }
 }
 
-/** Signer and time are not shown for a proof that is invalid, or that nobody vouches for. */
+/** Whether the proof is valid and trusted. Otherwise a recording's segments and a credential's facts are not shown. */
 function isSigned(outcome: Answer["outcome"]): boolean {
   return outcome !== "invalid" && outcome !== "untrusted";
 }

@@ -6,7 +6,7 @@ import type { RecordingFound, RemoteContent } from "./recording.ts";
 
 export type { LogKeys, Outcome, Pin } from "@attestry/core/client";
 
-/** The trust: a trust file's text or, without one, the pinned keys. */
+/** What the verifier trusts: a trust file's text or, without one, the pinned keys. */
 export interface TrustInput {
   readonly file?: string;
   readonly pins: readonly Pin[];
@@ -46,7 +46,7 @@ export type Warning = "keys_changed" | "proof_keys_changed" | "entry_lost";
 
 export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly basis: TrustBasis;
-  /** When the keys that the trust rests on were pinned. */
+  /** When the log's keys were pinned, if the trust is based on a pin. */
   readonly notedOn?: string | undefined;
   /** The issuer's own name for the record; absent if it is only the file's hash. */
   readonly record?: string | undefined;
@@ -54,11 +54,11 @@ export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly recording?: RecordingFound | undefined;
   /** What a register's credential shows of a record. */
   readonly credential?: ShownCredential | undefined;
-  /** The file is the proof of a guarded row: its values if they are verified, and null otherwise. */
+  /** Set if the file is the proof of a guarded row: the row's values if they are verified, and null otherwise. */
   readonly row?: ReadRowProof["row"] | null | undefined;
   /** How many entries the notary's log has. */
   readonly treeSize?: number | undefined;
-  /** Keys at first contact, to be pinned. */
+  /** The log's keys, if this is the first contact with the log. The page pins them. */
   readonly firstContact?: LogKeys | undefined;
   readonly warnings: readonly Warning[];
 }

@@ -115,7 +115,7 @@ function tryParse(proof: Uint8Array): ProofFile | undefined {
   try {
     return parseProofFile(proof);
   } catch (error) {
-    if (isAttestryError(error)) return undefined; // the verdict says what is wrong with it
+    if (isAttestryError(error)) return undefined; // the verdict says what is wrong with the proof
     throw error;
   }
 }
@@ -124,7 +124,10 @@ function remoteContent({ address, size }: RemoteContent): Content {
   return { size, read: (from, to) => readRange(address, from, to) };
 }
 
-/** @throws UNAVAILABLE_SERVER when it does not arrive whole */
+/**
+ * Fetches a range of bytes.
+ * @throws UNAVAILABLE_SERVER when the range does not arrive completely
+ */
 export async function readRange(address: string, from: number, to: number, signal?: AbortSignal): Promise<Uint8Array> {
   try {
     const headers = { range: `bytes=${from}-${to - 1}` };

@@ -6,7 +6,10 @@ import type { RemoteContent } from "./recording.ts";
 /** Core's `maxRowProofLength`, copied because importing it would add the rows' code to the first load of the page. */
 export const maxRowLength: number = 32 * 1024 * 1024;
 
-/** Undefined for other files. A damaged one has no row, and its proof is one that the verifier calls invalid. */
+/**
+ * Reads the content as a row's proof; undefined if it is another kind of file. For a damaged row proof it returns no
+ * row and a dummy proof, so that the verdict is "invalid".
+ */
 export async function findRow(content: Blob | RemoteContent | undefined): Promise<Partial<ReadRowProof> | undefined> {
   if (!(content instanceof Blob) || content.size > maxRowLength) return undefined;
   if (!(await textOf(content.slice(0, 32))).trimStart().startsWith("{")) return undefined;

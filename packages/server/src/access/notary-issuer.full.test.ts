@@ -26,7 +26,7 @@ test("an event's hash is in the log under the notary's own key, and its proof ve
   assert.equal((await verify({ proof, digest: sha256(event), trust: trustIn(server.notary) })).verdict, "verified");
 });
 
-test("a statement that was read back from storage has its signature checked, even beside one just signed", async (t) => {
+test("a stored statement has its signature checked, even in a batch with a newly signed one", async (t) => {
   const issuer = await openIn(await startTestServer(t));
   const [own, stored] = [await issuer.sign(Uint8Array.of(1), about), await issuer.sign(Uint8Array.of(2), about)];
   const forged = stored.map((byte, at) => (at === stored.length - 1 ? byte ^ 1 : byte));

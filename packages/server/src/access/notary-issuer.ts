@@ -24,14 +24,14 @@ export interface NotaryIssuer {
   /** The statements' `iss`: the key's thumbprint URI. */
   readonly name: string;
   readonly publicKey: PublicKey;
-  /** Signs other data than statements: the notary's own approvals. */
+  /** Signs data other than statements, namely the notary's own approvals. */
   readonly signer: Signer;
   /** The events and facts that this key and the notary's earlier keys have put into the log. */
   readonly state: OwnState;
-  /** Vouches for a row that has no entry in the log. */
+  /** Returns a seal (the notary's signature) for a database row that has no entry in the log. */
   seal(content: SealedContent): Promise<string>;
   readonly isSealed: IsSealed;
-  /** Reads the list of its earlier keys again. */
+  /** Reloads the list of the notary's earlier keys. */
   reloadKeys(): Promise<void>;
   /**
    * Signs a statement about an event and registers it; durable in the log when it resolves. Repeated for the same
@@ -90,7 +90,10 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   const keys = await readKeys();
   let state = createOwnState(notary.state, keys, publicKey);
   const name = thumbprintUri(keyThumbprint(publicKey));
-  /** The arrays that `sign` returned. The same bytes read back from a database are another array. */
+  /**
+   * The arrays that `sign` returned, whose signatures need no check. They are compared by identity, so the same bytes
+   * read back from a database are not in this set, and are checked.
+   */
   const signedHere = new WeakSet<Uint8Array>();
 
   async function sign(event: Uint8Array, about: EventKind): Promise<Uint8Array> {
@@ -100,7 +103,7 @@ export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<Notary
   }
 
   async function submitAll(statements: readonly Uint8Array[]): Promise<readonly Outcome[]> {
-    // a revoked key stays revoked, and the log refuses it
+    // Enroll the key at its first use. A revoked key is still found, so it stays revoked and the log refuses it.
     if (notary.issuers.findKey(keyThumbprint(publicKey)) === undefined) await notary.issuers.addKey(publicKey, name);
     const isSignedHere = statements.every((statement) => signedHere.has(statement));
     return (await notary.register(statements, { isSignedHere })).outcomes;

@@ -56,8 +56,8 @@ const principalOf = ({ name, roles }: Session): Principal => ({ name, kind: "ses
 
 export function createSessions({ store, reader, issuer, actions, now }: SessionsParts): Sessions {
   /**
-   * Signing out must work even while the log refuses entries, so these sessions are also remembered until they expire,
-   * in case somebody restores their rows.
+   * Sessions that were signed out, remembered in memory until they expire. Signing out must work even while the log
+   * refuses entries, and this keeps such a session ended if somebody restores its row.
    */
   const signedOut = new Map<string, number>();
   const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
@@ -87,7 +87,7 @@ export function createSessions({ store, reader, issuer, actions, now }: Sessions
       if (session === undefined || !isLive(session)) return undefined;
       const { provider, startedAt, seenAt } = session;
       const at = now();
-      // A full disk must not end sessions early.
+      // A failure to store the time of use is ignored, so that a full disk does not end sessions early.
       if (at >= seenAt + useInterval)
         await store.useSession(key, at, await sealOf({ ...session, seenAt: at })).catch(() => {});
       const principal = principalOf(session);

@@ -6,7 +6,7 @@ import { extractOf } from "../../test-kit/names.ts";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { readAgency, sealProblem } from "./agency.ts";
 
-test("agency.json is read as Windows saves it, and each mistake is named", (t) => {
+test("agency.json is read in the encodings that Windows uses, and each mistake in it is reported", (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, "agency.json");
   assert.equal(readAgency(path), undefined);
@@ -29,7 +29,7 @@ test("agency.json is read as Windows saves it, and each mistake is named", (t) =
   }
 });
 
-test("a seal that documents cannot show is named, with the cure", async () => {
+test("an agency's seal that cannot be printed is reported, with how to fix it", async () => {
   const png = Buffer.from(extractOf([]).agency?.seal?.bytes ?? assert.fail("the test extract has no seal"));
   const jpeg = (channels: number): Buffer => Buffer.from(`ffd8ffc0000808001000100${channels}0000`, "hex");
   const problemOf = async (bytes: Buffer) => (await sealProblem({ name: "A", seal: { type: "", bytes } }))?.join(" ");

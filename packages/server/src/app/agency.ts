@@ -38,7 +38,10 @@ export function readAgency(path: string): Agency | undefined {
   return { name, phone, email, website, seal: seal === undefined ? undefined : readSeal(resolve(dirname(path), seal)) };
 }
 
-/** Why documents lack the seal that the portal shows, and the cure. It is no error, since the portal can use the file. */
+/**
+ * A warning and its remedy, if the agency's seal (its emblem) cannot be printed in documents. This is not an error,
+ * since the portal can still show the image.
+ */
 export async function sealProblem(
   agency: Agency | undefined,
 ): Promise<readonly [what: string, cure: string] | undefined> {

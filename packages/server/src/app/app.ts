@@ -57,7 +57,7 @@ export interface AppOptions extends HttpOptions {
   readonly access?: Access;
   /** Receives sign-ins and refusals. */
   readonly securityLog?: SecurityLog;
-  /** Content off-chain; without it its routes do not exist. */
+  /** The encrypted store of files; without it its routes do not exist. */
   readonly vault?: Vault;
   /** Registers; without them their routes do not exist. */
   readonly registers?: Registers | undefined;

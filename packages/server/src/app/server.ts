@@ -77,7 +77,7 @@ export interface ServerOptions
    * applications.
    */
   readonly endPendingApplications?: boolean | undefined;
-  /** Allows a folder of `attestry demo`, and changes nothing else. */
+  /** Allows starting on a data folder of `attestry demo`, which is otherwise refused. It has no other effect. */
   readonly isDemo?: boolean;
   /** Milliseconds that running requests have to finish when the server stops. Default 10,000. */
   readonly stopTimeout?: number;
@@ -123,7 +123,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
   await adjustReserve(folder.folder);
-  let pdfSigning: PdfSigning | undefined; // it needs the time stamp authority, which is named after the log
+  let pdfSigning: PdfSigning | undefined; // set later: it needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
   const notary = opening.adopt(await createNotary({ ...options, agency, signPdf }), (one) => one.close());
   const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });

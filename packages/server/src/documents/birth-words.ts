@@ -12,7 +12,7 @@ export interface BirthWords {
   readonly certifies: string;
   readonly unnamed: string;
   readonly facts: Readonly<Record<Fact, string>>;
-  /** By the register's value in lower case; any other is printed as it is. */
+  /** Keyed by the register's value in lower case. A value that is not listed is printed unchanged. */
   readonly sexes: ReadonlyMap<string, string>;
   readonly registered: (date: string) => string;
   readonly takenOver: string;

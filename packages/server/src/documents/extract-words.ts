@@ -11,7 +11,7 @@ export interface ExtractWords {
   readonly holds: { readonly heading: string; readonly text: (time: string) => string };
   readonly closed: { readonly heading: string; readonly text: (time: string) => string };
   readonly provisional: {
-    /** By the states of the shipped rules. */
+    /** Keyed by the names of the states in the shipped rule files. */
     readonly states: Readonly<Record<string, string>>;
     readonly heading: (state: string) => string;
     readonly text: (time: string) => string;
@@ -34,7 +34,7 @@ export interface ExtractWords {
   readonly entries: {
     readonly heading: string;
     readonly none: string;
-    /** By the kinds of the shipped rules; others are printed as the rule file has them. */
+    /** Keyed by the kinds in the shipped rule files. Other kinds are printed as their rule file names them. */
     readonly kinds: Readonly<Record<string, string>>;
     readonly rank: (rank: number) => string;
     readonly amount: (amount: number) => string;

@@ -91,7 +91,10 @@ export function rosette(x: number, y: number, radius: number): string {
   return `M${points.join("L")}Z`;
 }
 
-/** In points. A module has at least three pixels at 150 dpi, so a code with more data is printed larger. */
+/**
+ * The smallest side of a QR code and of one of its modules (squares), in points. A module needs three pixels at 150
+ * dpi, so a code with more data is printed larger.
+ */
 const [leastQrSide, leastModule] = [104, 1.44];
 
 export function drawOpening(write: Writer, root: Element, { intro, boxes, qr, qrAlt, caption, link }: Opening): void {
@@ -159,7 +162,7 @@ function drawBox({ doc, artifact, add }: Writer, root: Element, box: Opening["bo
   doc.y = top + height + 8;
 }
 
-/** Black squares on the white page, which is the quiet zone. */
+/** Draws only the QR code's black squares. The white page around them is its quiet zone (the required margin). */
 function drawQr(doc: Document, qr: Opening["qr"], x: number, y: number, side: number): void {
   qr.forEach((row, down) => {
     row.forEach((black, right) => {

@@ -19,7 +19,7 @@ export interface DataFolder {
   readonly issuers: string;
   /** The map of current state: a cache, which follows from the log. */
   readonly map: string;
-  /** The index of files' hashes: a cache too. */
+  /** The index of files' hashes: also a cache that follows from the log. */
   readonly digests: string;
   /** Credentials, sessions, administrative actions. */
   readonly access: string;
@@ -47,7 +47,7 @@ export interface DataFolder {
   readonly failedAudit: string;
   /** The mismatches that are not repaired yet. */
   readonly alarms: string;
-  /** What guards have reported: a cache, which they fill again. */
+  /** A cache of what guards have reported. If it is lost, the guards send their reports again. */
   readonly guardReports: string;
   /** How the people on duty are reached; written by the operator. */
   readonly notices: string;
@@ -115,7 +115,7 @@ export function createDataFolder(folder: string): DataFolder {
   return dataFolder(folder);
 }
 
-/** In a witness's `keys/`. */
+/** The names of the key files in a witness's `keys/` folder. */
 export const witnessKeyFiles = { ed25519: "witness-ed25519.pem", mlDsa44: "witness-mldsa44.pem" } as const;
 
 /** True even for a witness's folder that has lost its `witness.db`. */
@@ -123,7 +123,10 @@ export function isWitnessFolder({ folder, keys, witness }: DataFolder): boolean 
   return (existsSync(witness) || existsSync(join(keys, witnessKeyFiles.ed25519))) && !hasNotary({ folder, keys });
 }
 
-/** A witness that shares its notary's folder would be lost with it. @throws USAGE */
+/**
+ * Refuses to run a witness in a notary's folder, since both would be lost together.
+ * @throws USAGE
+ */
 export function checkNoNotary({ folder, keys }: DataFolder): void {
   if (!hasNotary({ folder, keys })) return;
   throw new AttestryError("USAGE", `${folder} is a notary's data folder. Give the witness its own: --data DIR.`);
@@ -135,14 +138,17 @@ export function checkNoWitness({ folder, keys, witness }: DataFolder): void {
   throw new AttestryError("USAGE", `${folder} is a witness's data folder. Give the notary its own: --data DIR.`);
 }
 
-/** A demo's records are invented, and its visitors may edit them. @throws USAGE */
+/**
+ * Refuses a demo's folder, since its records are invented and its visitors may have edited them.
+ * @throws USAGE
+ */
 export function checkNoDemo({ folder, demoMark }: DataFolder): void {
   if (!existsSync(demoMark)) return;
   const message = `${folder} is the folder of a demo. Start that with attestry demo, or give the notary its own: --data DIR.`;
   throw new AttestryError("USAGE", message);
 }
 
-/** Recognized by its log, or by the log's key where the log is in a database. */
+/** Whether the folder is a notary's: it has the log's file or, if the log is in a database, the log's key. */
 function hasNotary({ folder, keys }: Pick<DataFolder, "folder" | "keys">): boolean {
   return existsSync(databasePath(folder)) || existsSync(join(keys, "log-es256.pem"));
 }

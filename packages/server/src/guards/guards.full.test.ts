@@ -1,4 +1,4 @@
-// A notary takes guards' reports, tells the people on duty, notices silence, and records acknowledgements.
+// A notary receives guards' reports, alerts the people on duty, detects silent guards, and records acknowledgements.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
@@ -13,7 +13,7 @@ import { dataFolder } from "../folder/data-folder.ts";
 const openReasons = (guard: GuardState | undefined): string[] | undefined =>
   guard?.alarms.flatMap(({ acknowledged, findings }) => (acknowledged ? [] : findings.map(({ reason }) => reason)));
 
-test("a guard's alarms reach the people on duty, and rest on the log", async (t) => {
+test("a guard's alarms reach the people on duty, and are checked against the log", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);
   let ahead = 0;
@@ -117,14 +117,14 @@ test("a guard's alarms reach the people on duty, and rest on the log", async (t)
     assert.deepEqual((await county()).alarms, before.alarms);
   });
 
-  await t.test("beginning anew does not hide a scan, and another issuer's guard is another guard", async () => {
+  await t.test("a guard that starts over cannot hide a scan, and guards of two issuers are separate", async () => {
     await scan(server, { alarms: [changedOwner] });
     await stranger().reportScans([await scan(server, { isFirst: true })]);
     await stranger().reportScans([await inventGuard("county", server.issuer)(server)]);
     assert.deepEqual((await as(auditor).list()).map(openReasons), [["silent", "unreported", "unreported"], []]);
   });
 
-  await t.test("the record of actions lists the alarms, and one that is deleted from it is missed", async () => {
+  await t.test("alarms are listed as administrative actions, and the audit reports a deleted one", async () => {
     const actions = await createAccessClient({ url: server.url, token: auditor }).listActions(50);
     const raised = actions.findLast(({ action }) => action === "guard-alarm-raised");
     assert.deepEqual(raised?.facts["findings"], [["append-only", "deeds", ["owner"], 1]]);

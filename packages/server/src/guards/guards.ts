@@ -1,6 +1,6 @@
 /**
- * The notary's side of guards (docs/guard-alarms.md): it takes their reports, tells the people on duty of alarms, notices
- * a guard that has fallen silent, and records acknowledgements.
+ * The notary's side of guards (docs/guard-alarms.md): it receives their reports, notifies the people on duty of alarms,
+ * detects a guard that has fallen silent, and records acknowledgements.
  */
 import { AttestryError, checkCustodyText, encodeBase64Url, encodeHex } from "@attestry/core";
 import type { GuardAlarm, GuardReport, GuardState } from "@attestry/core/client";
@@ -21,20 +21,24 @@ import { addReport, openSummaries, type Reported, type Summary } from "./summari
 
 export interface Guards {
   /**
-   * Takes the reports of one guard, oldest first, as far as each follows the last one that it has.
-   * @returns the entry of the newest scan whose report it has
+   * Receives the reports of one guard, oldest first. A report is accepted only if it follows the last accepted one.
+   * @returns the log index of the newest scan whose report the notary has
    * @throws as `checkReport` and `ActionLog.record`
    */
   receive(reports: readonly GuardReport[]): Promise<number | undefined>;
   list(): Promise<GuardState[]>;
-  /** @param ids alarms of one guard @throws NOT_FOUND, CONFLICT_EXISTS, MALFORMED_REQUEST; then none is acknowledged */
+  /**
+   * Records that somebody has acknowledged alarms.
+   * @param ids the alarms, which must all belong to one guard
+   * @throws NOT_FOUND, CONFLICT_EXISTS, MALFORMED_REQUEST; then none is acknowledged
+   */
   acknowledge(who: Principal, ids: readonly number[], reason: string): Promise<GuardAlarm[]>;
   hasOpenAlarm(): boolean;
   close(): Promise<void>;
 }
 
 export interface GuardParts {
-  /** The file of the summaries. */
+  /** The file that caches the summary of each guard's reports. */
   readonly path: string;
   readonly notary: Notary;
   readonly access: Pick<Access, "actions" | "ownIssuer">;
@@ -46,7 +50,10 @@ export interface GuardParts {
   readonly logger: Pick<Logger, "error">;
 }
 
-/** Seconds that a guard may be late, also after the notary's start: twice its longest pause between attempts. */
+/**
+ * Seconds that a guard may be late before an alarm is raised; the same delay applies after the notary starts. It is
+ * twice a guard's longest pause between retries.
+ */
 const grace = 600;
 const lookEvery = 60_000;
 /** The most open alarms of a guard that are listed, and that one action acknowledges. */
@@ -55,7 +62,7 @@ const mostAcknowledged = 50;
 /** The most findings of an alarm, and columns of a finding, that are recorded. The guard has them all. */
 const mostFindings = 100;
 
-/** No token can have this name. */
+/** The actor that is recorded when the notary itself adds a guard or raises an alarm. No token can have this name. */
 const watcher: Principal = { name: "notary (guards)", kind: "local", roles: new Set() };
 
 export async function openGuards(parts: GuardParts): Promise<Guards> {
@@ -108,14 +115,16 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     if (scan.number > 1 && scan.previous !== before?.hash) return before;
     const awaited = await scansAfter(notary, guard, before?.entry);
     if (!awaited.includes(entry.index)) throw refusal(`Entry ${entry.index} repeats an earlier statement.`);
-    // The guard began anew, or a second copy of it ran. Those reports will not come.
+    // Earlier scans have no report: the guard started over, or a second copy of it ran. Their reports will never
+    // arrive, so raise the alarm now.
     if (awaited[0] !== entry.index) await raiseUnreported(guard, awaited[0] as number);
     const findings = report.alarms
       .slice(0, mostFindings)
       .map((finding) => ({ ...finding, columns: finding.columns.slice(0, mostFindings) }));
     const cause = `found ${encodeHex(entry.statement.digest)}` as const;
     if (findings.length > 0) await raise(guard, { cause, entry: entry.index, scan: scan.number, findings });
-    // A manual scan does not change the service's interval, unless the service had already fallen silent.
+    // A manual scan reports no interval. Keep the interval of the guard's scheduled scans, unless an alarm was already
+    // raised because they had stopped.
     const every = before === undefined || guard.alarms.has(`silent ${before.hash}`) ? null : before.every;
     const after = addReport(before, reported, every);
     summaries.all.set(idOf(guard), after);
@@ -204,7 +213,10 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   };
 }
 
-/** When the next scan is overdue: half an interval late, since a scan may take longer than the one before. */
+/**
+ * The time at which the next scan is overdue. It allows half an interval extra, since a scan may take longer than the
+ * one before.
+ */
 function deadlineOf({ every, scannedAt }: Summary): number | undefined {
   return every === null ? undefined : scannedAt + 1.5 * every + grace;
 }

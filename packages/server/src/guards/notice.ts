@@ -1,4 +1,6 @@
-/** What the people on duty are told of a guard's alarm. It has names of tables and columns, and no key or value. */
+/**
+ * The notice of a guard's alarm for the people on duty. It names tables and columns, but never a row's key or values.
+ */
 import { describeFinding } from "@attestry/core/row";
 import type { Notice } from "../notices/notices.ts";
 import type { GuardName, NewAlarm } from "./record.ts";

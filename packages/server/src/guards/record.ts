@@ -7,7 +7,7 @@ import type { Finding } from "@attestry/core/row";
 import type { Facts, RecordedAction } from "../access/action-event.ts";
 import { isoTime } from "../system/iso-time.ts";
 
-/** A guard is a name together with the issuer that signs its scans. */
+/** A guard is identified by its name together with the issuer that signs its scans. */
 export interface GuardName {
   readonly name: string;
   readonly issuer: string;
@@ -16,14 +16,14 @@ export interface GuardName {
 export interface KnownGuard extends GuardName {
   /** The thumbprints of the keys that have signed its scans, in base64url. */
   readonly keys: string[];
-  /** By their causes, oldest first. */
+  /** The guard's alarms, keyed by `NewAlarm.cause`, oldest first. */
   readonly alarms: Map<string, GuardAlarm>;
 }
 
 export interface NewAlarm {
   /** The kind of alarm and the hash of the scan that it concerns. Each cause is raised once. */
   readonly cause: `${"found" | "silent" | "unreported"} ${string}`;
-  /** The scan's entry, and its number if it was reported. */
+  /** `entry` is the scan's index in the log. `scan` is its number, which is known only if the scan was reported. */
   readonly entry: number;
   readonly scan?: number;
   readonly findings: readonly Finding[];
@@ -69,7 +69,7 @@ export function deriveGuards(actions: readonly RecordedAction[]): Map<string, Kn
   return guards;
 }
 
-/** The form that the API has. */
+/** Converts a finding to the form in which the API returns it. */
 export function toFinding({ table, ...rest }: Finding): GuardAlarm["findings"][number] {
   return table === null ? rest : { ...rest, table };
 }

@@ -1,4 +1,7 @@
-/** Checks what a guard reports against the log. The request needs no token, since the scan's statement names its hash. */
+/**
+ * Checks a guard's report against the log. The request needs no token: the log has the scan's hash, and the scan
+ * contains the report's hash.
+ */
 import { AttestryError, decodeBase64Url, encodeHex } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
 import { eventsKey, parseEntryList } from "@attestry/core/map";

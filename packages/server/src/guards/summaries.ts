@@ -1,6 +1,6 @@
 /**
- * What the notary remembers of each guard's reports. It is a cache: it counts only with the notary's seal, and while the
- * log has its newest scan. Otherwise the guard is asked for its reports again.
+ * The notary's summary of each guard's reports. It is a cache, which is used only if it has the notary's seal and its
+ * newest scan is in the log. Otherwise the guard is asked for its reports again.
  */
 import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
@@ -13,7 +13,7 @@ import { createSaver, readSaved } from "../notices/saved-file.ts";
 import { isoTime } from "../system/iso-time.ts";
 import { toFinding } from "./record.ts";
 
-/** A scan whose documents have the hashes that its statement names. */
+/** A scan and its report, whose hashes have been checked against the scan's entry in the log. */
 export interface Reported {
   readonly entry: FoundEntry;
   readonly scan: Scan;
@@ -24,7 +24,7 @@ export interface Summary extends Pick<GuardState, "tables" | "notices" | "scans"
   /** The entry and the hash of the newest scan that was reported. No earlier one is still awaited. */
   readonly entry: number;
   readonly hash: string;
-  /** Seconds between scans, if the guard has named them. */
+  /** Seconds between scans, if the guard has reported an interval. */
   readonly every: number | null;
   /** When all rows were last read, in whole seconds of Unix time by the log's clock. */
   readonly scannedAt: number;
@@ -32,14 +32,17 @@ export interface Summary extends Pick<GuardState, "tables" | "notices" | "scans"
 
 const [mostScans, mostDays] = [100, 90];
 
-/** @param every the interval that holds if the report names none */
+/**
+ * Returns the summary with one more report added.
+ * @param every the seconds between scans, used if the report gives no interval
+ */
 export function addReport(
   before: Summary | undefined,
   { entry, scan, report }: Reported,
   every: number | null,
 ): Summary {
   const total = (kind: keyof RowCounts): number => report.tables.reduce((sum, table) => sum + table[kind], 0);
-  // A first scan counts every row as added, although nothing was compared.
+  // A first scan reports every row as added, since it had nothing to compare with. That is not counted as a change.
   const changes = {
     added: scan.number === 1 ? 0 : total("added"),
     changed: total("changed"),

@@ -35,8 +35,8 @@ export type Admitted = AdmittedEntry | { readonly error: unknown };
 
 export interface Origin {
   /**
-   * Whether this process has signed them all and has held them in memory since. Their signatures are then not checked,
-   * so it is never true of bytes from a request or a database.
+   * True if this process signed all the statements and has held them in memory since. Their signatures are then not
+   * checked, so never set it for bytes from a request or a database.
    */
   readonly isSignedHere?: boolean;
 }

@@ -55,7 +55,10 @@ export async function createNotary(options: NotaryOptions): Promise<Notary> {
   return await compose(folder, log, options, opening);
 }
 
-/** @param opening closes what was opened, if creating the notary fails */
+/**
+ * Puts the notary together from its opened log.
+ * @param opening collects everything that is opened, so that it is closed again if creating the notary fails
+ */
 async function compose(
   folder: DataFolder,
   { store, signer, issuers: issuerStore }: OpenedLog,

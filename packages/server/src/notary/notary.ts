@@ -59,8 +59,9 @@ export interface NotaryOptions {
   /** Milliseconds of Unix time. Default: this machine's clock, which is checked; a given clock is not. */
   readonly clock?: () => number;
   /**
-   * The operator confirms the clock, whatever the last checkpoint says: if that is from the future, an entry records
-   * the correction, and the log continues. No other readable clock may contradict it.
+   * Set when the operator confirms that this machine's clock is right. If the last checkpoint is dated in the future,
+   * an entry then records the correction, and the log continues. The confirmation is refused if another clock that the
+   * notary can read contradicts it.
    */
   readonly clockIsRight?: boolean;
   /** Serves the log, even if it has lost entries, and registers nothing. */
@@ -103,15 +104,15 @@ export interface Notary
   /** The current state as derived from the log, even if the storage was edited. */
   readonly state: LogState;
   /**
-   * Why this copy may lack entries of its log, in sentences for everybody; undefined when nothing suggests that. Such a
-   * notary never says that anything is current.
+   * A message for the public that says why this copy may lack entries of its log; undefined when nothing suggests that
+   * it does. While it is set, the notary never reports anything as current.
    */
   readonly behind: string | undefined;
   /** Asks the ledgers and reads a shared database's newest head, then returns `behind`. Never rejects. */
   checkBehind(): Promise<string | undefined>;
   /**
-   * Sets the function that lists, for the map's root statements, the registers whose steps always name their records in
-   * the log. Default: none.
+   * Sets the function that lists the registers whose steps always name their records in the log. The statements that
+   * register the map's root include that list. Default: none.
    */
   nameRegisters(list: () => Promise<readonly string[]>): void;
   /** Sets the ledger checks that run before an extract or a record is reported as current. Default: none. */
@@ -143,7 +144,7 @@ export interface Notary
    * @throws MALFORMED_*, VERIFY_* when this log's keys did not sign it
    */
   compareCheckpoint(note: Uint8Array): Promise<boolean>;
-  /** The proof of that entry with its renewal, if it has one. */
+  /** Adds the renewal of the entry at `index` to its proof, if the entry has been renewed. */
   withRenewal(proof: Uint8Array, index: number): Promise<Uint8Array>;
   find(query: EntryQuery): Promise<FoundPage>;
   /** @throws NOT_FOUND */
@@ -168,12 +169,12 @@ export interface Notary
   anchors(limit: number): Promise<AnchorSummary[]>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   newestCosigned(): Promise<number>;
-  /** The newest heads that this process has signed in a row; undefined before its first. */
+  /** The latest run of consecutive heads that this process has signed; undefined until it signs one. */
   readonly signedHeads: HeadRun | undefined;
   /** The notary's figures over time. @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT */
   history(span: HistorySpan): Promise<StatusHistory>;
   /** A tile or entry bundle; undefined when the tree is too small for it. */
   readTile(address: TileAddress): Promise<Uint8Array | undefined>;
-  /** Answers what was submitted, then closes everything. */
+  /** Finishes the registrations that were already submitted, then closes everything. */
   close(): Promise<void>;
 }

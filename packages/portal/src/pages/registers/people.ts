@@ -16,13 +16,13 @@ export interface People {
   /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
   isYou(party: Party): boolean;
-  /** The party's part in the step, for a reader who may not see their name. */
+  /** The party's role in the step, such as owner or lender. It is shown to a reader who may not see their name. */
   partOf(party: Party): Part | undefined;
 }
 
 export interface Part {
   readonly as: "owner" | "lender" | "entitled" | "newOwner" | "newLender" | "newKey" | "applicant";
-  /** From 1, if several have this part. */
+  /** Numbers the parties from 1 if several have the same role; undefined otherwise. */
   readonly number: number | undefined;
 }
 
@@ -30,12 +30,12 @@ export interface Sources {
   readonly record?: RegisterRecord | undefined;
   /** Other records that a step merges with `record`. */
   readonly joined?: readonly RegisterRecord[] | undefined;
-  /** From the displayed application. */
+  /** The step of the application that the page shows. */
   readonly step?: Pick<Step, "name" | "change" | "applicant"> | undefined;
   readonly rules?: Rules | undefined;
   /** The names from the records, as the notary discloses them to an application's parties. */
   readonly names?: readonly { readonly party: Party; readonly name: string }[] | undefined;
-  /** From the link. A value whose hash is not in the step has no effect. */
+  /** The values that came in the page's link. A value whose hash is not in the step has no effect. */
   readonly values?: readonly RegisterValue[] | undefined;
   readonly own?: readonly Party[] | undefined;
 }

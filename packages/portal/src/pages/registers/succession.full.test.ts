@@ -1,4 +1,4 @@
-// Land is split and merged on the owner's phone, and an old record number leads to its successors.
+// Land is split and merged on the owner's phone, and the page of an old record links to its successors.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";
@@ -28,7 +28,7 @@ const square = (east: number, width: number): object => {
   const corners = [[0, 0], [width, 0], [width, 20], [0, 20], [0, 0]].map(([x = 0, y = 0]) => [2_600_000 + east + x, 1_200_000 + y]); // biome-ignore format: one line
   return { type: "Polygon", coordinates: [corners] };
 };
-/** A survey file as an office has it: the parcel number is in a property with the office's own name. */
+/** A survey file as an office would supply it: the office has chosen the name of the parcel number's property. */
 const survey = testFile(
   "survey.geojson",
   new TextEncoder().encode(
@@ -43,7 +43,7 @@ const survey = testFile(
 );
 const deed = testFile("deed.txt", new TextEncoder().encode("Ana sells a part of her garden.\n"));
 
-test("an owner divides a title and joins it with another, and each record leads to the others", async (t) => {
+test("an owner splits a title and merges it with another, and each record links to the others", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, registrar, approve, officer, surveyor } = await startRegister(t, { portal: await builtPortal() });
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -62,7 +62,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   await phone.getByRole("button", { name: "Use an existing passkey" }).click();
   await phone.locator(".own-passkey__code").waitFor();
 
-  /** The owner approves the application whose page is open, then the others do. */
+  /** The owner approves the application whose page is open, and then each of `others` approves it. */
   const sign = async (...others: Person[]): Promise<void> => {
     await phone.getByRole("button", { name: "Approve with your passkey" }).click();
     await phone.getByRole("heading", { name: "You have approved" }).first().waitFor();
@@ -124,7 +124,7 @@ test("an owner divides a title and joins it with another, and each record leads 
   const number = Number(/applications\/(\d+)/.exec(phone.url())?.[1]);
   await approve(await registrar.application("land", number), surveyor);
 
-  // A registrar sees it on their list, and on the page of either record.
+  // A registrar sees the application on their list, and on the page of either record.
   const staff = await sessionOf(server, "Olga", "registrar");
   const desk = await openPage(t, `${server.url}/registers/land/work`, { ...staff, locale: "es" });
   assert.ok(desk);

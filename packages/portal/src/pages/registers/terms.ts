@@ -3,13 +3,13 @@ import type { terms } from "../../words/en/register-terms.ts";
 
 export type Terms = typeof terms;
 
-/** @param name as the rule file has it: "lift-stay" */
+/** The display text for a name from a rule file, such as "lift-stay". */
 export function say(words: Readonly<Record<string, string>>, name: string): string {
   if (Object.hasOwn(words, name)) return words[name] as string;
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ");
 }
 
-/** Why an application was refused: by its code in the reader's language, or else in the notary's own words. */
+/** Why an application was refused: the translation of the refusal's code, or else the notary's own message. */
 export function whyRefused(
   { refusals }: Terms,
   { reason = "", message }: { readonly reason?: string; readonly message: string },
@@ -27,11 +27,11 @@ export function titleOf(
 
 interface RegisterWording {
   readonly terms: Terms;
-  /** Words that replace the usual ones in a register, by its name. */
+  /** Texts that replace the default ones on the pages of one register, keyed by the register's name. */
   readonly byRegister?: Readonly<Record<string, object>>;
 }
 
-/** A page's words as they read in that register: a birth is not described like a sale. */
+/** A page's texts with that register's replacements applied, so that a birth is not described like a sale. */
 export function inRegister<Words extends RegisterWording>(words: Words, register: string): Words {
   const own = (all: Readonly<Record<string, object>> = {}): object =>
     (Object.hasOwn(all, register) && all[register]) || {};

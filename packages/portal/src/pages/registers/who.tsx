@@ -21,11 +21,11 @@ export function Who({ terms, people, party }: WhoProps): VNode {
 export function describeUnnamed({ terms, people, party }: WhoProps): string {
   const part = people.partOf(party);
   if (part === undefined) return terms.people.unnamed(shortCode(party));
-  // A new passkey is all that the step adds, so whoever approves compares its code.
+  // If the step only replaces a passkey, show the new key's code, since that is what approvers must compare.
   return `${terms.parts[part.as]} ${part.as === "newKey" ? shortCode(party) : (part.number ?? "")}`.trim();
 }
 
-/** Enough to tell two people on a page apart. */
+/** Eight characters of a party's code, which is enough to distinguish the people on one page. */
 export function shortCode(party: Party): string {
   const from = isByName(party) ? 8 : 0;
   return `${party.slice(from, from + 4)} ${party.slice(from + 4, from + 8)}`;

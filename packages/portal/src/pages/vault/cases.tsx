@@ -1,4 +1,4 @@
-/** The cases that a record is filed under. They are part of its private label, so nothing of them is in the log. */
+/** The cases that a record is filed under. They are part of its private label, so they never appear in the log. */
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

@@ -8,7 +8,7 @@ import { around, inBlocks } from "./clip-source.ts";
 const second = 10_000;
 const { content, recording } = testRecording(noise(1000 * second), second);
 
-test("a clip late in a long recording has its own seconds, and most of the rest is not read", async () => {
+test("a clip late in a long recording has exactly the chosen range, and distant parts are not read", async () => {
   let read = 0;
   const remote: Content = {
     size: content.length,
@@ -26,7 +26,7 @@ test("a clip late in a long recording has its own seconds, and most of the rest 
   assert.ok(read < 0.6 * content.length, `${read} bytes were read`);
 });
 
-test("after a gap a video is cut by its segments, whose seconds the strip shows", () => {
+test("a video is cut by frames before a gap, and by segments if the clip ends after the gap", () => {
   const gap = { kind: "gap", from: 3000, duration: 1000, offset: 3 * second, reason: "silence" } as const;
   const marks = recording.marks.map((placed) => (placed.index === 4 ? { ...placed, mark: gap } : placed));
   const whole = { recording: { ...recording, marks }, frames: {} } as unknown as ProofFile;

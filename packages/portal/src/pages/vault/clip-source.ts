@@ -9,13 +9,14 @@ import {
   selectMarks,
 } from "@attestry/core";
 
-/** Milliseconds before a range in which its key frame is looked for. */
+/** How far before the start of a clip to look for its key frame, in milliseconds. */
 const lookBack = 120_000;
 
 /**
- * What a clip of the range is cut from. A video is cut by its frames, unless the recording has a gap before the range
- * ends: the video's clock may then differ from the strip. Otherwise it is the header and the segments near the range, as
- * a part with its own content, so that the rest is not read.
+ * Returns the proof and the content from which to cut a clip of `range`. A video that was signed by its frames is
+ * returned whole, and is cut by frames. That is not possible if a gap begins before the range ends, since the video's
+ * clock may then differ from the times on the strip. Such a video, like any other recording, is reduced to its header
+ * and the segments near the range, so that the rest is not read.
  */
 export function around(whole: ProofFile, content: Content, range: Span): readonly [ProofFile, Content] {
   const { frames, ...proof } = whole;
@@ -44,7 +45,7 @@ export function around(whole: ProofFile, content: Content, range: Span): readonl
 const blockLength = 2 * 1024 * 1024;
 const keptBlocks = 8;
 
-/** A video is read in many small parts. They are served from a few large requests. */
+/** Serves the many small reads of a video from a few large, cached blocks, to save requests. */
 export function inBlocks({ size, read }: Content): Content {
   const blocks = new Map<number, Promise<Uint8Array>>();
   function blockAt(start: number): Promise<Uint8Array> {

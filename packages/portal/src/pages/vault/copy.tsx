@@ -18,9 +18,12 @@ import { fileName, receive } from "./receive.ts";
 export interface CopyProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  /** `download`: a view, for the user alone. `package`: an export with its evidence. */
+  /**
+   * `download` is recorded as a viewing by this user, `export` as an export. `package` is an export together with its
+   * evidence.
+   */
   readonly way: "download" | "export" | "package";
-  /** For a package of only a part of a recording. */
+  /** Set if the package is to hold only a clip of the recording. */
   readonly clip?: ClipWish;
   readonly purpose: string;
   /** Called when the access is recorded. */
@@ -133,7 +136,7 @@ interface Taken {
   readonly clip?: MadeClip;
 }
 
-/** The copy; "bad" when its hash is wrong. */
+/** Downloads the copy. Returns "bad" if its hash is wrong, and "broken off" if the download did not finish. */
 async function takeOut({
   context,
   object,

@@ -50,7 +50,7 @@ function FindForm({ context, fields, mayRead }: FindFormProps): VNode {
     const isNoDevice = typed.device.trim() !== "" && !isDeviceName(typed.device.trim());
     setDeviceWrong(isNoDevice);
     if (isWrong || isNoDevice) document.querySelector<HTMLElement>(isNoDevice ? "#device" : "#hash")?.focus();
-    // Users who may only see custody cannot list objects, only name one.
+    // Users who may only see custody events cannot list objects, so they go straight to the object with this hash.
     else navigate(mayRead ? vaultHref({ ...typed, hash }) : `/vault/${hash}`);
   };
   const take = async (files: readonly File[]): Promise<void> => {

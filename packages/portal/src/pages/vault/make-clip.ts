@@ -20,7 +20,7 @@ export interface MadeClip {
   /** SHA-256, hexadecimal. */
   readonly hash: string;
   readonly proof: Uint8Array;
-  /** The seconds from its first frame to its last. */
+  /** The times of the clip's first and last frames, in seconds of the recording. */
   readonly span: Span;
   readonly isWidened: boolean;
 }
@@ -33,7 +33,7 @@ interface Clipping {
 }
 
 /**
- * Resolves once the export is in the custody record, with the clip's seconds and hash after the purpose.
+ * Resolves once the export is recorded as a custody event. The clip's time range and hash are appended to the purpose.
  * @throws USAGE when nothing was recorded in the range; VERIFY_DIGEST; UNAVAILABLE_SERVER
  */
 export async function exportClip({ vault, object, purpose, signal }: Clipping, wish: ClipWish): Promise<MadeClip> {
@@ -48,7 +48,7 @@ export async function exportClip({ vault, object, purpose, signal }: Clipping, w
     to: Math.max(...clip.parts.map(({ to }) => to)),
   };
   const note = ` [clip ${timeText(span.from, "en")}-${timeText(span.to, "en")}, SHA-256 ${hash}]`;
-  // The event is in the log before the first byte comes. The rest is not needed.
+  // This export only serves to record the event, which is logged before the first byte arrives. So stop there.
   for await (const _ of await vault.export(object.id, shortened(purpose, maxPurpose - note.length) + note)) break;
   const seconds = `-${Math.floor(span.from)}s-${Math.ceil(span.to)}s`;
   const name = fileName(object).replace(/\.\w+$/, (extension) => seconds + (clip.extension ?? extension));

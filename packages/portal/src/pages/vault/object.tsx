@@ -94,7 +94,7 @@ function History({ context, reference, custody }: HistoryProps): VNode | null {
   );
 }
 
-/** The known state stays visible while it is loaded again. */
+/** Keeps the last loaded value while it is being reloaded, so that it stays on the page. */
 function useLasting<T>(remote: Remote<T>): Remote<T> {
   const last = useRef(remote.value);
   last.current = remote.value ?? last.current;

@@ -25,7 +25,7 @@ interface Packing {
 }
 
 /**
- * Fetches what is available before the export is recorded.
+ * Fetches the parts of the package that can be had before the export is recorded.
  * @returns a function that packs the content; it reads the custody at that point, so that the report includes this
  * export
  */
@@ -70,7 +70,10 @@ li a { margin-right: 1em }
 svg { vertical-align: middle }
 [data-status=broken] { color: #b50909; font-weight: bold }`;
 
-/** A standalone page. The browser serializes it, so that names and purposes stay text. */
+/**
+ * Writes the report as a standalone HTML page. The browser serializes the page, which escapes any markup in names and
+ * purposes.
+ */
 function writeReport(
   { context: { words }, object, shell }: Packing,
   origin: string,

@@ -3,12 +3,12 @@ import { decodeHex } from "@attestry/core";
 import type { ObjectQuery } from "@attestry/core/client";
 import { isHash, tidyHash } from "../search/query.ts";
 
-/** As typed; empty if not given. */
+/** The search form's fields as the user typed them; a field that was not filled in is empty. */
 export interface VaultFields {
   readonly subject: string;
   /** Hexadecimal. */
   readonly hash: string;
-  /** Empty: any. */
+  /** Empty to match objects in any state. */
   readonly state: string;
   readonly device: string;
   /** Like 2026-12-18, in the user's time zone. */
@@ -26,12 +26,12 @@ export function readFields(query: URLSearchParams): VaultFields {
   return { subject, hash, state, device, day, case: number };
 }
 
-/** Whether a recorder's source can have this name. */
+/** Whether the text is valid as the name of a recorder's source, such as a camera. */
 export function isDeviceName(text: string): boolean {
   return /^[\w.-]{1,64}$/.test(text);
 }
 
-/** The address; `cursor` is the start of an older page. */
+/** The URL of the vault's page with this search. `cursor` selects a page of older results. */
 export function vaultHref(fields: Partial<VaultFields>, cursor?: string): string {
   const query = new URLSearchParams();
   for (const name of names) {

@@ -1,7 +1,7 @@
 /** Downloads content from the vault into a file. */
 import type { VaultObject } from "@attestry/core/client";
 
-/** Where an object's content is, for a player and for whoever reads a range. */
+/** The URL of an object's content, for players and for range requests. */
 export function addressOf({ id }: VaultObject, purpose: string): string {
   return `/v1/objects/${id}/content?${new URLSearchParams({ purpose })}`;
 }
@@ -13,7 +13,7 @@ export function typeOf({ contentType, subject }: VaultObject): string | undefine
   return contentType ?? (/\.(ts|m2ts|mts)$/i.test(subject) ? transportStream : undefined);
 }
 
-/** The media type in small letters, without parameters; empty if it is not known. */
+/** The media type in lower case, without parameters; empty if it is not known. */
 export function essenceOf(object: VaultObject): string {
   return typeOf(object)?.toLowerCase().split(";")[0]?.trim() ?? "";
 }
@@ -80,8 +80,8 @@ const endings: ReadonlyMap<string, string> = new Map(
 const telemetryEnding = /\.(tlog|klv|srt|pb|jsonl)$/i;
 
 /**
- * The file name: the record number's characters that every system allows, or the start of the hash; with an extension
- * for harmless types.
+ * The name under which an object is saved: its record number, reduced to characters that every file system allows, or
+ * else the start of its hash. Only harmless types get their usual extension; others get ".bin".
  */
 export function fileName(object: VaultObject): string {
   const { subject, hash } = object;

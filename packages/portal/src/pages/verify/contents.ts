@@ -42,14 +42,17 @@ interface Found {
   readonly name: string;
   readonly file: Blob | undefined;
   readonly proof: Blob | undefined;
-  /** As in `Contained`. */
+  /** For a manifest: the files that it covers but that, because of their names, are not listed as documents. */
   readonly hidden?: readonly PresentFile[] | undefined;
 }
 
 /** The most documents that are verified, since each needs a request to the notary. */
 const maxDocuments = 1000;
 
-/** @throws the signal's reason; as `ask` */
+/**
+ * Verifies each document in a mail or ZIP archive, or returns why the container was refused.
+ * @throws the signal's reason; the errors of `ask`
+ */
 export async function judgeContents(container: File, watcher: Watcher): Promise<JudgedDocument[] | ContainerRefusal> {
   if (container.size > maxContainerLength) return "limit";
   const bytes = new Uint8Array(await container.arrayBuffer());
@@ -65,7 +68,10 @@ export async function judgeContents(container: File, watcher: Watcher): Promise<
   );
 }
 
-/** Undefined for too many documents. @throws as `judgeContents`; USAGE_FILE */
+/**
+ * Verifies each document in a dropped folder. Returns undefined if there are too many.
+ * @throws the errors of `judgeContents`; USAGE_FILE
+ */
 export async function judgeFolder(files: readonly File[], watcher: Watcher): Promise<JudgedDocument[] | undefined> {
   const entries = files.filter((file) => !isLitter(file)).map((blob) => ({ name: pathOf(blob), blob }));
   const found = pairWithProofs(entries).map(({ name, file, proof }) => ({
@@ -81,7 +87,10 @@ export async function judgeFolder(files: readonly File[], watcher: Watcher): Pro
   return judgeAll(await Promise.all(found.map(withHidden)), watcher);
 }
 
-/** @param others the dropped files that are no documents */
+/**
+ * Hashes the files that a manifest covers but that are not listed as documents, such as those in system folders.
+ * @param others the dropped files that are not listed as documents
+ */
 async function hashHidden(manifest: File, others: readonly File[], { signal }: Watcher): Promise<PresentFile[]> {
   const hidden: PresentFile[] = [];
   for (const file of [...others, ...(await skippedBeside(manifest))]) {

@@ -1,4 +1,6 @@
-/** Whether what was received is current and complete, in a real Chromium: a file, an extract on paper, and a folder. */
+/**
+ * Tests in a real Chromium how the portal shows whether a file, a paper extract or a folder is current and complete.
+ */
 import assert from "node:assert/strict";
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +17,7 @@ import { openPage, screenshot, startPortal } from "../../../test-kit/browser.ts"
 import { dropPaths } from "../../../test-kit/drag.ts";
 import { register, testFile } from "../../../test-kit/records.ts";
 
-test("the verdict and an extract's page say as of when the log proves them current", async (t) => {
+test("the verdict and an extract's page show the time at which the log proves the record current", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
@@ -61,7 +63,7 @@ test("the verdict and an extract's page say as of when the log proves them curre
   );
 
   await page.goto(server.url);
-  await t.test("in a dropped folder or archive, a removed file is missed and an added one is named", () =>
+  await t.test("in a dropped folder or archive, both a removed file and an added one are reported", () =>
     compareFolder(page, server, home),
   );
 });

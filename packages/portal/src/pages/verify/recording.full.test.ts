@@ -28,7 +28,7 @@ async function drop(page: Page, ...files: TestFile[]): Promise<void> {
   await page.locator(".recording").waitFor();
 }
 
-/** The verdict's outcome, and what the page says of each kind. */
+/** The verdict's outcome, and the page's text for each kind of finding (missing, altered and so on). */
 async function told(page: Page): Promise<Record<string, string>> {
   const items = await page
     .locator(".recording__places li")
@@ -111,7 +111,7 @@ test("changes to a recording are shown with their time ranges, and distinguished
   await screenshot(page, "verify-recording-es-phone");
 });
 
-test("the verdict on a recording names the other one that had its file name, to a stranger too", async (t) => {
+test("the verdict links to another recording with the same file name, even without a sign-in", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
@@ -138,7 +138,7 @@ test("the verdict on a recording names the other one that had its file name, to 
   await verdict.getByText("It is not known whether the device used this file name again").waitFor();
 });
 
-test("of a redacted recording the page says what is original, and who changed the rest", async (t) => {
+test("for a redacted recording, the page says which parts are original, and who changed the rest", async (t) => {
   const server = await startPortal(t);
   const page = await openPage(t, server.url);
   if (page === undefined) return;
@@ -163,7 +163,7 @@ test("of a redacted recording the page says what is original, and who changed th
   await checkAccessibility(page);
   await screenshot(page, "verify-recording-redacted");
 
-  // A video that was signed by its frames: its remux, its clip, and releases of it.
+  // A video that was signed by its frames: check a remuxed copy, a clip, and redacted releases.
   const frames = framesOf(10);
   const video = videoOf(frames);
   const { statement, recording, frames: tree } = await signVideo(video);

@@ -230,7 +230,7 @@ function Compared({
 
 export interface NextProps extends Omit<ResultProps, "heading"> {
   onFiles(files: readonly File[]): void;
-  /** Starts again. */
+  /** Called when the user wants to check another file. */
   onAnother(): void;
 }
 

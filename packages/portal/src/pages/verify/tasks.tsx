@@ -1,4 +1,4 @@
-/** On the front page: what else people come for, and where each task begins. */
+/** The front page's links to the tasks other than verifying. */
 import type { VNode } from "preact";
 import { useRemote } from "../../remote.ts";
 import { fetchSession } from "../../session.ts";

@@ -10,7 +10,7 @@ export type Difference = "missing" | "altered" | "moved" | "repeated" | "added";
 export const differences: readonly Difference[] = ["missing", "altered", "moved", "repeated", "added"];
 
 export interface PositionFormat {
-  /** 1:02:03.5, or "byte 65,536". */
+  /** Formats a position, like "1:02:03.5" or "byte 65,536". */
   position(value: number): string;
   span(span: Span): string;
 }
@@ -35,7 +35,10 @@ export function positionFormat(
   };
 }
 
-/** 0:02.5 @param seconds at least 0 */
+/**
+ * Formats a time, like "0:02.5".
+ * @param seconds at least 0
+ */
 export function timeText(seconds: number, language: Language): string {
   const rounded = Math.round(seconds * 10) / 10;
   const [hours, minutes] = [Math.floor(rounded / 3600), Math.floor(rounded / 60) % 60];

@@ -11,7 +11,7 @@ import { type Difference, differences, gapSpans, kindAt, positionFormat, type Re
 export interface StripPlayer {
   /** What the slider is for. */
   readonly label: string;
-  /** Where the player is, in the recording's unit. */
+  /** The playback position, in the recording's unit (seconds or bytes). */
   readonly at: number;
   onSeek(at: number): void;
   /** If set, the strip has two more handles, which choose a range. */

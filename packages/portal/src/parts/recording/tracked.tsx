@@ -31,9 +31,9 @@ export function TrackedRecording({ words, recording, tracks }: TrackedRecordingP
 }
 
 interface TracksProps extends Omit<TrackedRecordingProps, "recording"> {
-  /** Undefined without the list of its segments. */
+  /** Undefined if the recording's list of segments is not available. */
   readonly recording?: RecordingFound | undefined;
-  /** Where the player is, in the recording's unit. */
+  /** The playback position, in the recording's unit (seconds or bytes). */
   readonly at?: number;
 }
 
@@ -52,9 +52,12 @@ export function Tracks({ words, recording, tracks, at = 0 }: TracksProps): VNode
   );
 }
 
-/** Where a position is in the recording, in its unit. @param began the time of the first position */
+/**
+ * Where in the recording a geographic position occurs, in the recording's unit (seconds or bytes).
+ * @param began the time of the first geographic position
+ */
 function positionOf({ pieces, unit, extent }: RecordingFound, { offset, time }: Position, began?: number): number {
-  // A video that was signed by its frames has no segments to go by.
+  // A video that was signed by its frames has no segments, so the position's own time is used.
   if (pieces.length < 2 && unit === "seconds" && time !== undefined && began !== undefined)
     return extent.from + (time - began) / 1000;
   const piece = pieces.findLast(({ start }) => start <= offset);

@@ -59,7 +59,7 @@ async function setScene(t: TestContext) {
   };
 }
 
-test("a token has the roles and the secret that the log has, and stays revoked", async (t) => {
+test("edited rows cannot change a token's roles or secret, or undo its revocation", async (t) => {
   const { ask, bearer, sql, asAdministrator, whileStopped, keep, mismatches } = await setScene(t);
   const add = (name: string, role: string) =>
     asAdministrator<{ id: string; token: string }>("/v1/tokens", { name, roles: [role] });
@@ -113,7 +113,7 @@ test("a token of the first release keeps the secret that it had at the upgrade",
   assert.equal(await statusOf(own), 503, "also without the action that adopted it");
 });
 
-test("no issuer is planted or renamed, and a revoked one stays revoked when all files are put back", async (t) => {
+test("edits cannot add or rename an issuer, and restoring all files does not undo a revocation", async (t) => {
   const { sql, asAdministrator, whileStopped, keep, refusalOf, mismatches } = await setScene(t);
   const [clerk, former, thief] = [createIssuer(), createIssuer(), createIssuer()];
   for (const issuer of [clerk, former]) await asAdministrator("/v1/issuers", { key: keyOf(issuer) });

@@ -45,7 +45,7 @@ const announcementName = "succession.json";
 const ofOrigin = ["missing.checkpoint", "ledger/contract", "keys/log.changes"];
 
 /**
- * @param lacked the predecessor's last known head, where the copy lacks it
+ * @param lacked the old log's last known head, if the restored copy does not reach that far
  * @throws USAGE for an origin that the log has had; FATAL_CORRUPT, VERIFY_SIGNATURE when the copy is damaged
  */
 export async function beginSuccessor(
@@ -67,7 +67,8 @@ export async function beginSuccessor(
   await signAgain(data, archive, old, origin, await openLogKeys(folder.keys, { passphrase, create: false }));
 
   await using opened = new AsyncDisposableStack();
-  // Opening the copy's anchors would migrate them, and the restored copy may be run by an earlier version.
+  // Use a temporary folder for anchors. Opening the copy's own would migrate them, and then an earlier version could no
+  // longer run the restored copy.
   const options = { data, anchorsFolder: join(data, restoringName), ...(passphrase && { passphrase }) };
   const notary = opened.adopt(await createNotary(options), (one) => one.close());
   const now = (): number => Math.floor(Date.now() / 1000);

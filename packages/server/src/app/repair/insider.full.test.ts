@@ -230,7 +230,7 @@ async function editOneByOne(trial: Trial, edits: readonly Edit[]): Promise<void>
   await copy?.[Symbol.asyncDispose]();
 }
 
-/** An audit that stops because the log is missing or was replaced has also reported the edit. */
+/** Asserts that the audit reports the edit. It also counts if the audit stops because the log is missing or corrupt. */
 async function checkNamed({ where }: Copy): Promise<void> {
   try {
     for await (const _finding of auditData(where)) return;
@@ -277,8 +277,8 @@ async function repairTogether(trial: Trial, edits: readonly Edit[], backup: stri
 }
 
 /**
- * Deletes data that no backup has. The repair must name the loss and refuse to write it off, and whatever the lost data
- * forbade must stay forbidden.
+ * Deletes data that no backup has. The repair must report the loss and refuse to write it off, and any action that the
+ * lost data forbade must stay forbidden.
  */
 async function loseForGood(trial: Trial): Promise<void> {
   const { t, scene, rows } = trial;

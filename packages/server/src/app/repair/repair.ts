@@ -58,13 +58,16 @@ export interface RepairResult extends Repaired, WrittenOff {
   readonly ok: boolean;
   /** The first 1,000 findings of the audit after the repair. */
   readonly findings: readonly Finding[];
-  /** Alarms that a repair cannot clear, as sentences. */
+  /** Descriptions of the alarms that a repair cannot clear. */
   readonly alarms: readonly string[];
   /** The file with the replaced rows; undefined if none was replaced. */
   readonly evidence: string | undefined;
   /** The backup's snapshot that was used. */
   readonly snapshot: number | undefined;
-  /** Newer snapshots, which were made after damage was known. They may still have what this one lacks. */
+  /**
+   * Newer snapshots that were skipped because they were made after damage was known. They may still have data that the
+   * snapshot used lacks.
+   */
   readonly passedOver: readonly number[];
 }
 
@@ -150,7 +153,10 @@ const partsOf = ({ storage, older, passphrase, evidence }: Job) => ({
   saveEvidence: evidence.saveRow,
 });
 
-/** Repairs the log, with its anchors and renewals. @returns whether it has all its entries */
+/**
+ * Repairs the log, with its anchors and renewals.
+ * @returns whether the log has all its entries
+ */
 async function repairOwnLog(job: Job): Promise<boolean> {
   const { data, storage, older, evidence, witnessKeys } = job;
   const result = await attempt(job, "the log", ["log.db"], () => repairLog({ ...partsOf(job), witnessKeys }));

@@ -1,4 +1,4 @@
-/** Removes ciphertext that belongs to no stored record: an erased record's that was put back, and stray rows. */
+/** Removes ciphertext that belongs to no stored record: content of an erased record that reappeared, and stray rows. */
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
 import type { Finding } from "../../log/audit/finding.ts";
@@ -20,8 +20,8 @@ const isErasedButStored = ({ record, problem }: Finding): boolean => record === 
 /**
  * Call it only after the catalogue is fully repaired. It does nothing while a stored record is damaged, since the stray
  * ciphertext may be that record's only copy.
- * @param findings the audit's, after all other repairs
- * @returns what was mended
+ * @param findings what the audit found after all other repairs
+ * @returns what was repaired
  */
 export async function removeStrayContent(parts: StrayContentParts, findings: readonly Finding[]): Promise<string[]> {
   const { storage, evidence } = parts;

@@ -83,7 +83,7 @@ test("every open route refuses a large body, too many requests and too many byte
   }
 });
 
-/** The answer to a request whose body is only announced. */
+/** The status for a request that declares a Content-Length but sends no body. */
 async function statusOfAnnounced({ url }: TestServer, path: string, type: string, length: number, client: number) {
   const headers = { "content-type": type, "content-length": length, "x-forwarded-for": `2001:db8:${client}::1` };
   const { promise, resolve, reject } = Promise.withResolvers<number | undefined>();
@@ -92,7 +92,7 @@ async function statusOfAnnounced({ url }: TestServer, path: string, type: string
   return promise.finally(() => sent.destroy());
 }
 
-test("JSON is counted before it is parsed", async (t) => {
+test("JSON with too many values or levels is refused before it is parsed", async (t) => {
   const server = await startTestServer(t);
   const parse = t.mock.method(JSON, "parse");
   for (const [body, expected] of [

@@ -13,7 +13,10 @@ export interface RouteLimit extends MeterLimits {
   /** The most bytes of one body; 0 where none is read. */
   readonly body: number;
   readonly requests: RateLimit;
-  /** `always`: also on a notary that only its own machine can reach. `strangers`: not for those who are signed in. */
+  /**
+   * `always`: the limit also applies on a notary that only its own machine can reach. `strangers`: it applies only to
+   * clients who are not signed in.
+   */
   readonly applies?: "always" | "strangers";
 }
 
@@ -220,13 +223,13 @@ export function limitOf(method: string, url = ""): RouteLimit | undefined {
 }
 
 /**
- * Register it after the access hook, and before the routes. `createHttp` counts the requests of `read`.
+ * Call it after the access hook and before the routes are added. `createHttp` enforces the rate of `routeLimits.read`.
  * @param isShared Whether anybody but this machine's user can reach the notary
  */
 export function addRouteLimits(app: FastifyInstance, isShared: boolean, registers?: Registers): void {
   app.addHook("onRoute", (route) => {
     const body = limitOf(String(route.method), route.url)?.body;
-    if (body) route.bodyLimit ??= body; // an option may have set it
+    if (body) route.bodyLimit ??= body; // a limit that was configured for the route takes precedence
   });
   const meters = new Map<RouteLimit | undefined, Meter>();
   for (const limit of Object.values(routeLimits))

@@ -80,7 +80,7 @@ interface Variant {
 
 interface Asset {
   readonly type: string;
-  /** Its name contains a hash of its content, so it never changes. */
+  /** True if the file's name contains a hash of its content, so that the file never changes. */
   readonly immutable: boolean;
   /** By content coding; `identity` always exists. */
   readonly variants: ReadonlyMap<string, Variant>;
@@ -112,15 +112,15 @@ export function addPortal(app: FastifyInstance, folder: string, agency: Agency |
 }
 
 /**
- * Whether a browser is opening the address as a page. Browsers accept both HTML and XHTML. API addresses require XHTML,
- * because Java's HTTP client accepts HTML by default.
+ * Whether a browser is opening the address as a page. Browsers accept both HTML and XHTML. For API addresses only XHTML
+ * counts as a sign of a browser, because Java's HTTP client accepts HTML by default.
  */
 function isNavigation({ method, url, headers: { accept = "" } }: FastifyRequest): boolean {
   const isApi = /^\/(v1|entries|log|\.well-known)\//.test(url);
   return method === "GET" && accept.includes(isApi ? "application/xhtml+xml" : "text/html");
 }
 
-/** The agency is in the document itself, so that the header has it at once, and without a network. */
+/** Embeds the agency's details in the HTML document, so that the header can show them at once, without a request. */
 function withAgency(document: string, agency: Agency | undefined): string {
   if (agency === undefined) return document;
   const json = JSON.stringify({ ...agency, seal: agency.seal && sealPath });

@@ -91,7 +91,8 @@ async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onCo
     return onConflict === undefined ? query : query.onConflict(onConflict);
   };
   if (on.dialect.name === "sqlite" && on.db.isTransaction && rows.length > 1) {
-    // SQLite is faster row by row: to be able to undo a statement of several rows, it copies each page that changes.
+    // SQLite is faster with one statement per row. For a statement of several rows it copies each page that changes, so
+    // that it can undo the statement.
     const forOne = queryOf([Object.fromEntries(columns.map((column) => [column, 0]))]).compile();
     const values = new ManyRows(rows.map((row) => columns.map((column) => row[column] ?? null)));
     await on.db.executeQuery({ ...forOne, parameters: [values] });
@@ -100,7 +101,10 @@ async function insert<DB>(on: Sql<DB>, table: string, rows: readonly Row[], onCo
 
 const loose = <DB>({ db }: Sql<DB>): Kysely<AnyTables> => db as unknown as Kysely<AnyTables>;
 
-/** Keeps an OR list short, since the query compiler nests its terms. */
+/**
+ * How many parameters to count per row when rows are matched by key. The count is inflated to keep the OR list short,
+ * since the query compiler nests its terms.
+ */
 const keyWeight = (key: readonly string[]): number => 4 * key.length;
 
 function hasKeyOf(key: readonly string[], rows: readonly Row[]) {

@@ -18,7 +18,7 @@ export interface Transactions {
   durably<T>(act: () => Promise<T>): Promise<T>;
 }
 
-/** Each is durable when `commit` returns. */
+/** Transactions without group commit: each is durable when `commit` returns. */
 export function singleTransactions(database: DatabaseSync): Transactions {
   return {
     begin: () => database.exec("BEGIN IMMEDIATE"),
@@ -32,11 +32,14 @@ export function singleTransactions(database: DatabaseSync): Transactions {
   };
 }
 
-/** Each is readable when `commit` returns, and durable when `durably` resolves. */
+/** Transactions with group commit: each is readable when `commit` returns, and durable when `durably` resolves. */
 export function groupedTransactions(database: DatabaseSync, translate: (error: unknown) => unknown): Transactions {
   let group: PromiseWithResolvers<void> | undefined;
   let isWriting = false;
-  /** Whether the open transaction is its group's first. It needs no savepoint, which copies each page that changes. */
+  /**
+   * Whether the open transaction is the first of its group. The first needs no savepoint, which saves time: under a
+   * savepoint SQLite copies each page that changes.
+   */
   let isFirst = false;
   /** Whether the group's commit became due while a transaction was open. */
   let isDue = false;

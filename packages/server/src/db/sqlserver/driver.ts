@@ -6,7 +6,7 @@ import { AttestryError } from "@attestry/core";
 import type { Answer } from "../shared/database.ts";
 import type { SqlServerSettings } from "./settings.ts";
 
-/** Rows of the table type `attestry.list`, as one parameter: two integers and bytes each. */
+/** A table-valued parameter of the type `attestry.list`. Each row has two integers and a byte string. */
 export interface List {
   readonly list: readonly (readonly [number, number, Uint8Array])[];
 }

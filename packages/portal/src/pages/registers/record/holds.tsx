@@ -54,7 +54,7 @@ export function Holds({ words, terms, people, record, rules, state, isStaff }: H
   );
 }
 
-/** The shares side by side. The list below says the same in words. */
+/** Draws the holders' shares side by side. The list below the drawing gives the same information in words. */
 function Shares({ state }: { readonly state: RecordState }): VNode {
   return (
     <div class="shares" aria-hidden="true">

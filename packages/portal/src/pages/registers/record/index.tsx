@@ -61,7 +61,7 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
 interface FoundProps {
   readonly words: RegisterWords;
   readonly record: RegisterRecord;
-  /** Undefined until they are loaded. */
+  /** Undefined until the register's rules are loaded. */
   readonly rules: Rules | undefined;
   readonly isStaff: boolean;
 }

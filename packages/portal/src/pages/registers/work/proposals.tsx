@@ -73,7 +73,10 @@ interface DifferenceProps {
   readonly difference: RulesDifference;
 }
 
-/** An appointee is known only by their code: approvers compare it with the one that they were sent. */
+/**
+ * Shows one proposed change. A person who is appointed to an office is shown only by their code, which approvers
+ * compare with the code that was sent to them.
+ */
 function Difference({ words: { proposed, terms }, difference }: DifferenceProps): VNode {
   if (difference.about === "office")
     return (

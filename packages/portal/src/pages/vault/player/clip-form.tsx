@@ -13,14 +13,17 @@ export interface ClipFormProps extends Pick<CopyProps, "context" | "object" | "p
   readonly proof: Uint8Array;
   readonly extent: Span;
   readonly range: StripRange;
-  /** Where the player is. */
+  /** The playback position, in seconds. */
   readonly at: number;
 }
 
 export function ClipForm({ proof, extent, range, at, ...copying }: ClipFormProps): VNode {
   const words = copying.context.words.clip;
   const { language } = useShell();
-  /** What was typed, with the position that the range had then: it is shown until a handle moves. */
+  /**
+   * For each end of the range: the text that was typed, and the position that it set. The field shows that text until
+   * the end is moved on the strip.
+   */
   const [typed, setTyped] = useState<Partial<Record<RangeEnd, { readonly text: string; readonly at: number }>>>({});
   const [isTried, setTried] = useState(false);
   const [wish, setWish] = useState<{ readonly range: Span; readonly attempt: number }>();
@@ -76,7 +79,7 @@ export function ClipForm({ proof, extent, range, at, ...copying }: ClipFormProps
 
 const ends = ["from", "to"] as const;
 
-/** Seconds of `75`, `1:15.5` or `1:01:15,5`. */
+/** Parses a time such as `75`, `1:15.5` or `1:01:15,5` into seconds. */
 function parseTime(text: string): number | undefined {
   if (!/^\d+(:[0-5]?\d){0,2}([.,]\d+)?$/.test(text.trim())) return undefined;
   return text

@@ -1,4 +1,7 @@
-/** Feeds a repacked stream to a player. The buffer holds one run of fragments; a seek outside it starts another. */
+/**
+ * Feeds a remuxed stream to a player. The buffer holds one run of consecutive fragments; seeking outside that run
+ * starts a new one.
+ */
 import { attach, event, roomFor } from "./media-source.ts";
 import type { Remuxed } from "./remux.ts";
 
@@ -25,7 +28,7 @@ export async function feedRemuxed(
     await event(buffer, ["updateend"], stop);
   }
 
-  /** Lost packets leave holes, at which a player would wait for ever. */
+  /** Jumps over a hole in the buffer. Lost packets leave such holes, and the player would wait at one for ever. */
   function passHole(): void {
     const { buffered } = buffer;
     const ranges = Array.from({ length: buffered.length }, (_, at) => [buffered.start(at), buffered.end(at)] as const);
@@ -33,7 +36,7 @@ export async function feedRemuxed(
     if (next !== undefined && next[0] > video.currentTime) video.currentTime = next[0];
   }
 
-  /** Resolves when the user has sought a position outside the run. */
+  /** Feeds fragments from the playback position on. Resolves when the user seeks to a position outside this run. */
   async function run(): Promise<void> {
     const sought = video.currentTime;
     const left = new AbortController();
@@ -48,7 +51,7 @@ export async function feedRemuxed(
       if (at !== undefined) {
         while (!signal.aborted && bufferedTo() > video.currentTime + room)
           await event(video, ["timeupdate", "seeking"], signal);
-        // Only whole fragments are removed, since the frames after a removed key frame go with it.
+        // Only whole fragments are removed, since removing a key frame also removes the frames that depend on it.
         const kept = starts.findLastIndex((start) => start < video.currentTime - room);
         if (kept > 0 && !signal.aborted) {
           starts.splice(0, kept);

@@ -39,7 +39,7 @@ export async function feed(video: HTMLMediaElement, source: FeedSource, stop: Ab
     await settle();
   }
 
-  /** A long fragment spans several segments; the earlier ones are then needed too. */
+  /** Loads a segment. If it begins inside a long fragment, the earlier segments of that fragment are loaded too. */
   async function load(index: number): Promise<void> {
     const readSegment = ({ offset, length }: SegmentMark): Promise<Uint8Array> =>
       patiently(() => read(offset, offset + length, stop), stop);

@@ -1,4 +1,4 @@
-/** What the feeds of a player share (Media Source Extensions). */
+/** Helpers for the modules that feed data to a player through Media Source Extensions. */
 import { retry } from "@attestry/core/retry";
 
 const readySeconds = 30;

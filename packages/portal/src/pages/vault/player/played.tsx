@@ -22,7 +22,7 @@ export interface PlayedProps {
   readonly object: VaultObject;
   readonly purpose: string;
   readonly kind: "video" | "audio";
-  /** Whether this browser cannot play it. Its strip is shown all the same, and clips can be exported. */
+  /** True if this browser cannot play the recording. Its strip is still shown, and clips can be exported. */
   readonly isUnplayable: boolean;
   /** Called when the access is recorded. */
   onUsed(): void;
@@ -100,7 +100,7 @@ function Player(props: PlayerProps): VNode {
     controls: true,
     autoPlay: true,
   } as const;
-  // Evidence is shown as it is: it has no captions.
+  // The player has no caption track, because evidence is shown unchanged.
   return (
     <>
       {isUnplayable ? null : kind === "video" ? (

@@ -19,7 +19,7 @@ import { findPacket } from "../../../track/mpegts.ts";
 
 export interface Fragment {
   readonly bytes: Uint8Array;
-  /** The fragment's start in seconds. Undefined for a piece of the header, or of the previous fragment's samples. */
+  /** The fragment's start in seconds. Undefined if the bytes belong to the header or continue the previous fragment. */
   readonly at?: number;
 }
 
@@ -30,11 +30,14 @@ export interface Remuxed {
   readonly duration: number;
   /** Whether it has sound that this browser cannot play. */
   readonly lacksSound: boolean;
-  /** A header, and then the fragments from the key frame before that second on. */
+  /** Yields a header, and then all fragments, beginning at the key frame before `second`. */
   fragmentsFrom(second: number): AsyncGenerator<Fragment>;
 }
 
-/** Undefined if it has no picture that this browser can play. @throws the read error; an Error for a damaged stream */
+/**
+ * Undefined if the stream has no video that this browser can play.
+ * @throws the read error; an Error for a damaged stream
+ */
 export async function openRemuxed(content: Content): Promise<Remuxed | undefined> {
   const input = new Input({ formats: [MPEG_TS], source: await sourceOf(content) });
   const [video, audio] = [await input.getPrimaryVideoTrack(), await input.getPrimaryAudioTrack()];
@@ -68,7 +71,7 @@ export async function openRemuxed(content: Content): Promise<Remuxed | undefined
         if (!sound || !soundTrack) return;
         for (; heard && heard.timestamp < end; heard = await sound.packets.getNextPacket(heard))
           if (heard.timestamp >= origin) await soundTrack.add(shifted(heard), { decoderConfig: sound.config });
-        if (heard === null) soundTrack.close(); // otherwise the pictures would wait for more
+        if (heard === null) soundTrack.close(); // otherwise the muxer would hold back video, waiting for more audio
         heard ??= undefined;
       };
       for await (const packet of pictures.packets(key, undefined, checked)) {
@@ -88,7 +91,9 @@ function typeOf(configs: readonly { readonly codec: string }[]): string {
   return `video/mp4; codecs="${configs.map(({ codec }) => codec).join(", ")}"`;
 }
 
-/** A recording that continues another may begin in the middle of a packet. */
+/**
+ * The content from its first whole packet on. A recording that continues another may begin in the middle of a packet.
+ */
 async function sourceOf({ size, read }: Content): Promise<CustomSource> {
   const head = await read(0, Math.min(size, 1024));
   const first = findPacket(head, 0);
@@ -97,7 +102,7 @@ async function sourceOf({ size, read }: Content): Promise<CustomSource> {
     getSize: () => size - skipped,
     read: (from, to) => read(from + skipped, to + skipped),
     prefetchProfile: "network",
-    handleUnhandledError: () => {}, // a read ahead failed; it is repeated when it is needed
+    handleUnhandledError: () => {}, // a prefetch failed; those bytes are read again when they are needed
   });
 }
 

@@ -21,7 +21,7 @@ export interface SecondsProps {
   readonly tracks: readonly Track[];
   /** Ties the strip to a player, given the recording's span. */
   readonly follow?: ((extent: Span) => Pick<StripPlayer, "at" | "onSeek">) | undefined;
-  /** Called when something was recorded. */
+  /** Called when the export of a clip has been recorded as a custody event. */
   onUsed(): void;
 }
 

@@ -13,7 +13,7 @@ function pictureAt(second: number): Buffer {
   return packet;
 }
 
-test("the strip follows a stream whose first seconds came at once, and whose clock stood still in a gap", async () => {
+test("times map correctly if a stream began with a burst and its clock stopped during a gap", async () => {
   // Seconds of the recording, and of the stream's own clock.
   const starts = [
     [0, 100],

@@ -1,6 +1,7 @@
 /**
- * Maps a player's time to the recording's. They differ where a stream was timed by its arrival: its first seconds come
- * at once, and its own clock may stand still during a gap.
+ * Maps a player's time to the recording's. The player uses the stream's own clock, while the recorder may have timed
+ * the data by its arrival. The two then differ: a stream's first seconds arrive in one burst, and its clock may stop
+ * during a gap.
  */
 import type { Content, SegmentMark } from "@attestry/core";
 import { firstPictureTime } from "../../../track/mpegts.ts";
@@ -8,7 +9,10 @@ import { firstPictureTime } from "../../../track/mpegts.ts";
 /** The same moment in seconds of the player and of the recording. */
 export type Anchor = Readonly<Record<"player" | "recording", number>>;
 
-/** @param anchors rising in both times; between two of them the times are proportional */
+/**
+ * Converts a time on the clock `given` to the other clock, by linear interpolation between anchors.
+ * @param anchors in ascending order on both clocks
+ */
 export function mapTime(anchors: readonly Anchor[], given: keyof Anchor, time: number): number {
   const wanted = given === "player" ? "recording" : "player";
   const next = anchors.findIndex((anchor) => anchor[given] > time);
@@ -21,10 +25,13 @@ export function mapTime(anchors: readonly Anchor[], given: keyof Anchor, time: n
 const mostAnchors = 64;
 /** How many bytes are searched for the start of a picture. */
 const probeLength = 256 * 1024;
-/** Seconds after which the time stamps of a transport stream start again. */
+/** Seconds after which the time stamps of a transport stream wrap around to zero. */
 const period = 2 ** 33 / 90_000;
 
-/** The anchors of a transport stream, read from its first segments and those beside gaps. None is at its end. */
+/**
+ * Reads the anchors of a transport stream from its first segments and from the segments next to gaps. There is no
+ * anchor for the end of the stream.
+ */
 export async function findAnchors(segments: readonly SegmentMark[], read: Content["read"]): Promise<Anchor[]> {
   const followsGap = (at: number): boolean => {
     const [before, own] = [segments[at - 1], segments[at]];

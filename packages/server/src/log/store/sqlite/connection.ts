@@ -7,8 +7,9 @@ import { openReadOnly } from "../../../db/sqlite/read-only.ts";
 import { databasePath } from "../../../folder/database-path.ts";
 
 /**
- * FULL: a commit returns after its fsync. The cache size limits memory: 8 MiB instead of 32 save 18 MiB, and were as
- * fast at 5 million entries. With 4,000 pages of WAL, frequently changed pages are checkpointed once.
+ * With `synchronous = FULL`, a commit returns only after its fsync. The cache is 8 MiB: that uses 18 MiB less memory
+ * than a cache of 32 MiB, and was as fast at 5 million entries. The write-ahead log is checkpointed only every 4,000
+ * pages, so that a page that changes often is copied once for many changes.
  */
 const settings = `
   PRAGMA journal_mode = WAL;
@@ -21,7 +22,10 @@ const settings = `
   PRAGMA journal_size_limit = 67108864;
 `;
 
-/** The audit probes the table of duplicates at random; with the default of 2 MiB each probe of a large log is a read. */
+/**
+ * Readers get a 32 MiB cache, because the audit looks up random rows in the table of duplicates. With SQLite's default
+ * of 2 MiB, each look-up in a large log would read from the disk.
+ */
 const readerSettings = "PRAGMA cell_size_check = ON; PRAGMA cache_size = -32768";
 
 const busyTimeout = 5000;

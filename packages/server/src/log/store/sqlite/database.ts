@@ -85,7 +85,10 @@ function checkSchema(db: DatabaseSync): void {
   }
 }
 
-/** SQLite detects missing pages, but not a partial one. Pages in the write-ahead log do not count as missing. */
+/**
+ * Refuses a file that ends in the middle of a page, which SQLite does not detect itself. The write-ahead log is
+ * checkpointed first, since it may hold the complete page.
+ */
 function checkLength(db: DatabaseSync, path: string): void {
   const isWhole = () => statSync(path).size % pragma(db, "page_size") === 0;
   if (isWhole()) return;

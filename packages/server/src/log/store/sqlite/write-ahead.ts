@@ -14,7 +14,8 @@ const busyTimeout = 5000;
 
 export interface WriteAhead {
   /**
-   * Clears the file when it has grown too large. Returns its size when that is impossible and it may not grow any more.
+   * Clears the file when it has grown too large. Returns the file's size if clearing failed and the size is over the
+   * maximum; otherwise undefined.
    */
   clear(): number | undefined;
 }
