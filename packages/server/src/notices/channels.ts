@@ -1,4 +1,4 @@
-/** The ways a message leaves the notary: mail over SMTP with TLS, and a webhook. No error repeats a secret. */
+/** Sends messages by mail (SMTP with TLS) or to a webhook. Error messages never contain a secret. */
 import { AttestryError } from "@attestry/core";
 import type { MailConfig, NoticeConfig } from "./config.ts";
 
@@ -7,7 +7,7 @@ export type Channel = "mail" | "webhook";
 export interface Message {
   /** Contains only the product's own text and the log's name. */
   readonly subject: string;
-  /** What happened. These may quote users. */
+  /** What happened. The lines may contain text that users wrote. */
   readonly lines: readonly string[];
   /** How many further lines were left out. */
   readonly more: number;
@@ -22,9 +22,9 @@ export interface Letter {
   readonly to: string;
   /** Contains only the product's own text. */
   readonly subject: string;
-  /** These may quote users. */
+  /** The paragraphs may contain text that users wrote. */
   readonly paragraphs: readonly string[];
-  /** The address of a page that ends such mails (RFC 2369). */
+  /** The URL of the page where the recipient can unsubscribe (RFC 2369). */
   readonly stop?: string;
 }
 
@@ -35,14 +35,17 @@ export function channelsOf({ mail, webhook }: NoticeConfig): Channel[] {
   return [...(mail ? (["mail"] as const) : []), ...(webhook ? (["webhook"] as const) : [])];
 }
 
-/** Resolves when the receiver has accepted the message. @throws UNAVAILABLE_SERVER; USAGE without such a channel */
+/**
+ * Resolves when the receiver has accepted the message.
+ * @throws UNAVAILABLE_SERVER; USAGE if the channel is not configured
+ */
 export async function deliver(config: NoticeConfig, channel: Channel, message: Message): Promise<void> {
   if (channel === "mail" && config.mail) return sendMail(config.mail, message);
   if (channel === "webhook" && config.webhook) return postWebhook(config.webhook, message);
   throw new AttestryError("USAGE", `notices.json has no ${channel}.`);
 }
 
-/** Without line breaks, and without characters that reorder or hide text. */
+/** Replaces line breaks, and characters that reorder or hide text, with spaces. */
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ");
 
 function sendMail(config: MailConfig, { subject, lines, more, advice, to }: Message): Promise<void> {
@@ -50,7 +53,10 @@ function sendMail(config: MailConfig, { subject, lines, more, advice, to }: Mess
   return transmit(config, to === undefined ? config.to : [to], subject, `${list.join("\n")}\n\n${advice}\n`);
 }
 
-/** Resolves when the mail server has accepted it. @throws UNAVAILABLE_SERVER */
+/**
+ * Resolves when the mail server has accepted the letter.
+ * @throws UNAVAILABLE_SERVER
+ */
 export function sendLetter(config: MailConfig, { to, subject, paragraphs, stop }: Letter): Promise<void> {
   const headers = stop === undefined ? {} : { "List-Unsubscribe": `<${stop}>` };
   return transmit(config, [to], subject, `${paragraphs.map(oneLine).join("\n\n")}\n`, headers);
@@ -93,7 +99,7 @@ async function transmit(
   }
 }
 
-/** The server's own words are left out, since they may repeat the login. */
+/** Describes why sending failed. The mail server's reply is left out, since it may contain the login. */
 function whyNotSent(error: unknown): string {
   const { code, responseCode, message } = error as Error & { code?: string; responseCode?: number };
   if (code === "EAUTH") return 'refused the login. Check "user" and "passwordFile".';
@@ -104,7 +110,7 @@ function whyNotSent(error: unknown): string {
 }
 
 async function postWebhook(url: URL, { subject, lines, more, advice }: Message): Promise<void> {
-  // Chat programs show `text` with markup, so it has nothing that a user wrote.
+  // Chat programs show `text` with markup, so it must not contain anything that a user wrote.
   const text = `${oneLine(subject)} (${lines.length + more}). ${advice}`;
   const response = await fetch(url, {
     method: "POST",
@@ -116,6 +122,6 @@ async function postWebhook(url: URL, { subject, lines, more, advice }: Message):
   await response?.body?.cancel().catch(() => {});
   if (response?.ok) return;
   const why = response === undefined ? "cannot be reached" : `answered with status ${response.status}`;
-  // A webhook's path is often its secret.
+  // Only the host is named, because a webhook's path often contains its secret.
   throw new AttestryError("UNAVAILABLE_SERVER", `The webhook at ${url.host} ${why}.`);
 }

@@ -11,12 +11,12 @@ export interface MailConfig {
   /** True: TLS from the first byte (RFC 8314). False: STARTTLS (RFC 3207), which the server must offer. */
   readonly isImplicitTls: boolean;
   readonly from: string;
-  /** The people on duty. */
+  /** The mail addresses of the people on duty. */
   readonly to: readonly string[];
   /** Whether people may ask for the registers' alerts by mail. */
   readonly sendsAlerts?: boolean;
   readonly login?: { readonly user: string; readonly password: string };
-  /** PEM authorities of the server's certificate, in place of the usual ones. */
+  /** The certificate authorities (PEM) to trust for the mail server, in place of the default ones. */
   readonly ca?: string;
 }
 
@@ -25,12 +25,18 @@ export interface NoticeConfig {
   readonly webhook?: URL;
 }
 
-/** One plain address: no name, comment or list, so that it means the same in every header. */
+/**
+ * Whether the text is one bare address. Display names, comments and lists are refused, so that it means the same in
+ * every header.
+ */
 export function isMailAddress(text: unknown): text is string {
   return typeof text === "string" && /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/i.test(text);
 }
 
-/** Empty when the file does not exist. No message repeats a value. @throws USAGE, USAGE_FILE */
+/**
+ * Returns an empty configuration if the file does not exist. Errors never quote a value from the file.
+ * @throws USAGE, USAGE_FILE
+ */
 export async function readNoticeConfig(path: string): Promise<NoticeConfig> {
   if (!existsSync(path)) return {};
   const { mail, webhook } = membersOf(parseJson(path), ["mail", "webhook"], path);

@@ -19,24 +19,28 @@ export interface Notice {
 
 export interface TestResult {
   readonly channel: Channel;
-  /** Absent when the receiver accepted it. */
+  /** Why the test notice was not delivered; absent if the receiver accepted it. */
   readonly problem?: string;
 }
 
 /** Mail to the public. It does not pass through the outbox, so that no address is written to the disk. */
 export interface PublicMail {
-  /** Whether the operator has turned it on. */
+  /** Whether the operator has turned on mail to the public. */
   isOn(): boolean;
-  /** Resolves when the mail server has accepted it. @throws UNAVAILABLE_SERVER, also while it is turned off */
+  /**
+   * Resolves when the mail server has accepted the letter.
+   * @throws UNAVAILABLE_SERVER, also while mail to the public is turned off
+   */
   send(letter: Letter): Promise<void>;
 }
 
 export interface Notices {
   readonly publicMail: PublicMail;
-  /** The channels that were configured at the start, or at the last test. */
+  /** The channels that were configured at the start, or when `test` was last called. */
   channels(): Channel[];
   /**
-   * Resolves when the notice is on the disk; it is sent later. Without a channel for it nothing happens.
+   * Resolves when the notice is on the disk; it is sent later. If no suitable channel is configured, the notice is
+   * dropped.
    * @throws MALFORMED_REQUEST when `to` is not a mail address
    */
   send(notice: Notice): Promise<void>;

@@ -1,4 +1,4 @@
-/** PAdES signatures and printed addresses. `npm run interop` has others' validators judge them too. */
+/** PAdES signatures and printed addresses. `npm run interop` also checks them with third-party validators. */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -58,7 +58,7 @@ function validationData(pdf: Uint8Array): number[] {
   return ["/Certs", "/CRLs", "/OCSPs"].map((key) => [entries.get(key) ?? []].flat().length);
 }
 
-test("RSA and EC keys sign; validation data and a time stamp of everything follow", { skip: noOpenssl }, async () => {
+test("RSA and EC signatures get validation data and a time stamp of the whole PDF", { skip: noOpenssl }, async () => {
   const roots = parsePemCertificates(await authority.certificates()).slice(-1);
   for (const [kind, revocation, expected] of [
     ["RSA 2048", "list", [5, 3, 0]],
@@ -79,7 +79,7 @@ test("RSA and EC keys sign; validation data and a time stamp of everything follo
   }
 });
 
-test("a filled-in form behind a hybrid table keeps its field and value beside the signature's fields", async () => {
+test("signing keeps the field and value of a filled-in form with a hybrid cross-reference table", async () => {
   const signer = await signerOf(await ca.certify("Deeds"));
   const editor = openEditor((await addToPdf(filledForm("A. Moreau"), { signer, address })).pdf);
   const form = editor.child(editor.catalog, "/AcroForm");
@@ -148,7 +148,7 @@ test("only current, genuine revocation data about this certificate counts", { sk
   await assert.rejects(late, /not current/);
 });
 
-test("revocation data outlasts an outage until it expires, and a revocation is noticed within the hour", async (t) => {
+test("revocation data is reused in an outage until it expires; a revocation is seen within an hour", async (t) => {
   t.after(() => (ca.answer = undefined));
   let later = 0;
   const agency = await ca.certify("Cached");
@@ -166,7 +166,7 @@ test("revocation data outlasts an outage until it expires, and a revocation is n
   await assert.rejects(signer.check(), { code: "UNAVAILABLE_SERVER" });
 });
 
-test("a key that does not fit, an incomplete chain and a faulty card are named", async () => {
+test("a wrong key, an incomplete chain and a signer that makes invalid signatures each get a clear error", async () => {
   const agency = await ca.certify("Deeds");
   await assert.rejects(signerOf(agency, { key: testSigner() }), /None of the certificates/);
   await assert.rejects(signerOf(agency, { key: testSigner("Ed25519") }), /RSA, P-256 or P-384/);

@@ -1,4 +1,4 @@
-// Casework over HTTP, as the least role and as a stranger.
+// Casework over HTTP, tested with the least privileged role that is needed, and as a stranger.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
@@ -22,7 +22,7 @@ const move = (from: string, to: Person): Change[] => [
   { verb: "move", from: { party: from }, to: { party: to.party }, share: [1, 1] },
 ];
 
-test("search works as people type, and finds names only for those who may see them", async (t) => {
+test("search accepts informal input, and finds names only for those who may see them", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
   const records = [title("1", "Ana Moreau", "12 Mill Lane, Kent"), title("3", "José Müller", "7 Millbrook Road")];
   await registrar.importRecords("land", { records });
@@ -124,7 +124,7 @@ async function startSale(t: TestContext, options: Parameters<typeof startRegiste
   return { ...stage, owner, buyer, deed, hash, asked, sale: await stage.apply(asked, buyer) };
 }
 
-test("documents are read by their sender and the examiners alone, who can ask for more", async (t) => {
+test("only a document's sender and the examiners can read it, and examiners can ask for more", async (t) => {
   const { server, registrar, anybody, apply, officer, surveyor, owner, buyer, deed, hash, asked, sale } =
     await startSale(t);
   const as = (who: Person): RegisterClient => clientOf(server, who);
@@ -193,7 +193,7 @@ test("a buyer is warned of the mortgage; the owner's signature shows the names, 
     );
 });
 
-test("the office numbers a birth, and its fields are checked", async (t) => {
+test("a birth gets its record number automatically, and its fields are validated", async (t) => {
   const { server, registrar, administrator } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
   await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });

@@ -1,4 +1,7 @@
-/** The operations of an office's casework: who is still to be identified, documents, and requests for more. */
+/**
+ * The operations of an office's casework: finding parties without a key, storing documents, and requesting more
+ * documents.
+ */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
 import type { Hash } from "@attestry/core/register";
@@ -31,18 +34,24 @@ export interface Case {
 }
 
 export interface Casework {
-  /** The parties without a key whose names have these words. @throws POLICY_FORBIDDEN as `View.everything` */
+  /**
+   * Finds the parties without a key whose names contain the words of `name`.
+   * @throws POLICY_FORBIDDEN unless the viewer may see whole records
+   */
   unidentified(register: string, name: string, viewer: Viewer): Promise<Shown<Unidentified>>;
-  /** Empty for whoever is neither a party nor an officer. */
+  /** Lists the application's documents. Empty if the viewer is neither a party nor an officer. */
   documents(about: Case): Promise<Shown<ApplicationDocument[]>>;
   /**
-   * Whoever has a file that the step names may add it. Other files come from parties and registrars.
+   * Anybody may add a file whose hash is in the step. Only parties and registrars may add other files.
    * @throws POLICY_FORBIDDEN, POLICY_TOO_LARGE, CONFLICT_EXISTS when the application is decided
    */
   addDocument(about: Case, content: Uint8Array, name: string): Promise<Shown<ApplicationDocument[]>>;
   /** @throws POLICY_FORBIDDEN, POLICY_ERASED */
   readDocument(about: Case, hash: Hash): Promise<Uint8Array>;
-  /** An examiner asks for more. The application keeps its place. @throws as `addDocument` */
+  /**
+   * Records an examiner's request for more documents. The application keeps its priority.
+   * @throws the same errors as `addDocument`
+   */
   ask(about: Case, text: string): Promise<Shown<ApplicationState>>;
 }
 

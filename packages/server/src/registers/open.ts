@@ -54,7 +54,7 @@ export interface OpenRegistersOptions extends RegistersLocation {
 /** Milliseconds between checks for applications whose time limit has passed. */
 const interval = 15 * 60_000;
 
-/** Milliseconds until another notary's rule files, or a new key, are known here. */
+/** Milliseconds between checks for rule files or a new key from another notary that shares the database. */
 const rulesInterval = 500;
 
 /**
@@ -166,7 +166,8 @@ export async function openRegisters({
   notary.nameRegisters(() => rules.refresh().then(named));
   notary.askLedgers({
     ofEntry: (statement) => doubtOfEntry(context, statement),
-    // Only for registers whose records the log names. In the others, a refusal would reveal that the record exists.
+    // The ledger is asked only for registers whose record numbers appear in the log. In other registers, an answer that
+    // raises a doubt would reveal that the record exists.
     ofRecord: async (name) => (named().includes(name.register) ? doubtOfRecord(context, name) : undefined),
   });
   const opened = opening.move();

@@ -62,7 +62,10 @@ export function createRegisters(
     return (await view(register, viewer).order(order, outcomes)) ?? fail(noOrder(register, order.number));
   }
 
-  /** Refuses a record whose existence is confidential, since the public log names the record of each such document. */
+  /**
+   * Refuses a record whose existence is confidential, since the public log would show which record the issued document
+   * is about.
+   */
   function issue<T>(register: string, number: string, viewer: Viewer, make: () => Promise<T>): Promise<Shown<T>> {
     return view(register, viewer).everything(async () => {
       const record = await reader.readRecord(register, number);

@@ -43,7 +43,8 @@ export type Answer = (register: string, number: number, answer: SignedAnswer, vi
 
 /**
  * Every method throws NOT_FOUND for an unknown register, and for what is unknown or hidden from the viewer. Those that
- * change a register throw as `RegisterContext.transact`. The signer of a request counts as part of its viewer.
+ * change a register also throw the errors of `RegisterContext.transact`. For a signed request, the signer's key is
+ * added to the viewer's keys.
  */
 export interface Registers extends OwnRecords {
   /**
@@ -55,7 +56,7 @@ export interface Registers extends OwnRecords {
   findKnown(register: string, parties: readonly Party[]): Promise<Party | undefined>;
   list(viewer: Viewer): Promise<Shown<RegisterSummary>[]>;
   title(register: string): string;
-  /** False also for an unknown register, and one whose rules are damaged. */
+  /** Whether the register is public. False if it is unknown, or if its rules are damaged. */
   isPublic(register: string): boolean;
   /** The reason, if any, why the register's ledger may have steps that its lists and searches lack. Never throws. */
   ledgerDoubt(register: string): string | undefined;
@@ -85,11 +86,20 @@ export interface Registers extends OwnRecords {
   applications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ShownPage>;
   /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
   approve(register: string, number: number, approval: WrittenApproval, viewer?: Viewer): Answered;
-  /** @throws as `approve`; POLICY_FORBIDDEN when the signer may not object */
+  /**
+   * Objects to an application.
+   * @throws the errors of `approve`; POLICY_FORBIDDEN when the signer may not object
+   */
   object: Answer;
-  /** Refuses an application; the refusal is signed by a required approver. @throws as `object` */
+  /**
+   * Refuses an application; the refusal is signed by a required approver.
+   * @throws the same errors as `object`
+   */
   refuseAsParty: Answer;
-  /** Withdraws an application, or an objection. @throws as `object` */
+  /**
+   * Withdraws an application, or an objection.
+   * @throws the same errors as `object`
+   */
   withdraw: Answer;
   refuse(register: string, number: number, reason: string, announce: Announce, viewer: Viewer): Answered;
   setAside(register: string, number: number, dismissal: Parameters<typeof setAside>[3], viewer: Viewer): Answered;
@@ -97,7 +107,7 @@ export interface Registers extends OwnRecords {
   /** @throws VERIFY_SIGNATURE, MALFORMED_*, CONFLICT_EXISTS, POLICY_FORBIDDEN when no court has signed it */
   takeOrder(register: string, order: NewOrder): Promise<Shown<CourtOrder>>;
   readOrder(register: string, number: string, viewer: Viewer): Promise<Shown<CourtOrder>>;
-  /** @throws as `takeOrder` */
+  /** @throws the same errors as `takeOrder` */
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<Shown<CourtOrder>>;
 
   /** Application events, newest first. @throws POLICY_FORBIDDEN if the viewer may not see all applications */
@@ -116,14 +126,14 @@ export interface Registers extends OwnRecords {
     viewer: Viewer,
     paper?: string,
   ): Promise<Shown<VersionStatus>>;
-  /** @throws POLICY_FORBIDDEN as `View.everything`, and for a record whose existence is confidential */
+  /** @throws POLICY_FORBIDDEN unless the viewer may see whole records, and if the record's existence is confidential */
   extract(
     register: string,
     number: string,
     options: Omit<IssueExtractOptions, "notary">,
     viewer: Viewer,
   ): Promise<Shown<IssuedExtract>>;
-  /** @throws as `extract` */
+  /** @throws the same errors as `extract` */
   credential(
     register: string,
     number: string,
@@ -140,7 +150,7 @@ export interface Registers extends OwnRecords {
   proposals(register: string): Promise<RulesProposal[]>;
   /** @throws MALFORMED_RULES, POLICY_TOO_LARGE */
   proposeRules(register: string, text: string, announce: Announce): Promise<RulesChange>;
-  /** As `proposeRules`, replacing the holders of these offices. */
+  /** Proposes a rule file that differs from the current one only in who holds these offices. */
   proposeOfficials(
     register: string,
     officials: Readonly<Record<string, readonly Party[]>>,
@@ -151,7 +161,7 @@ export interface Registers extends OwnRecords {
   approveRules(register: string, id: string, approval: WrittenApproval): Promise<RulesChange>;
 
   /**
-   * Sets the address that the notary listens on. Passkeys approve there, unless it has a public address.
+   * Sets the address that the notary listens on. Passkeys are bound to it, unless the notary has a public address.
    * @returns Warnings for the operator.
    */
   reachedAt(url: string): Promise<string[]>;

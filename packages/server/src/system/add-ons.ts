@@ -36,8 +36,9 @@ export const addOns: Readonly<Record<AddOnName, AddOn>> = {
 };
 
 /**
- * Finds a library without loading it. One installed beside the program that uses this package takes precedence.
- * @param user names another library, to get the copy that this other library uses
+ * Finds a library without loading it. A copy that is installed beside the program that uses this package takes
+ * precedence.
+ * @param user the name of another library that depends on `library`; if given, the copy that it would load is found
  */
 export function findAddOn(name: AddOnName, library: string, user?: string): string | undefined {
   for (const base of [import.meta.url, addOns[name].folder]) {

@@ -1,6 +1,6 @@
 /**
- * The parts of a label by which objects are found: the day of the file's date, and cases. The catalogue can search only
- * a part's name, which is not encrypted (docs/format/vault.md, "Labels").
+ * The searchable parts of a label: the day of the file's date, and case numbers. The value searched for is put in the
+ * part's name, because only the name is not encrypted (docs/format/vault.md, "Labels").
  */
 import { createHmac, hash, hkdfSync } from "node:crypto";
 
@@ -20,20 +20,23 @@ export function foldCase(number: string): string {
 }
 
 /**
- * How the parts for this case begin. Case numbers are easy to guess, so the name has only twelve bits of the hash: it
- * narrows a search to few labels, and fits many numbers.
+ * The prefix of the names of this case's parts. Case numbers are easy to guess, so the prefix has only twelve bits of
+ * the number's hash: enough to narrow a search to a few labels, but too few to reveal the number.
  */
 export function casePrefix(number: string): string {
   return `case ${hash("sha256", foldCase(number)).slice(0, 3)} `;
 }
 
-/** The same for one object and case, and unrelated for any other. */
+/**
+ * The name of the part that files an object under a case. It is always the same for one object and case. After the
+ * prefix, it is unrelated to the name for any other object or case.
+ */
 export function casePart(dataKey: Uint8Array, number: string): string {
   const key = Buffer.from(hkdfSync("sha256", dataKey, "", "attestry/vault-case", 32));
   return casePrefix(number) + createHmac("sha256", key).update(foldCase(number)).digest("hex").slice(0, 32);
 }
 
-/** The values of an opened label's parts of one kind. */
+/** The values of a decrypted label's parts of one kind. */
 export function valuesOf(label: object, kind: "day" | "case"): string[] {
   return Object.entries(label).flatMap(([part, value]) => (part.startsWith(`${kind} `) ? [String(value)] : []));
 }

@@ -16,13 +16,19 @@ import { isLabelStated } from "./state/stated.ts";
 import type { UploadReader } from "./state/uploads.ts";
 
 export interface Labels {
-  /** Labels an upload or object. Its file and its preview are each set once: repeating changes nothing. */
+  /** Labels an upload or object. `file` and `preview` can each be set only once; later values are ignored. */
   addLabel(id: string, label: Pick<ObjectLabel, "file" | "preview">): Promise<void>;
-  /** Empty for an object without one. @throws NOT_FOUND, POLICY_ERASED */
+  /**
+   * Returns the object's label, which is empty if none was set.
+   * @throws NOT_FOUND, POLICY_ERASED
+   */
   label(id: string): Promise<ObjectLabel>;
-  /** Files an object under a case. Safe to repeat. @throws as `label`; MALFORMED_REQUEST */
+  /**
+   * Files an object under a case. Safe to repeat.
+   * @throws NOT_FOUND, POLICY_ERASED, MALFORMED_REQUEST
+   */
   addCase(id: string, number: string): Promise<void>;
-  /** No error if it is not filed under that case. */
+  /** Removes an object from a case. No error if it is not filed under that case. */
   removeCase(id: string, number: string): Promise<void>;
 }
 
@@ -84,7 +90,7 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
       const key = await keyOf(id);
       if (file !== undefined) await addPart(key, "file", file);
       if (preview !== undefined) await addPart(key, "preview", preview);
-      // The date that counts is that of the first `file`.
+      // The date is read back from the stored label, because an earlier call may have set `file` already.
       const dated = file?.modifiedAt && (await open(key)).file?.modifiedAt;
       if (dated) await addPart(key, dayPart(dated), dated);
     },
@@ -141,7 +147,10 @@ async function withKeyIfAny<T>(
   }
 }
 
-/** For the audit and the repair. Undefined if the data key is destroyed or damaged, since nothing can be checked then. */
+/**
+ * Decrypts a label for the audit and the repair. Undefined if the data key is destroyed or damaged, since nothing can
+ * be checked then.
+ */
 export function examineLabel(
   keys: Unwrapper,
   key: WrappedKey,

@@ -51,7 +51,10 @@ async function removeForeign(
   }
 }
 
-/** A name that the backup lacks is marked as lost, which ends the alarm. A later repair can still restore it. */
+/**
+ * Restores a file name from the backup. If the backup lacks it too, it is marked as lost, which ends the alarm. A later
+ * repair can still restore it.
+ */
 async function restoreFileName(
   { db, keys, mended }: LabelRepair,
   catalogue: Catalogue,

@@ -38,7 +38,10 @@ type Catalogue = Tables<CatalogueTables>;
 type KeyColumns = Pick<ObjectTable, "id" | "header" | "wrapped_key" | "wrapper_id" | "place">;
 type Repair = VaultRepairParts & Repaired & Pick<Catalogue, "db">;
 
-/** Safe to repeat. Holds all events in memory. @throws as `openTables` and `LogState.read` */
+/**
+ * Safe to repeat. Holds all events in memory.
+ * @throws the errors of `openTables` and `LogState.read`
+ */
 export async function repairVault(parts: VaultRepairParts): Promise<Repaired> {
   await using opened = new AsyncDisposableStack();
   const closing = (tables: Catalogue): Catalogue => opened.adopt(tables, () => tables.close());
@@ -134,7 +137,7 @@ async function repairObjects(
     else await db.insertInto("vault_object").values(row).execute();
     mended.push(`the stored record ${id}`);
   }
-  // While an event or a key is lost, a row that nothing explains may hold the only copy of a key.
+  // While an event or a key is lost, a row that the log does not account for may hold the only copy of a key.
   if (unknown.size > 0 || needsBackup.length > 0) return;
   for (const row of strays.filter(({ id }) => !objects.has(id))) {
     await saveEvidence("vault_object", { ...row });

@@ -1,6 +1,6 @@
 /**
- * Finds objects, recordings also by device, day and case. The catalogue proposes rows; each is then compared by its
- * proved facts and its decrypted label.
+ * Searches the vault's objects; recordings can also be found by device, day and case. The catalogue returns candidate
+ * rows, and each is then checked against the query, using its proved facts and its decrypted label.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { parseRecordingName } from "@attestry/core/file-subject";
@@ -12,7 +12,10 @@ import type { ProvedObject, Reader } from "./state/reader.ts";
 import type { Vault, VaultObject, VaultQuery } from "./vault.ts";
 
 const maxPage = 1000;
-/** The most rows that are examined for one page beyond its length. The page then ends early, and has a `next`. */
+/**
+ * The most rows that are examined for one page, beyond the page's length. At this limit a shorter page is returned,
+ * with `next` set so that the search can continue.
+ */
 const maxMisses = 2000;
 const hour = 3_600_000;
 
@@ -53,7 +56,7 @@ function needsFilter({ device, day, case: number }: VaultQuery): boolean {
   return (device ?? day ?? number) !== undefined;
 }
 
-/** Leaves out an object whose label does not match the log, like one whose row does not. It was already reported. */
+/** Treats an object whose label does not match the log as not found. The mismatch was already reported. */
 function unlessReported(error: unknown): false {
   if (isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH") return false;
   throw error;
@@ -69,7 +72,10 @@ function dayTest(day: string, timeZone: string): (time: number) => boolean {
   }
 }
 
-/** All times at which it is that day somewhere. @throws MALFORMED_REQUEST */
+/**
+ * The catalogue's filter for a day, wide enough to cover that day in every time zone.
+ * @throws MALFORMED_REQUEST
+ */
 function around(day: string): NonNullable<ObjectQuery["around"]> {
   const start = Date.parse(day);
   if (Number.isNaN(start) || !new Date(start).toISOString().startsWith(day))

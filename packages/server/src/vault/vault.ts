@@ -70,16 +70,19 @@ export interface Reading {
 }
 
 export interface VaultQuery extends Omit<ObjectQuery, "around" | "labelPart"> {
-  /** Like 2026-12-18: the time in a recording's name or its file's date; without either, when it was stored. */
+  /**
+   * A day such as 2026-12-18. It is compared with the time in a recording's name and with its file's date, or, if the
+   * object has neither, with the time when it was stored.
+   */
   readonly day?: string | undefined;
-  /** Of `day`, by its IANA name. Default: UTC. */
+  /** The IANA name of the time zone that `day` is in. Default: UTC. */
   readonly timeZone?: string | undefined;
   readonly case?: string | undefined;
 }
 
 export interface FoundObjects {
   readonly objects: readonly VaultObject[];
-  /** `below` for the next page, if there may be one. */
+  /** The value to pass as `below` to get the next page; undefined if this page is the last. */
   readonly next: number | undefined;
 }
 
@@ -115,7 +118,10 @@ export interface Vault extends Labels {
   /** @throws POLICY_TOO_LARGE */
   begin(options: BeginOptions): Promise<Upload>;
 
-  /** Who started an upload. @throws NOT_FOUND as `upload` */
+  /**
+   * Who started an upload.
+   * @throws NOT_FOUND, also when the upload has become an object
+   */
   uploader(uploadId: string): Promise<string>;
 
   /** The state of an upload. @throws NOT_FOUND, also when it has become an object */

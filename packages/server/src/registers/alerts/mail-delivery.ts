@@ -1,4 +1,4 @@
-/** Turns an application's event into a mail, from what its subscriber may see. */
+/** Turns an application's event into a mail that contains only what the subscriber may see. */
 import { addAbortListener } from "node:events";
 import { isPublicRegister, recordsOf } from "@attestry/core/register";
 import type { Logger } from "pino";
@@ -17,7 +17,10 @@ import { viewFor } from "../view/view.ts";
 import { letterWords, type Occasion } from "./letters.ts";
 import { type Mailbox, openMailbox } from "./mailbox.ts";
 
-/** Resolves to 204 if the mail was sent or there is nothing to tell, and to 0 if it must be tried again. */
+/**
+ * Resolves to an HTTP status, like a webhook's delivery: 204 if the mail was sent or none is needed, and 0 if sending
+ * must be tried again.
+ */
 export type MailDelivery = (
   to: Subscription,
   application: Application,
@@ -45,7 +48,7 @@ export function pageOf(
 }
 
 export function createMailDelivery({ context, mail, base, logger }: DeliveryParts): MailDelivery {
-  /** Undefined if the event does not concern the subscriber, or they may not know of it. */
+  /** Which kind of mail to send. Undefined if the event does not concern the subscriber, or is hidden from them. */
   async function findOccasion(
     mailbox: Mailbox,
     application: Application,
@@ -63,13 +66,14 @@ export function createMailDelivery({ context, mail, base, logger }: DeliveryPart
       if (parties.some((party) => !signers.includes(party) && canApprove(party, missing, view.rules)))
         return "approval";
     }
-    // An official gets only requests for approval, and a seller nothing more about the title.
+    // Other events go only to those whom the step names, or who now have a right in its records. So officials get only
+    // requests for approval, and a former owner gets no more mail about the title.
     const isNamed = parties.some((party) => partyTargetsOf(step).includes(partyTarget(party)));
     const records = isNamed ? [] : await context.reader.readRecords(register, recordsOf(step));
     return isNamed || isRecordParty(mailbox, records) ? news.type : undefined;
   }
 
-  /** A buyer, heir or lender follows the records in which the step has given them a right. */
+  /** Extends the subscription to the records in which the step gave the subscriber a right, as to a buyer. */
   async function followNewRights(to: Subscription, mailbox: Mailbox, { register, step }: Application): Promise<void> {
     const records = (await context.reader.readRecords(register, recordsOf(step)))
       .filter((record) => isRecordParty(mailbox, [record]) && !followsAny(to, [record.number]))
@@ -109,7 +113,7 @@ export function createMailDelivery({ context, mail, base, logger }: DeliveryPart
     if (occasion === undefined) return 204;
     if (mail === undefined || signal.aborted) return 0;
     const stopped = Promise.withResolvers<number>();
-    // A signal of its own, since many deliveries would exceed the limit of listeners on the shared one.
+    // Listens on a derived signal, since many deliveries would exceed the shared signal's limit of listeners.
     using _ = addAbortListener(AbortSignal.any([signal]), () => stopped.resolve(0));
     const sending = mail.send(write(mailbox, application, occasion)).then(
       () => 204,

@@ -1,4 +1,5 @@
-// Alerts by mail, through a real mail server: only after a confirmation, only what concerns the reader, until they stop.
+// Alerts by mail, through a real mail server. A subscriber gets them only after confirming the address, only about what
+// concerns them, and only until they unsubscribe.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,7 +33,7 @@ test("alerts by mail", async (t) => {
     await client.followByMail("land", `${name}@example.org`, language, record);
     return tokenIn(smtp.received.findLast(({ to }) => to.includes(`${name}@example.org`)) as Mail);
   };
-  /** The first sentence of each mail since the last call, by recipient, once the queue is empty. */
+  /** Waits until the queue is empty, then returns the first sentence of each new mail, by recipient. */
   let seen = 0;
   const news = async (): Promise<Record<string, string[]>> => {
     await eventually(
@@ -49,7 +50,7 @@ test("alerts by mail", async (t) => {
   const [needed, lodged] = ["An application awaits your approval", "Somebody has applied for a change"];
   const registered = "The change that was applied for is now in the register";
 
-  await t.test("a request is refused with its cause, and stores nothing until it is confirmed", async () => {
+  await t.test("a bad request is refused with a reason, and a good one stores nothing until confirmed", async () => {
     const refused = (code: string, ...request: Parameters<RegisterClient["followByMail"]>): Promise<void> =>
       assert.rejects(anybody.followByMail(...request), { code });
     await refused("MALFORMED_REQUEST", "land", "a@example.org\r\nBcc: b@example.org", "en", "1");
@@ -98,7 +99,7 @@ test("alerts by mail", async (t) => {
     assert.deepEqual(await news(), { buyer: [lodged], officer: [needed], bank: spanish });
   });
 
-  await t.test("a mail about a birth names no record, and outlasts a mail server that is down", async () => {
+  await t.test("a mail about a birth names no record, and is retried if the mail server is down", async () => {
     smtp.isDown = true;
     await Promise.all([smtp.refusal(), county.apply({ about: ["births", "B1", "certify"] }, mother, clerk)]);
     const untried = "SELECT follow FROM deliveries WHERE sent_at = 0 GROUP BY follow HAVING max(attempts) = 0";
@@ -109,12 +110,12 @@ test("alerts by mail", async (t) => {
     smtp.isDown = false;
     ahead += 60_000;
     await anybody.confirmMail(await ask(anybody, "late", "1")); // any change wakes the queue
-    // A mail that was under way when the clock jumped is sent twice.
+    // Compared as sets, because a mail that was being sent when the clock jumped is sent twice.
     assert.deepEqual(new Set((await news())["mother"]), new Set([registered]));
     assert.doesNotMatch((await smtp.mailTo("mother@example.org", /Application/)).body, /\bB1\b|certify/);
   });
 
-  await t.test("the link stops the alerts in every register, and no file has an address", async () => {
+  await t.test("the unsubscribe link works for all registers, and no file contains a mail address", async () => {
     const before = sql("SELECT id FROM follows").length;
     const mail = await smtp.mailTo("buyer@example.org", /#stop=/);
     assert.ok(mail.headers.some((line) => /^List-Unsubscribe:\s*<http/.test(line)));

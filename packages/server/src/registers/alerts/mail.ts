@@ -1,6 +1,7 @@
 /**
- * Subscriptions to alerts by mail. Nothing is stored until the address is confirmed: the request travels in the link of
- * the first mail. Anybody can follow a public record; a pass subscribes to whatever concerns its key.
+ * Subscriptions to alerts by mail. Nothing is stored until the address is confirmed: the request is encoded in the
+ * confirmation link. Anybody can follow a public record. Somebody who shows a pass can follow everything that concerns
+ * their key.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
@@ -22,7 +23,7 @@ import { createMailDelivery, type MailDelivery, pageOf } from "./mail-delivery.t
 import { isMailbox, type Mailbox, openMailbox, sealMailbox, subscriptionId } from "./mailbox.ts";
 
 export interface MailRequest extends Pick<Mailbox, "address" | "language"> {
-  /** Undefined: whatever concerns the viewer's keys. */
+  /** The number of the record to follow. If undefined, everything that concerns the viewer's keys is followed. */
   readonly record?: string | undefined;
 }
 
@@ -30,12 +31,13 @@ export interface MailAlerts {
   isOn(): boolean;
   /**
    * Mails a link that confirms the address.
-   * @throws NOT_FOUND, also without mail; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN, POLICY_RATE, UNAVAILABLE_SERVER
+   * @throws NOT_FOUND, also if alerts by mail are turned off; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN,
+   *   POLICY_RATE, UNAVAILABLE_SERVER
    */
   request(register: string, request: MailRequest, viewer: Viewer): Promise<void>;
   /**
    * Subscribes the address, unless it is subscribed already.
-   * @param network the IP address that asks
+   * @param network the client's IP address
    * @throws NOT_FOUND for a link that is wrong or has expired, POLICY_TOO_LARGE, PUSHBACK
    */
   confirm(link: string, network?: string): Promise<void>;
@@ -53,15 +55,15 @@ export interface MailAlertParts {
   readonly logger: Logger;
 }
 
-/** Seconds for which a link confirms. */
+/** Seconds for which a confirmation link is valid. */
 const linkLifetime = 24 * 3600;
-/** The id whose secret encrypts those links. No subscription has it. */
+/** A reserved subscription id. The key that encrypts confirmation links is derived from its secret. */
 const linkId = "confirmation";
 
 export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   const { context, store, mail, base, logger } = parts;
   const { reader, now } = context;
-  // Whoever knows an address can have it sent these mails.
+  // Limits the confirmation mails per address, since anybody can request them for somebody else's address.
   const ofAddress = createRateLimiter({ perSecond: 5 / linkLifetime, burst: 5 }, () => now() * 1000);
   const isOn = (): boolean => mail?.isOn() === true;
 

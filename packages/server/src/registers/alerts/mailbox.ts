@@ -1,6 +1,6 @@
 /**
- * A mail address is personal data. It is stored, and travels in the link that confirms it, only encrypted (AES-256-GCM)
- * under a key derived from the registers' key.
+ * Encrypts subscribers' mail addresses, which are personal data, both in storage and in confirmation links. It uses
+ * AES-256-GCM with a key derived from the registers' key.
  */
 import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from "node:crypto";
 import type { Party } from "@attestry/core/register";
@@ -10,7 +10,7 @@ import type { Secrets } from "../secrets/secrets.ts";
 export interface Mailbox {
   readonly address: string;
   readonly language: CertificateLanguage;
-  /** Random. It ends the subscriptions, whose ids are derived from it. */
+  /** The random token in the unsubscribe link. The subscriptions' ids are derived from it. */
   readonly token: string;
   /** The keys that the subscriber has shown a pass for. */
   readonly parties: readonly Party[];
@@ -22,7 +22,7 @@ export interface Mailbox {
 
 const scheme = "mail:";
 
-/** Whether a subscription's address is a sealed mailbox, and not a webhook's. */
+/** Whether a subscription's address is an encrypted `Mailbox` rather than a webhook's URL. */
 export const isMailbox = (url: string): boolean => url.startsWith(scheme);
 
 /** The id of the subscription in that register. The token cannot be computed from it. */
@@ -34,7 +34,7 @@ export function subscriptionId(token: string, register: string): string {
     .toString("base64url");
 }
 
-/** A subscription's own secret outlasts a replacement of the registers' key. */
+/** Derives the key from the subscription's secret, which stays the same when the registers' key is replaced. */
 async function keyOf(secrets: Secrets, id: string): Promise<Uint8Array> {
   return new Uint8Array(hkdfSync("sha256", await secrets.followSecret(id), "", "attestry mailbox", 32));
 }
@@ -46,7 +46,7 @@ export async function sealMailbox(secrets: Secrets, id: string, mailbox: Mailbox
   return scheme + Buffer.concat([nonce, text, cipher.getAuthTag()]).toString("base64url");
 }
 
-/** Undefined unless `sealMailbox` made the text for that id. */
+/** Decrypts a mailbox. Undefined unless `sealMailbox` encrypted it for the same id. */
 export async function openMailbox(secrets: Secrets, id: string, sealed: string): Promise<Mailbox | undefined> {
   const [key, bytes] = [await keyOf(secrets, id), Buffer.from(sealed.slice(scheme.length), "base64url")];
   try {

@@ -1,4 +1,4 @@
-/** Compares the queue of alerts with proved state, raises an alarm for what it lacks, and queues that again. */
+/** Finds alerts that are missing from the queue according to proved state, raises an alarm, and queues them again. */
 import { createSealCheck } from "../../keys/seal.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import { alertsCheckedFor, findMissingAlerts, queueable } from "../state/due-alerts.ts";
@@ -9,7 +9,10 @@ import type { RegisterStore } from "../store.ts";
 export interface QueueCheck {
   /** Notes an application that this notary has just changed. */
   note(register: string, number: number): void;
-  /** Checks the noted applications; a minute after the start and then daily, all that had an event recently. */
+  /**
+   * Checks the alerts of the noted applications. A minute after the start, and then daily, it also checks every
+   * application that had a recent event.
+   */
   run(): Promise<void>;
 }
 
@@ -33,7 +36,7 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
 
   async function check(register: string, number: number): Promise<void> {
     if ((await findMissing(context, register, number)).length === 0) return;
-    // Looks again while nothing changes: a subscription may have ended between two reads.
+    // Checks again in a transaction, because a subscription may have ended between the reads of the first check.
     await context.transact(async (tx) => {
       const missing = await findMissing(tx, register, number);
       if (missing.length === 0) return;
@@ -43,7 +46,10 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
     });
   }
 
-  /** An event whose row was deleted is missed here. The audit names it, since it goes through all numbers. */
+  /**
+   * Notes the applications that had a recent event. This misses an event whose row was deleted; the audit finds that,
+   * since it goes through all application numbers.
+   */
   async function noteRecent(register: string): Promise<void> {
     for (let before: number | undefined; ; ) {
       const page = await store.listNews(register, { before }, pageLength);

@@ -1,4 +1,4 @@
-/** Whether there is room for one more webhook. */
+/** Checks a new webhook against the limits on subscriptions. */
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";
 import type { StrangerLimits } from "../state/allowance.ts";
@@ -6,7 +6,7 @@ import type { RegisterStore } from "../store.ts";
 
 export interface WantedSubscription {
   readonly register: string;
-  /** Undefined: the whole register. */
+  /** The record to follow; undefined to follow the whole register. */
   readonly record: string | undefined;
   readonly url: string;
   /** Whether the request is from staff, or from somebody whose pass proves a right in the record. */
@@ -14,7 +14,10 @@ export interface WantedSubscription {
 }
 
 interface Followers extends Pick<RegisterStore, "countFollows"> {
-  /** The addresses that follow a record. @param record empty: the whole register */
+  /**
+   * The URLs that are subscribed to a record.
+   * @param record empty for the whole register
+   */
   listFollowers(register: string, record: string): Promise<string[]>;
 }
 

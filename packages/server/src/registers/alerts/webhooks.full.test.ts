@@ -157,7 +157,7 @@ test("a subscription that was inserted or redirected gets nothing, also after a 
   own.heard.length = 0;
   const again = await restart();
   await own.next();
-  await createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`); // it did not count as subscribed
+  await createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`); // the inserted row is no conflict
   await again.close(); // waits for all deliveries, which began together
   assert.deepEqual(insider.heard, []);
   const found = (await Array.fromAsync(auditData({ data }))).map(({ at }) => at["table"] ?? at["subscription"]);
@@ -236,7 +236,7 @@ test("the follower of a merged title follows its successor, until it answers 410
   assert.deepEqual(await findingsOf({ data: server.data }), []);
 });
 
-test("a subscription's entries name nothing, and strangers can add only so many a day", async (t) => {
+test("the log's entries reveal nothing about a subscription, and strangers have a daily limit", async (t) => {
   const { url } = await listen(t, { status: 200 });
   const limits = { ...strangerLimits, listedBytes: 2 * strangerLimits.changeBytes };
   const { server, anybody, registrar } = await startRegister(t, {

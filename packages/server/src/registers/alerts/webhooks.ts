@@ -28,8 +28,9 @@ export interface Alerts {
   /**
    * Subscribes a URL. It must echo a challenge first, so that nobody can subscribe a third party.
    * @param record omitted: the whole register
-   * @param address the IP address that asks
-   * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER; as `checkRoom`
+   * @param address the client's IP address
+   * @throws NOT_FOUND, POLICY_FORBIDDEN for an address that is not public, UNAVAILABLE_SERVER, and the errors of
+   *   `checkRoom`
    */
   follow(register: string, url: string, record?: string, viewer?: Viewer, address?: string): Promise<NewFollow>;
   /** @throws NOT_FOUND when no subscription has that id and secret */
@@ -82,7 +83,10 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     return checkRoom({ listFollowers, countFollows: store.countFollows }, context.allowance.limits, wanted);
   }
 
-  /** Undefined if it has ended. @throws UNAVAILABLE_MISMATCH */
+  /**
+   * Finds a subscription in any register; undefined if it has ended.
+   * @throws UNAVAILABLE_MISMATCH
+   */
   async function findSubscription(id: string): Promise<(Subscription & { readonly register: string }) | undefined> {
     for (const register of context.rules.registers) {
       const subscription = await reader.readSubscription(register, id);
@@ -112,7 +116,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     return postToStranger(url, { headers, body, own, signal });
   }
 
-  /** The status that the webhook answers; 0 if it does not. */
+  /** Posts the event to the webhook. Returns the response's HTTP status, or 0 if there is no response. */
   async function notify({ id, url }: Subscription, item: NewsItem): Promise<number> {
     // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
     const shown = await viewFor(context, item.register, anybody).news(item, base());
@@ -129,7 +133,8 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
   async function deliver(delivery: Delivery): Promise<void> {
     const { follow, news, attempts } = delivery;
     const [to, row] = await Promise.all([findSubscription(follow), store.readNews(news)]);
-    // An earlier version's subscription has no fact yet if the log refused entries at the start.
+    // A subscription from an earlier version is not in the log yet if the log refused entries at start-up. Its alert
+    // stays queued.
     if (to === undefined && (await store.listSealedFollows()).includes(follow)) return;
     if (to === undefined) return store.delivered(delivery, now());
     const application = row && (await reader.readApplication(to.register, row.application));
@@ -143,7 +148,7 @@ export function createAlerts({ context, store, own, base, mail, logger }: Alerts
     if (status === 0 && stopping.signal.aborted) return;
     const time = now();
     const isGivenUp = attempts >= leastAttempts && item.time < time - retriedFor;
-    // A mail that fails is the fault of the notary's own mail server, so the subscription goes on.
+    // Giving up on a mail does not end the subscription, since the fault is with the notary's own mail server.
     if ((status >= 200 && status < 300) || (isMail && isGivenUp))
       await store.delivered(delivery, time, await issuer.seal(sentContent(follow, item, time)));
     else if (status === 410 || isGivenUp) await context.transact((tx) => tx.endSubscription(to.register, follow));

@@ -46,8 +46,8 @@ export async function reconsider(tx: Transaction, register: string, records?: re
 }
 
 /**
- * All registers must be locked: an application that waits on one record may also touch other records, which another
- * transaction could be changing.
+ * Throws unless the transaction locks all registers. That is needed because an application that waits on one record may
+ * also touch other records, which another transaction could be changing.
  */
 function checkLocksAll({ locksAll }: Transaction): void {
   if (!locksAll) throw new TypeError("this needs a transaction that locks all registers");
@@ -65,8 +65,8 @@ export async function reconsiderAfter(tx: Transaction, step: Step): Promise<void
 const opensLand = (step: Step): boolean => step.ledger !== undefined && lockKeysOf(step) === undefined;
 
 /**
- * As `reconsiderAfter`, for use after a transaction that locked only the step's records. It starts a new transaction,
- * because the waiting applications may touch other records too.
+ * Re-evaluates the applications that waited for this step, after a transaction that locked only the step's records. It
+ * starts a new transaction, because the waiting applications may touch other records too.
  */
 export async function reconsiderWaiting(context: RegisterContext, step: Step): Promise<void> {
   const waiting = await context.reader.listWaiting(step.register, recordsOf(step)).catch(skipMismatch([]));
@@ -81,7 +81,10 @@ export async function advance(tx: Transaction, application: Application): Promis
   return outcome;
 }
 
-/** As `advance`, but skips the applications that waited for it: for a transaction that locks only its own records. */
+/**
+ * Evaluates the application and acts on the result, without re-evaluating the applications that waited for it. So the
+ * transaction need lock only the application's own records.
+ */
 export async function advanceAlone(tx: Transaction, application: Application): Promise<Outcome> {
   const { register, number, step } = application;
   const { rules } = tx.rules.current(register);

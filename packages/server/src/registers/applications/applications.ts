@@ -87,8 +87,8 @@ export async function applyAsNotary(tx: Transaction, draft: Step, values: readon
 }
 
 /**
- * What could never be registered is refused at once, and is not stored. A sender who may not see the record gets an
- * answer that does not depend on it.
+ * Numbers and stores a new application. One that could never be registered is refused at once, and is not stored. If
+ * the sender may not see the record, the answer does not depend on the record's state.
  */
 async function receive(
   tx: Transaction,

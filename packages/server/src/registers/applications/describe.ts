@@ -39,7 +39,7 @@ function outlookOf(decision: Decision): Partial<Pick<ApplicationSummary, "reason
   return { reason, message, missing, ...(until === undefined ? {} : { until: isoTime(until) }) };
 }
 
-/** @param warnings those that concern the reader */
+/** @param warnings the kinds of warning that the reader may be shown */
 export type Describe = (application: Application, warnings?: readonly WarningCode[]) => Promise<ApplicationState>;
 
 /** Describes applications as the rules evaluate them now. */

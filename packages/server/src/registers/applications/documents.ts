@@ -1,6 +1,7 @@
 /**
- * An application's documents, in the vault, and an examiner's requests for more. The application's notes say which
- * objects are its own, so naming somebody else's document by its hash gives no access to it.
+ * Stores an application's documents in the vault, and an examiner's requests for more documents. Only the vault objects
+ * listed in the application's notes can be read through it, so naming somebody else's document by its hash gives no
+ * access.
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
@@ -24,13 +25,13 @@ export type ListDocuments = (accessTo: (note: DocumentNote) => DocumentAccess) =
 export interface NewDocument {
   readonly content: Uint8Array;
   readonly name: string;
-  /** Who may read it besides the examiners. */
+  /** Who may read the document besides the examiners. */
   readonly by: readonly Party[];
-  /** Who adds it, for the custody record. */
+  /** Who adds the document, for the custody record. */
   readonly who: string;
 }
 
-/** The most documents and requests of one application. */
+/** The maximum number of notes (documents and requests) on one application. */
 const mostNotes = 64;
 
 /** The content type of the notary's statements about stored documents. */
@@ -46,14 +47,15 @@ export function checkTakesNotes({ number, state, notes = [] }: Application, isNa
     const message = `Application ${number} is not listed yet. Approve it first, or have an officer or a holder sign it.`;
     throw new AttestryError("POLICY_FORBIDDEN", message);
   }
-  // One signature may register an application before its documents have arrived.
+  // A registered application still accepts the documents that its step names, because a single signature can register
+  // it before they are uploaded.
   if (state === "refused" || (state === "registered" && !isNamedInStep))
     throw new AttestryError("CONFLICT_EXISTS", `Application ${number} was already decided. It was ${state}.`);
   if (notes.length >= mostNotes)
     throw new AttestryError("POLICY_TOO_LARGE", `An application has at most ${mostNotes} documents and requests.`);
 }
 
-/** Adds the note to the application as it is now. A document that it has already is not added again. */
+/** Reads the application again and adds the note. A document that is already attached is not added twice. */
 export function addNote(context: RegisterContext, known: Application, note: Note): Promise<Application> {
   return context.transact(async (tx) => {
     const application = await findApplication(tx, known.register, known.number);
@@ -65,8 +67,8 @@ export function addNote(context: RegisterContext, known: Application, note: Note
 }
 
 /**
- * Stores the document inside a message (RFC 5322) with a random id. The notary's statement is then about that message:
- * one about the file itself would let anybody have a forged extract registered under the notary's own key.
+ * Stores the document inside a message (RFC 5322) with a random id. The notary registers that message, not the file.
+ * Registering the file itself would let anybody have a forged extract registered under the notary's own key.
  */
 export async function storeDocument(
   context: RegisterContext,
@@ -127,7 +129,10 @@ export function listDocuments(vault: DocumentVault, application: Application): L
     );
 }
 
-/** The reading is in the object's custody record. @throws POLICY_ERASED, FATAL_CORRUPT */
+/**
+ * Reads a document from the vault, which records the access as a custody event.
+ * @throws POLICY_ERASED, FATAL_CORRUPT
+ */
 export async function readDocument(
   vault: DocumentVault,
   application: Application,

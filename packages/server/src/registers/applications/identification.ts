@@ -1,6 +1,7 @@
 /**
- * Identifying a person or bank once, for all their titles and charges. Each record gets an application of its own, since
- * a ledger and an extract check every step by itself. They are found, lodged and approved as a set.
+ * Identification replaces a person or bank that is known only by name with their key, in all their titles and charges.
+ * Each record gets an application of its own, since a ledger and an extract check every step by itself. These
+ * applications are found, lodged and approved as a set.
  */
 import type { NamedParty } from "@attestry/core/client";
 import { isByName, isSameIdentification, partiesOf, type RecordState, type Rules } from "@attestry/core/register";
@@ -15,7 +16,7 @@ import { signersOf } from "./approvals.ts";
 
 export interface Unidentified {
   readonly parties: readonly NamedParty[];
-  /** There are more than these. */
+  /** Set if more parties match than `parties` lists. */
   readonly more?: true;
   readonly incomplete?: true;
 }
@@ -23,7 +24,10 @@ export interface Unidentified {
 /** The most parties in one answer, not counting those on records with a pending application. */
 const mostParties = 1000;
 
-/** The parties without a key whose names have these words. People decide which of them are the same person. */
+/**
+ * Finds the parties without a key whose names contain the words of `name`. People decide which of them are the same
+ * person.
+ */
 export async function findUnidentified(context: ReadContext, rules: Rules, name: string): Promise<Unidentified> {
   const { register } = rules;
   const isComplete = await context.words.catchUp(register);
@@ -59,8 +63,9 @@ async function findIn(context: ReadContext, record: RecordState, typed: readonly
 }
 
 /**
- * Whether both applications give one key the same person's rights on the same documents. An examiner must have signed
- * both, or the applicant could slip somebody else's title into the set.
+ * Whether two applications belong to one identification: they give the same person's rights to the same key, and cite
+ * the same documents. An examiner must have signed both, or the applicant could slip somebody else's title into the
+ * set.
  */
 export function isTogether(rules: Rules, first: Application, other: Application): boolean {
   if (first.number === other.number) return true;

@@ -2,7 +2,10 @@
 import { placeholdersOf, proposeNumbers, type Rules, type Step, withNumbers } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
-/** Passes over numbers that were imported or typed, or that a pending application asks for. */
+/**
+ * Replaces the step's placeholders with new record numbers. It skips numbers that an existing record has, or that a
+ * pending application asks for.
+ */
 export async function assignNumbers({ reader }: ReadContext, rules: Rules, step: Step): Promise<Step> {
   if (placeholdersOf(step).length === 0) return step;
   for (let attempt = 0; ; attempt++) {

@@ -43,7 +43,7 @@ const finders: Readonly<Record<WarningCode, Find>> = {
 
 const warningCodes = Object.keys(finders) as WarningCode[];
 
-/** @param codes the warnings that concern the reader */
+/** @param codes the kinds of warning that the reader may be shown */
 export async function findWarnings(asked: Warned, codes: readonly WarningCode[]): Promise<ApplicationWarning[]> {
   const found: ApplicationWarning[] = [];
   for (const code of warningCodes) if (codes.includes(code)) found.push(...(await finders[code](asked)));
@@ -63,7 +63,10 @@ function representationWarnings({ rules, step }: Warned): ApplicationWarning[] {
   return [{ code: "REPRESENTED", message }];
 }
 
-/** Dates that the step sets, or that the record has when the step changes its state, and that were reported late. */
+/**
+ * For a step that changes the record's state, warns of each date in the step or the record that was reported later than
+ * the rules allow.
+ */
 async function lateWarnings({
   application,
   rules,
@@ -92,7 +95,7 @@ async function lateWarnings({
   });
 }
 
-/** Earlier pending applications for the same step on the same record. */
+/** Warns of earlier pending applications for the same step on the same record. */
 async function repetitionWarnings({ application, step, reader }: Warned): Promise<ApplicationWarning[]> {
   const asked = contentOf(step);
   const waiting = await reader.listWaiting(step.register, [step.record]);

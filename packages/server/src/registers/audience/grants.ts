@@ -62,9 +62,9 @@ export function isBackedBy(
 }
 
 /**
- * The applicant, those whom the change names, and those who are asked to approve it. A signature alone makes nobody a
- * party, since anybody can sign.
- * @param records that the step touches
+ * Whether the viewer is a party to the application: its applicant, somebody whom the change names, or somebody who must
+ * approve it. A signature alone makes nobody a party, since anybody can sign.
+ * @param records the records that the step touches
  */
 export function isApplicationParty(rules: Rules, viewer: Viewer, step: Step, records: readonly RecordState[]): boolean {
   const named = [step.applicant, ...partiesIn(step.change)];
@@ -88,8 +88,9 @@ function isAsked(rules: Rules, viewer: Viewer, step: Step, records: readonly Rec
 }
 
 /**
- * Whether the viewer holds an office that decides the step. One who acts in it for the parties does not, if the rules
- * keep other offices apart: conveyancers must not read each other's files.
+ * Whether the viewer holds an office that decides the step. If somebody represents the parties in the step, and it
+ * needs offices that are listed in `rules.apart`, only those offices count. Otherwise conveyancers could read each
+ * other's files.
  */
 export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name }: Step): boolean {
   const rule = rules.steps[name];

@@ -26,7 +26,7 @@ export interface RegistersAuditSummary {
   readonly steps: number;
   /** Names and values that lawful orders have erased. */
   readonly erased: number;
-  /** What could not be checked, as sentences. */
+  /** One sentence for each thing that the audit could not check. */
   readonly limits: readonly string[];
 }
 
@@ -175,7 +175,7 @@ async function* auditEntries(
   return { steps, erased, altered };
 }
 
-/** Steps and rule files by their entries. */
+/** Yields the stored steps, rule files and erasures in the order of their log entries. */
 async function* entriesOf(store: RegisterStore): AsyncGenerator<StoredEntry, undefined> {
   for (let after = -1; ; ) {
     const page = await store.scanEntries(after, pageSize);

@@ -1,16 +1,16 @@
-/** Erased values must not have returned, as they do when an old backup is restored. */
+/** Finds erased values that are in the store again, as happens when an old backup is restored. */
 import { type Hash, isByName, parseErasure, parseRegisteredStep, parseStep, partiesIn } from "@attestry/core/register";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { RegisterStore } from "../store.ts";
 import { cure } from "./records.ts";
 
-/** Give it the erasures and steps in the log's order. */
+/** Call `add` for each erasure and `afterStep` for each step, in the log's order. */
 export interface ErasureWatch {
   /** @returns how many values the erasure names */
   add(entry: number, erasure: Uint8Array): Promise<number>;
   /**
-   * A later step may give a party with a key a new name, which is stored under the same hash. The check of the tables
-   * tells that name from the erased one.
+   * Drops the findings about the step's parties with keys, because the step may store a new name under the erased
+   * name's hash. The audit in `tables.ts` checks that the stored name is not the erased one.
    */
   afterStep(registered: Uint8Array): void;
   findings(): Iterable<Finding>;

@@ -20,11 +20,11 @@ export interface TablesAuditParts {
   readonly state: OwnState;
   readonly folder: DataFolder;
   readonly passphrase: string | undefined;
-  /** What the replay has found; it is not reported again. */
+  /** The findings of the replay of the log, which are not reported again. */
   readonly found: readonly Finding[];
 }
 
-/** Returns what could not be checked, as sentences. */
+/** Yields the findings. Returns one sentence for each thing that it could not check. */
 export async function* auditTables({
   store,
   state,

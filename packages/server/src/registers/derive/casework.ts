@@ -46,8 +46,8 @@ export interface CaseworkParts {
 const pageLength = 200;
 
 /**
- * Yields, in batches, the items to record as facts. What fails its check is reported; an open application is then
- * refused.
+ * Yields, in batches, the items to record as facts. An item that fails its check is reported, and if it is an open
+ * application, it is also refused.
  */
 export async function* checkCasework(parts: CaseworkParts): AsyncGenerator<ItemChange[]> {
   const { store, issuer, register } = parts;

@@ -23,7 +23,7 @@ interface Sources {
   readonly prover: Pick<Prover, "facts">;
 }
 
-/** Subscriptions that get their facts in one write. */
+/** The number of subscriptions whose facts are logged in one write. */
 const pageLength = 400;
 
 function sealedContent({ id, url, time }: Follow, { register, record }: Followed): SealedContent {
@@ -36,7 +36,8 @@ async function areSealed(state: OwnState): Promise<boolean> {
 }
 
 /**
- * Call it under the write lock, before the registers are adopted.
+ * Seals the plain rows, unless the log says that this was done. Call it under the write lock, before the registers are
+ * adopted.
  * @param hasRegisters Without a register, the log cannot show that this is the first start, so plain rows are removed
  *   instead.
  */
@@ -60,7 +61,10 @@ export async function sealSubscriptions(
   await issuer.register(encodeUtf8(subject), { contentType: stateContentType, subject, also: [subject] });
 }
 
-/** The subscription with the rows that an earlier version wrote. Undefined if it has none, or is in the log by now. */
+/**
+ * Reads a subscription from the rows that an earlier version wrote. Undefined if there are no valid rows, or if the
+ * subscription is in the log by now.
+ */
 export async function readEarlierSubscription(
   { store, state, prover }: Sources,
   id: string,
@@ -77,7 +81,9 @@ export async function readEarlierSubscription(
   return fact?.version === 0 ? { follow, register, records: rows.map(({ record }) => record) } : undefined;
 }
 
-/** Call it in a transaction that locks all registers, after they are adopted. */
+/**
+ * Puts the sealed subscriptions in the log. Call it in a transaction that locks all registers, after they are adopted.
+ */
 export async function logSubscriptions(sources: Sources, tx: Pick<RegisterWriter, "addFollowing">): Promise<void> {
   const ids = await sources.store.listSealedFollows();
   for (let at = 0; at < ids.length; at += pageLength) {

@@ -1,6 +1,7 @@
 /**
- * The names and values that an import stored for a record. An application lists what it supplied; an import has no
- * application, but supplies every value that its step names. So those that a later step replaced can be checked too.
+ * Lists the names and values that an import stored for a record. An import has no application that would list them, but
+ * it supplies every value that its step names. So the step shows which values must exist, even those that a later step
+ * has replaced in the record.
  */
 import { isAttestryError } from "@attestry/core";
 import {
@@ -16,7 +17,10 @@ import { takeOver } from "../import/import.ts";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
 import type { Examiner } from "./examiner.ts";
 
-/** Their hashes, with the keys for which it stored a name. None if the record was not imported, or that step is damaged. */
+/**
+ * Returns the hashes of the imported values, and of the parties with keys whose names were imported. Empty if the
+ * record was not imported, or if its import step is damaged.
+ */
 export async function listImported(on: Examiner, { register, number }: RecordState): Promise<Hash[]> {
   const [row] = await on.store.readSteps(register, number);
   if (row === undefined) return [];

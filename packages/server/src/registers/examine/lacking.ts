@@ -39,7 +39,7 @@ export interface Lack {
 
 const pageLength = 400;
 
-/** @param records the numbers of all records, some at a time */
+/** @param records the numbers of all records, in batches */
 export async function* findLacking(
   on: Examiner,
   register: string,
@@ -91,7 +91,7 @@ async function* examineRecords(on: Examiner, register: string, numbers: readonly
   for (const kind of ["line", "extracts", "erasures"] as const) yield* misfits(on, kind, register, numbers);
   yield* examineFollowers(on, register, numbers);
   const orders = yield* misfits(on, "orders", register, numbers);
-  const stored = orders.length === 0 ? [] : await on.store.listOrderNumbers(register); // those are examined later
+  const stored = orders.length === 0 ? [] : await on.store.listOrderNumbers(register); // these are checked later
   yield* misfits(on, "order", register, orders.flat().filter((number) => !stored.includes(number))); // biome-ignore format: one line
   yield* misfits(on, "titles", register, records.flatMap(({ parcels }) => parcels.map(({ number }) => number))); // biome-ignore format: one line
   for (const suspect of await findIncomplete(on, register, records)) {
@@ -120,7 +120,8 @@ async function findIncomplete(on: Examiner, register: string, records: readonly 
   for (const one of records) {
     const lacksName = (party: Hash): boolean =>
       unnamed.has(party) && one.fields.some(({ name }) => name === nameFieldOf(party));
-    // An unchanged record has all its imported values itself, so its step need not be read.
+    // A record that has not changed since its import still contains all imported values, so its import step need not be
+    // read.
     if (one.version > 1 || partiesWithKeys(one).some(lacksName))
       lostImports.set(one, await findMissingValues(on, await listImported(on, one)));
   }

@@ -207,7 +207,10 @@ function ofApplication<Row extends { register: string; number: number }>(
   });
 }
 
-/** What a subscription follows according to the log or, until this version's first start, according to its seals. */
+/**
+ * The records that a subscription follows, according to the log. For an earlier version's subscription that is not in
+ * the log yet, they are read from that version's rows.
+ */
 async function recordsFollowed(on: Examiner, register: string, id: string): Promise<Examined<readonly string[]>> {
   const logged = (await on.items("subscription", register, [id])).get(id);
   if (logged !== undefined) return logged === doubtful ? logged : logged.followed.map(({ record }) => record);

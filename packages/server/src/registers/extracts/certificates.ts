@@ -53,7 +53,10 @@ export async function findCertification(
   return { record, step, signers, certifier: { ...official, name, at: step.registered.entered }, registeredAt };
 }
 
-/** The signer who approved in an office. One who also applied, for somebody at the desk, is named only if no other did. */
+/**
+ * Finds the official who approved the step. An official who is also the applicant (having applied for somebody at the
+ * counter) is chosen only if no other official signed.
+ */
 function findOfficial(
   { steps, officials }: Rules,
   signers: readonly Party[],
@@ -66,9 +69,11 @@ function findOfficial(
 }
 
 /**
- * A sealed PDF. Like an extract it has two log entries, which a later step supersedes. The one for the pages, whose
- * proof is embedded, does not claim to be an extract, so it verifies without a history.
- * @throws POLICY_FORBIDDEN, CONFLICT_EXISTS if the record changes meanwhile, PUSHBACK; as `RegisterContext.transact`
+ * Issues the certificate as a sealed PDF. Like an extract it has two log entries, which a later step supersedes. The
+ * entry for the pages, whose proof is embedded in the PDF, does not claim to be an extract, so it verifies without a
+ * history.
+ * @throws POLICY_FORBIDDEN, CONFLICT_EXISTS if the record changes meanwhile, PUSHBACK, and the errors of
+ *   `RegisterContext.transact`
  */
 export async function issueCertificate(
   context: RegisterContext,

@@ -72,7 +72,8 @@ interface Printed {
 const maxSteps = 500;
 
 /**
- * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file; as `RegisterContext.transact`
+ * @throws NOT_FOUND, PUSHBACK, POLICY_TOO_LARGE for a history too long for a proof file, and the errors of
+ *   `RegisterContext.transact`
  */
 export async function issueExtract(
   context: RegisterContext,

@@ -8,7 +8,7 @@ import { countyAt, createPeople, opening, populate } from "../../../test-kit/reg
 
 const skip = spawnSync("pdftotext", ["-v"]).error !== undefined && "needs pdftotext: apt-get install poppler-utils";
 
-test("a declared birth is not in force, and only a public register's extract names what is pending", {
+test("a declared birth is not in force, and only a public register's extract lists pending steps", {
   skip,
 }, async (t) => {
   const server = await startTestServer(t);

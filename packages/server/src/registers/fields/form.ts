@@ -27,13 +27,17 @@ export function newParcelsOf({ change }: Step): { readonly number: string }[] {
   return change.flatMap((one) => (one.verb === "open" && one.parcels) || []);
 }
 
-/** Why these record numbers or values are refused: the end of a sentence. */
+/**
+ * Returns why these record numbers or values are refused, as a clause for an error message; undefined if they are
+ * valid.
+ */
 export function findFault(
   numbers: readonly string[],
   values: readonly { readonly field: string; readonly value: string }[],
   parcels: readonly { readonly number: string }[] = [],
 ): string | undefined {
-  // SQL Server takes "Q1 " for "Q1", in keys too. The rule holds on every store, so that a register can move there.
+  // SQL Server treats "Q1 " and "Q1" as equal, even in keys. Trailing spaces are refused on every database, so that a
+  // register can be moved to SQL Server.
   const padded = [...numbers, ...parcels.map(({ number }) => number)].find((one) => one.endsWith(" "));
   if (padded !== undefined) return `the number "${padded}" ends with a space; remove it`;
   const number = numbers.find(isDotSegment);
@@ -43,8 +47,8 @@ export function findFault(
 }
 
 /**
- * Why a value of the step does not fit its field's rule: the end of a sentence. Such a field needs its value, since a
- * hash alone cannot be checked.
+ * Returns why a value of the step breaks its field's rule, as a clause for an error message. The value of a field that
+ * has a rule must be supplied, since a hash alone cannot be checked.
  */
 export function findFieldFault(
   { fields }: Rules,

@@ -18,18 +18,18 @@ const plainLetters: Readonly<Record<string, string>> = {
   ŧ: "t",
 };
 
-/** "weiß" is "weiss". */
+/** Replaces those letters with their ASCII spellings: "weiß" becomes "weiss". */
 export function withPlainLetters(lowerCase: string): string {
   return lowerCase.replace(/[ßæœþðđłøıħŧ]/g, (letter) => plainLetters[letter] ?? letter);
 }
 
-/** Without case, accents and apostrophes. "Müller" and "Mueller" are both "muller". */
+/** Removes case, accents and apostrophes: "Müller" and "Mueller" both become "muller". */
 function fold(text: string): string {
   const plain = text.normalize("NFKD").toLowerCase().replace(/[\p{M}'’]/gu, ""); // biome-ignore format: one line
   return withPlainLetters(plain).replace(/([aou])e/g, "$1");
 }
 
-/** The words of a value. A date is one word, and its year another. */
+/** Splits a value into words. A date gives two words: the whole date, and its year. */
 export function wordsOf(value: string): string[] {
   if (isDay(value)) return [value, value.slice(0, 4)];
   return fold(value).match(/\p{L}+|\p{N}+/gu) ?? [];
@@ -40,7 +40,10 @@ export function compact(number: string): string {
   return number.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** The words of a search: two readings if it has a date like 04/03/2020, in which either number may be the month. */
+/**
+ * Splits a search text into words. Returns two lists of words if the text has a date like 04/03/2020, in which either
+ * number may be the month.
+ */
 export function readingsOf(text: string): string[][] {
   const [date, a = "", b = "", c = ""] = /\b(\d{1,4})[-./](\d{1,2})[-./](\d{1,4})\b/.exec(text) ?? [];
   const orders = a.length === 4 ? [[a, b, c]] : [[c, b, a], [c, a, b]]; // biome-ignore format: one line
@@ -52,7 +55,10 @@ export function readingsOf(text: string): string[][] {
 
 export const isLetters = (word: string): boolean => /^\p{L}/u.test(word);
 
-/** Whether each typed word is among these words. One of letters may be the beginning of a word, such as an initial. */
+/**
+ * Whether each typed word is among `words`. A typed word that has only letters also matches as a prefix, so that an
+ * initial finds a name.
+ */
 export function hasWords(words: readonly string[], typed: readonly string[]): boolean {
   return typed.every((one) => words.some((word) => word === one || (isLetters(one) && word.startsWith(one))));
 }
@@ -64,12 +70,12 @@ export function nameHashesOf({ fields, entries }: RecordState, party: Party): st
   return [...(field === undefined ? [] : [field.digest]), party, ...texts];
 }
 
-/** The fields that a search looks into, besides the parties' names. */
+/** The fields that are searchable, besides the parties' names. */
 export function wordedFieldsOf({ fields }: RecordState): RecordState["fields"] {
   return fields.filter(({ name }) => isPlaceField(name) || isLikenessField(name) || name === "place-of-birth");
 }
 
-/** Every hash in the record whose value a search looks into. */
+/** Every hash in the record whose value is searchable. */
 export function wordedHashesOf(record: RecordState): string[] {
   const names = [...partiesOf(record)].flatMap((party) => nameHashesOf(record, party));
   return [...names, ...wordedFieldsOf(record).map(({ digest }) => digest)];

@@ -43,7 +43,7 @@ export interface ImportOptions {
 
 export interface Imported {
   readonly imported: number;
-  /** Already in the register, with the same content. */
+  /** The number of records that are already in the register with the same content. */
   readonly unchanged: number;
   readonly refused: readonly RefusedRecord[];
 }
@@ -72,7 +72,9 @@ interface Opened {
   readonly secrets: readonly Secret[];
 }
 
-/** @throws NOT_FOUND for a register that is unknown or allows no imports; as `RegisterContext.transact` */
+/**
+ * @throws NOT_FOUND for a register that is unknown or allows no imports, and the errors of `RegisterContext.transact`
+ */
 export function importRecords(context: RegisterContext, register: string, options: ImportOptions): Promise<Imported> {
   return context.transact(async (tx) => {
     const { records, dryRun = false } = options;

@@ -22,7 +22,10 @@ import type { HistoryStep } from "../state/history.ts";
 import { describeFreezes } from "./freezes.ts";
 import { decidedByOf, describeLedgerStatus } from "./ledger-status.ts";
 
-/** Describes all parts of a record, for extracts and credentials. @throws NOT_FOUND, and as `describeRecord` */
+/**
+ * Describes all parts of a record, for extracts and credentials.
+ * @throws NOT_FOUND, and the errors of `describeRecord`
+ */
 export async function describeWholeRecord(
   context: ReadContext,
   register: string,
@@ -128,7 +131,10 @@ function findOutline(open: Open, record: RecordState): object | undefined {
   return parseOutline(open(outlinesOf(record)[0]?.digest));
 }
 
-/** The outline alone, if it is granted. @throws as `describeRecord` */
+/**
+ * Decrypts only the record's outline, if the viewer may see it.
+ * @throws the same errors as `describeRecord`
+ */
 export async function openOutline(
   context: ReadContext,
   record: RecordState,

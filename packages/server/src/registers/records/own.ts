@@ -3,10 +3,13 @@ import type { Party, RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { findRecordsOf } from "./search-words.ts";
 
-/** The most records of one person in one register. */
+/** The maximum number of records that are listed for one person in one register. */
 const mostOwn = 1000;
 
-/** By number. Closed titles are left out. Incomplete while the index of a large register is being built. */
+/**
+ * Returns the records sorted by number, without closed titles. The list may be incomplete while the index of a large
+ * register is being built.
+ */
 export async function findOwnRecords(
   context: ReadContext,
   register: string,

@@ -1,4 +1,4 @@
-/** Searches as people type: a surname, part of an address, a number without its dashes, a date in any order. */
+/** Finds records by informal input: a surname, part of an address, a number without its dashes, a date in any order. */
 import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
 import { compact, hasWords, isLetters, readingsOf, wordsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -6,13 +6,13 @@ import { skipMismatch } from "../state/mismatch.ts";
 import { type Depth, depths, type Term } from "../state/word-index.ts";
 import { openTexts } from "./texts.ts";
 
-/** Candidates that are checked together. */
+/** The number of candidate records that are checked in one batch. */
 const batchLength = 50;
 
 /**
- * Yields, in batches, the records whose granted parts have the text's words: first those with the whole words, then
- * those with their beginnings. It searches what the index has, so call `WordIndex.catchUp` first.
- * @param most candidates to check
+ * Yields, in batches, the records whose granted parts have the text's words: first whole-word matches, then prefix
+ * matches. It searches what the index has, so call `WordIndex.catchUp` first.
+ * @param most the maximum number of candidates to check
  */
 export async function* searchByWords(
   context: ReadContext,
@@ -63,7 +63,10 @@ function* listCandidates({ words }: ReadContext, register: string, text: string,
     for (const number of words.find(register, ...search)) if (seen.size < seen.add(number).size) yield number;
 }
 
-/** One or two letters may be an initial, which the index does not have. They are looked up only if there is nothing else. */
+/**
+ * The terms to look up in the index. A word of one or two letters may be an initial, and the index has no prefixes that
+ * short. So such a word is looked up only if nothing longer was typed.
+ */
 function termsOf(typed: readonly string[]): Term[] {
   const long = typed.filter((word) => !isLetters(word) || word.length > 2);
   if (long.length > 0) return long.map((text) => ({ text, isBeginning: isLetters(text) }));

@@ -1,4 +1,4 @@
-/** The names and values by which people recognize a record, as far as they are granted. */
+/** The names and values by which people recognize a record, as far as the viewer may see them. */
 import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
 import { isName, nameHashesOf, wordedFieldsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -6,7 +6,7 @@ import { isFieldGranted } from "./describe.ts";
 
 export interface Texts {
   readonly names: ReadonlyMap<Party, string>;
-  /** Its place, or a person's name, parents and birth. */
+  /** The values of the searchable fields: the land's address, or a person's name, parents and details of birth. */
   readonly fields: readonly string[];
 }
 
@@ -25,7 +25,8 @@ export async function openTexts(
   ]);
   if (hashes.length === 0) return () => ({ names: new Map(), fields: [] });
   const opened = await (await context.secrets()).open(hashes, undefined, records);
-  // A step can put the hash of a private value anywhere, so the field that is stored with the value decides.
+  // A step can put the hash of a private value anywhere, so access depends on the field name that is stored with the
+  // value.
   const values = (some: readonly string[], isMeant: (field: string) => boolean): string[] =>
     some.flatMap((hash) => opened(hash) ?? []).flatMap(({ field, value }) => (isMeant(field) ? value : []));
   return (record) => ({

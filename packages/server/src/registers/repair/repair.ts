@@ -34,7 +34,7 @@ export interface RepairRegistersParts {
   readonly logger: Logger;
 }
 
-/** Each list describes its items for people. */
+/** The result of a repair. The lists contain descriptions for people to read. */
 export interface RegistersRepair {
   readonly mended: string[];
   readonly needsBackup: string[];
@@ -46,7 +46,10 @@ export interface RegistersRepair {
   readonly canWriteOff: string[];
 }
 
-/** The log itself must be intact. @throws as `openRegisterStore`, `RegisterContext.transact` */
+/**
+ * The log itself must be intact.
+ * @throws the errors of `openRegisterStore` and `RegisterContext.transact`
+ */
 export async function repairRegisters(parts: RepairRegistersParts): Promise<RegistersRepair> {
   const { storage, issuer, passphrase, logger } = parts;
   const { folder } = storage;

@@ -26,8 +26,8 @@ export interface Restoring {
 }
 
 /**
- * The rows that an item's restoration replaces. Items that are lists of others are repaired together with their
- * members.
+ * For each kind of item, the rows that restoring it replaces, which are first saved as evidence. Items that are lists
+ * of others are repaired together with their members.
  */
 const evidence: { readonly [K in ItemKind]?: (register: string, id: string) => Parameters<Mender["saveRows"]> } = {
   record: (register, record) => ["records", { register, record }],
@@ -45,7 +45,7 @@ export async function restoreItem(parts: Restoring, { item, of }: Lack): Promise
   const rows = evidence[item.kind]?.(item.register, item.id);
   const value = rows && (await findValue(parts, item));
   if (rows === undefined || value === undefined) return;
-  // A seal is not part of an application's value, but storing the application again removes it.
+  // Storing an application again removes its seal, so a sealed row is saved as evidence even if its value is right.
   const isSealed = (row: object): boolean => Boolean(Reflect.get(row, "seal"));
   if (of === "rows" || (await mender.store.rows.find(...rows)).some(isSealed)) await mender.saveRows(...rows);
   if (item.kind === "subscription") await mender.saveRows("followed", { follow: item.id });
@@ -90,7 +90,10 @@ async function findValue<K extends ItemKind>(parts: Restoring, item: ItemId<K>):
   return candidates.find((value) => value !== undefined && fits(fact, value)) as ItemValues[K] | undefined;
 }
 
-/** A record's list of orders is derived from the orders, so all are restored. A deleted one is only in the backup. */
+/**
+ * Restores all orders of the register, since a record's list of orders is derived from them. The backup's orders are
+ * included, because a deleted order exists only there.
+ */
 async function restoreOrders(parts: Restoring, { register }: ItemId): Promise<void> {
   const { store, older } = parts.mender;
   const numbers = new Set([

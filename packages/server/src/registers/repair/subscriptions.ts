@@ -5,7 +5,10 @@ import { queueable } from "../state/due-alerts.ts";
 import type { ItemId } from "../state/facts.ts";
 import { type Restoring, restoreItem } from "./restore.ts";
 
-/** A record's list of followers is derived from the subscriptions. A deleted one is only in the backup. */
+/**
+ * Restores a record's list of followers by restoring the subscriptions that it is derived from. They are looked up in
+ * the backup, because a deleted subscription exists only there.
+ */
 export async function restoreFollowers(parts: Restoring, { item }: Lack): Promise<void> {
   const { register, id: record } = item;
   for (const { follow: id } of (await parts.mender.older?.rows.find("followed", { register, record })) ?? [])
@@ -22,7 +25,10 @@ export async function restoreAlerts({ on, mender }: Restoring, { item }: Lack): 
   mender.mended("the queue of alerts");
 }
 
-/** The lists of followers that change when the lost subscriptions are written off, with those that remain. */
+/**
+ * The lists of followers that change when the lost subscriptions are written off. Each `value` has the ids of the
+ * subscriptions that remain.
+ */
 export async function deriveFollowers(
   on: Examiner,
   register: string,

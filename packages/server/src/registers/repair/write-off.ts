@@ -1,7 +1,7 @@
 /**
  * Writes off lost casework that no backup has, so that the affected records accept steps again. Only what has no effect
- * on a record yet can be written off: an application with its objections, proposed rules, and subscriptions to alerts. What a court ordered
- * never can.
+ * on a record yet can be written off: an application with its objections, proposed rules, and subscriptions to alerts.
+ * Anything that a court ordered can never be written off.
  */
 import { recordsOf } from "@attestry/core/register";
 import type { Fact } from "../../log/map/own-state.ts";
@@ -15,7 +15,7 @@ import type { Restoring } from "./restore.ts";
 import { deriveFollowers } from "./subscriptions.ts";
 
 export interface WriteOff {
-  /** As `land/48` for an application, `land/proposals` for proposed rules, and `land/subscriptions`. */
+  /** The losses to write off, named like `land/48` (an application), `land/proposals` or `land/subscriptions`. */
   readonly names: readonly string[];
   /** Called for each item, which is written off only after this resolves. */
   announce(register: string, what: string): Promise<void>;
@@ -24,7 +24,10 @@ export interface WriteOff {
 /** Maps the name of each loss that can be written off to the items that are written off with it. */
 type Losses = Map<string, ItemId[]>;
 
-/** The names of what can be written off in one register. @param lacks all of that register */
+/**
+ * The names of what can be written off in one register.
+ * @param lacks everything that was found missing in that register
+ */
 export async function listLosses(on: Examiner, register: string, lacks: readonly Lack[]): Promise<Losses> {
   const losses: Losses = new Map();
   const ordered = await listOrdered(on, register, await on.store.listOrderNumbers(register));
@@ -41,7 +44,7 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
     const isClosed = application !== doubtful && (application === undefined || isDecided(application));
     // A lost objection ends its application; otherwise deleting an objection would let the application through.
     const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
-    // What is lost is a value of a registered step, which cannot be written off.
+    // If a decided application is intact, the loss is a value of its registered step, which cannot be written off.
     if (isClosed && kind === "application") continue;
     if (application !== doubtful && application?.state === "submitted") continue; // its ledger may have taken it
     losses.set(`${register}/${id}`, kinds.map((one) => ({ kind: one, register, id }))); // biome-ignore format: one line
@@ -56,8 +59,8 @@ async function listOrdered(on: Examiner, register: string, numbers: readonly str
 }
 
 /**
- * Writes off all losses of the register, if each is named: a lost application does not say which records it was about,
- * so their lists can be derived only when no other is lost.
+ * Writes off all losses of the register, but only if `names` includes every one. It is unknown which records a lost
+ * application was about, so the records' lists of pending applications can be rebuilt only when no loss remains.
  * @returns the names of what was written off
  */
 export async function writeOff(
@@ -102,7 +105,10 @@ async function deriveLists(on: Examiner, register: string, lacks: readonly Lack[
   return lists;
 }
 
-/** Whether a lost application on the record may be a court's, such as a freeze. The record then stays refused. */
+/**
+ * Whether a lost application on the record may be a court's, such as a freeze. If so, requests for the record continue
+ * to be refused.
+ */
 async function mayAwaitOrder(on: Examiner, register: string, record: string): Promise<boolean> {
   const numbers = (await on.items("orders", register, [record])).get(record) ?? [];
   if (numbers === doubtful || [...(await on.items("order", register, numbers)).values()].includes(doubtful))

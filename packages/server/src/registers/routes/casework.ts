@@ -1,4 +1,4 @@
-/** Casework: who is still to be identified, an application's documents, and requests for more. */
+/** Routes for casework: finding parties without a key, an application's documents, and requests for more documents. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
@@ -58,7 +58,10 @@ const documentList = Type.Object({
   behind,
 });
 
-/** Without control characters, and without those that reverse the text, which could disguise its extension. */
+/**
+ * A file name. It may not contain control characters, or characters that reverse the text's direction and so could
+ * disguise its extension.
+ */
 const fileName = Type.String({
   description: "A file's name: 1 to 255 characters, without control characters",
   maxLength: 255,

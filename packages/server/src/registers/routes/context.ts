@@ -1,4 +1,4 @@
-/** What the registers' routes get. */
+/** The dependencies of the registers' routes. */
 import type { AccessRouteContext } from "../../access/routes/context.ts";
 import type { Vault } from "../../vault/vault.ts";
 import type { Registers } from "../registers.ts";

@@ -1,4 +1,4 @@
-/** A person's own records and documents. They are recognized by a pass, and need no account. */
+/** Routes for a person's own records and documents. The person is recognized by a pass, and needs no account. */
 import { encodeBase64 } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";

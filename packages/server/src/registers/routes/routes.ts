@@ -41,7 +41,8 @@ export async function registerRoutes(app: FastifyInstance, context: RegisterRout
 function replaceErrors(app: FastifyInstance, behind: BehindParts): void {
   app.setErrorHandler(async (error, request) => {
     if (isAttestryError(error) && error.code === "NOT_FOUND") throw (await doubtAbsence(behind, request)) ?? error;
-    // A request can run into a damaged record that its sender may not know of, so only officers and auditors are told which.
+    // A request can run into a damaged record that its sender may not know of, so only officers and auditors are told
+    // which record it is.
     const isMismatch = isAttestryError(error) && error.code === "UNAVAILABLE_MISMATCH";
     throw isMismatch && accountOf(request).roles.length === 0 ? new AttestryError("UNAVAILABLE_MISMATCH") : error;
   });

@@ -27,7 +27,10 @@ export interface Opening {
   readonly salt: Uint8Array;
   readonly field: string;
   readonly value: string;
-  /** Only for the name of a party identified by a key: 16 random bytes, by which the log tells it from an earlier name. */
+  /**
+   * Only for the name of a party identified by a key: 16 random bytes, which the log records to distinguish this name
+   * from the party's earlier names.
+   */
   readonly tag?: Uint8Array | undefined;
 }
 
@@ -37,9 +40,15 @@ export type Openings = (digest: Hash) => Opening | undefined;
 export interface Secrets {
   /** Encrypts a value under a new hash. The caller stores the secret together with the hash. */
   seal(field: string, value: string): { readonly digest: Hash; readonly secret: Secret };
-  /** A value whose hash was computed elsewhere. @throws MALFORMED_STEP */
+  /**
+   * Encrypts a value whose hash was computed elsewhere.
+   * @throws MALFORMED_STEP
+   */
   sealOpening(opening: Opening): { readonly digest: Hash; readonly secret: Secret };
-  /** The name of a party that is known by its key. @param tag default: a new one */
+  /**
+   * Encrypts the name of a party that is known by its key.
+   * @param tag see `Opening.tag`; random by default
+   */
   sealName(party: Hash, name: string, tag?: Uint8Array): Secret;
   /**
    * Looks up the values behind these hashes.
@@ -58,7 +67,7 @@ export interface Secrets {
   followSecret(id: string): Promise<Uint8Array>;
   /** The search key of a name or place, independent of case, accents and punctuation. */
   lookUpOf(name: string): Uint8Array;
-  /** As `lookUpOf`, plus the search keys that earlier versions stored. */
+  /** The name's current search key (`lookUpOf`), and those that earlier versions stored for it. */
   lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;
@@ -169,7 +178,7 @@ function openSealed(key: Uint8Array, digest: Uint8Array, sealed: Uint8Array, loc
   }
 }
 
-/** "Łukasz O’Neill-Weiß" is "lukaszoneillweiss". */
+/** Normalizes a name for searching: "Łukasz O’Neill-Weiß" becomes "lukaszoneillweiss". */
 function lettersOf(name: string): string {
   if (/^[ -~]*$/.test(name)) return name.toLowerCase().replace(/[^a-z0-9]+/g, "");
   return withPlainLetters(plainName(name).replace(/[^\p{L}\p{N}]+/gu, ""));

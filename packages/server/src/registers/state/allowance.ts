@@ -11,13 +11,19 @@ import { longestUnsigned } from "./seal.ts";
 const [KiB, MiB] = [1024, 1024 * 1024];
 
 export interface StrangerLimits {
-  /** Bytes of all unlisted applications; beyond it the network that has stored most loses its oldest. */
+  /**
+   * The total bytes of unlisted applications (those that no required approver has signed). Beyond this, the oldest
+   * applications of the network that has stored the most are deleted.
+   */
   readonly unlistedBytes: number;
   /** Bytes of a network's newest unlisted applications that are reserved, and never deleted to make room. */
   readonly unlistedBytesOfNetwork: number;
-  /** Bytes that strangers' listed applications may add to a register and its log in a day; subscriptions likewise. */
+  /**
+   * Bytes that strangers' listed applications may add to a register and its log in a day. Strangers' subscriptions have
+   * a separate allowance of the same size.
+   */
   readonly listedBytes: number;
-  /** One network's share of those. */
+  /** The part of `listedBytes` that one network may use. */
   readonly listedBytesOfNetwork: number;
   /** Bytes charged for each change of such an application, in addition to its size. */
   readonly changeBytes: number;
@@ -35,7 +41,10 @@ export interface StrangerLimits {
   /** Bytes of documents that strangers may add to their applications in a day, and one network's share of those. */
   readonly documentBytes: number;
   readonly documentBytesOfNetwork: number;
-  /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
+  /**
+   * The most subscriptions to alerts in all registers, and on one record. Beyond that, a site may have only one webhook
+   * per record.
+   */
   readonly follows: number;
   readonly followsOfRecord: number;
 }
@@ -69,9 +78,12 @@ export interface Allowance {
   sizeOf(application: Unlisted): number;
   /** Stops counting an application that is now listed or deleted. */
   forget(application: Unlisted): void;
-  /** The unlisted applications that the caller must delete; none while all fit. */
+  /** The unlisted applications that the caller must delete; none while the total is within the limit. */
   takeExcess(): Unlisted[];
-  /** Charges its listing to the daily allowances of its network and its register. False when either is used up. */
+  /**
+   * Charges the cost of listing the application to the daily allowances of its network and its register. False when
+   * either is used up.
+   */
   admit(application: Unlisted, changes: number, bytes: number): boolean;
   /** Charges one change to the daily allowance of that IP address's network alone. False when that is used up. */
   spend(address?: string): boolean;
@@ -88,15 +100,15 @@ export interface Allowance {
 
 interface Counted extends Unlisted {
   readonly bytes: number;
-  /** The network that lodged it. */
+  /** The network that lodged the application. */
   readonly network: string;
   readonly time: number;
 }
 
-/** A row and its indexes. */
+/** The bytes counted for the overhead of a row and its indexes. */
 const rowBytes = KiB;
 
-/** Pairs of an application and a network that are remembered. A forgotten network can object once more. */
+/** How many pairs of application and objecting network are remembered. A forgotten network can object once more. */
 const mostObjectors = 100_000;
 
 /** An IPv4 address, or an IPv6 /48, which is what one site can get for free. */

@@ -102,7 +102,7 @@ const isNew = ({ version }: RecordState): boolean => version === 1;
 const hasKeys = (record: RecordState): boolean => ![...partiesOf(record)].every(isByName);
 const parcelsOf = ({ parcels }: RecordState): string[] => parcels.map(({ number }) => number);
 
-/** Sets the record and what follows from it, and returns the entries that outdate its extracts. */
+/** Updates the record and the items that depend on it, and returns the entries that outdate its extracts. */
 function draftRecord(draft: Draft, record: RecordState): NewEntry[] {
   const { register, number: id, since } = record;
   draft.set({ kind: "record", register, id }, record);

@@ -1,5 +1,5 @@
 /**
- * Which alerts must exist follows from proved state: one for each event of an application, to each subscription that
+ * Works out from proved state which alerts must exist: one for each event of an application and each subscription that
  * followed one of its records before the application was lodged. Such an alert is either queued, or has the notary's
  * seal that it was sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
@@ -73,7 +73,7 @@ export async function findMissingAlerts(
   return missing;
 }
 
-/** Those that can be queued, because their event has a row. */
+/** The missing alerts that can be queued again, which are those whose event still has its row. */
 export function queueable(missing: Awaited<ReturnType<typeof findMissingAlerts>>): Alert[] {
   return missing.flatMap(({ follow, news }) => (news === undefined ? [] : { follow, news }));
 }

@@ -14,7 +14,10 @@ export const stateSubject = "register:*";
 /** An additional subject that every rule file's entry has, so that looking it up proves which registers exist. */
 export const registersSubject = "register names";
 
-/** An additional subject that marks the log entry from which on no subscription to alerts counts without a seal or a fact. */
+/**
+ * An additional subject of the log entry that ends the upgrade of old subscriptions. Once the log has this entry, a
+ * subscription to alerts is valid only if its rows are sealed or it has a fact in the log.
+ */
 export const sealedSubscriptionsSubject = "subscriptions sealed";
 
 export interface ItemId<K extends ItemKind = ItemKind> {
@@ -43,7 +46,7 @@ const descriptions: Readonly<Record<ItemKind, (id: string) => string>> = {
   followers: (id) => (id === "" ? "the subscriptions to all events" : `the subscriptions to record ${id}`),
 };
 
-/** For people: `record 4711 of the register "land"`. */
+/** Describes an item for messages, such as `record 4711 of the register "land"`. */
 export function describeItem({ kind, register, id }: ItemId): string {
   return `${descriptions[kind](id)} of the register "${register}"`;
 }
@@ -67,7 +70,7 @@ export function fits({ value = nothing }: Pick<Fact, "value">, stored: ItemValue
   return equalBytes(value, digestOf(stored));
 }
 
-/** JSON with sorted members and none that is undefined; bytes as `x` and hexadecimal. */
+/** Canonical JSON: members are sorted, undefined ones are omitted, and bytes are written as `x` followed by hex. */
 function canonical(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value.toWellFormed()); // as a database stores it
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
@@ -104,14 +107,20 @@ export function parseTally({ value = nothing }: Pick<Fact, "value">): Tally {
   return { records: Number(view.getBigUint64(0)), lastNumber: Number(view.getBigUint64(8)) };
 }
 
-/** The fact that each new rule file states, so that an older one cannot be registered late. */
+/**
+ * The name of the fact that holds the hash of a register's rule file. Each new rule file states the fact's next
+ * version, and each version can be stated only once. So a delayed entry for an older file cannot replace a newer one.
+ */
 export function rulesName(register: string): string {
   return `rules ${register}`;
 }
 
 /**
- * What the log says of the value behind a hash. `usual`: there is one if a record has the hash in `hashesWithValues`;
- * `stored`: there is one in any case; `withheld`: nobody supplied it; `erased`: it must not be shown.
+ * What the log says about the name or value behind a hash:
+ * - `usual`: the default. The value must be stored if `hashesWithValues` returns the hash for some record.
+ * - `stored`: the value must be stored, even if `hashesWithValues` does not return the hash.
+ * - `withheld`: nobody supplied the value.
+ * - `erased`: the value was erased, and must not be shown.
  */
 export type ValueMark = "usual" | "stored" | "withheld" | "erased";
 
@@ -121,14 +130,21 @@ export function valueName(hash: Hash): string {
   return `value ${hash}`;
 }
 
-/** @param tag of the stored name of a party with a key, whose hash does not bind the name */
+/**
+ * Encodes a mark as the value of a fact.
+ * @param tag only for the name of a party with a key: the random tag that is stored with the name. Such a party's hash
+ *   does not depend on its name, so the tag identifies which name is current.
+ */
 export function encodeValueMark(mark: ValueMark, tag: Uint8Array = new Uint8Array()): Uint8Array {
   const value = nothing.with(0, marks.indexOf(mark));
   value.set(tag, 16);
   return value;
 }
 
-/** False for an earlier name of a party. A mark without a tag fits every value. */
+/**
+ * Whether a stored value's tag is the one in the logged mark. It is not if a party's earlier name was put back. A mark
+ * without a tag accepts any value.
+ */
 export function fitsTag({ value = nothing }: Pick<Fact, "value">, tag: Uint8Array = new Uint8Array()): boolean {
   const logged = value.subarray(16);
   return logged.every((byte) => byte === 0) || equalBytes(logged, tag);
@@ -146,7 +162,7 @@ export function hashesWithValues({ holders, entries, fields, links }: RecordStat
   return [...parties, ...[...entries, ...fields, ...links].flatMap(({ digest }) => digest ?? [])];
 }
 
-/** The parties with a key in a record. The log marks those whose name is stored. */
+/** The parties with a key in a record. If such a party's name is stored, its `ValueMark` is `stored`. */
 export function partiesWithKeys({ holders, entries }: RecordState): Hash[] {
   return [...holders, ...entries].flatMap(({ party }) => (party === undefined || isByName(party) ? [] : party));
 }

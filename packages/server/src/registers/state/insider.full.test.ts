@@ -57,7 +57,7 @@ const sale = (record: string, from: Person, to: Person) => {
   return { record, name: "transfer", change };
 };
 
-test("an edited record is refused alone, named by the audit, and derived again by the repair", async (t) => {
+test("only the edited record is refused; the audit names it, and the repair derives it again", async (t) => {
   const { server, anybody, registrar, apply, ownTitle, officer, judge } = await startRegister(t);
   const { data } = server;
   const [owner, bank, buyer] = [person(), person(), person()];
@@ -100,7 +100,7 @@ test("an edited record is refused alone, named by the audit, and derived again b
   assert.deepEqual(entries, before.entries);
 });
 
-test("the audit names deleted values of an import, also a replaced one and a key's name", async (t) => {
+test("the audit reports deleted imported values, including a replaced value and a key holder's name", async (t) => {
   const { server, registrar, officer } = await startRegister(t);
   const { data } = server;
   const [owner, buyer] = [person(), person()];
@@ -124,7 +124,7 @@ test("the audit names deleted values of an import, also a replaced one and a key
   }
 });
 
-test("pending applications keep their buyer, their order and their objections, and a backup brings them back", async (t) => {
+test("an edited or deleted application or objection is detected, and a backup restores it", async (t) => {
   const { server, anybody, apply, approve, ownTitle, officer } = await startRegister(t);
   const { data } = server;
   const [owner, buyer, thief] = [person(), person(), person()];

@@ -22,7 +22,7 @@ export interface RegisterStateParts {
   readonly key: SecretsKey;
   /** The file with the second copy of the secret that hides the registers' facts (see `blinding.ts`). */
   readonly blindingPath: string;
-  /** The notary as a party, and the origin of the page where passkeys approve. */
+  /** The notary as a party, and the origin of the page on which people approve with passkeys. */
   readonly keeper: string;
   readonly page: string | undefined;
   readonly onApplication?: WriterParts["onApplication"];

@@ -1,6 +1,7 @@
 /**
- * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets only
- * what the log vouches for. Indexes merely lead to candidates, so a search may miss a record, but shows no false one.
+ * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets
+ * only what the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no false
+ * one.
  */
 import { encodeHex, equalBytes } from "@attestry/core";
 import { type RecordState, recordsOf } from "@attestry/core/register";
@@ -32,13 +33,13 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
   readRecord(register: string, record: string): Promise<Proved<RecordState> | undefined>;
   /** Reads the records with these numbers, and leaves out those that do not exist. */
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
-  /** As `readRecords`, for candidates from an index: it leaves out damaged records too. */
+  /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
   readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Records that the index has in these geographic grid cells. The caller must check their real location. */
   findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
   scanRecords(register: string, after: string, limit: number): Promise<RecordPage>;
-  /** How many records of the log have no row, and so are on no page. */
+  /** How many records exist according to the log but have no row, so that `scanRecords` misses them. */
   countMissing(register: string): Promise<number>;
   /** The numbers of all titles, open or closed, that have one of these parcels. */
   listTitles(register: string, parcels: readonly string[]): Promise<string[]>;
@@ -71,7 +72,7 @@ export interface RecordPage {
   readonly records: Proved<RecordState>[];
   /** The numbers of the records whose rows differ from the log. */
   readonly damaged: string[];
-  /** `after` for the next page, if there may be one. */
+  /** The value to pass as `after` to get the next page; undefined if this page is the last. */
   readonly next: string | undefined;
 }
 
@@ -120,7 +121,7 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
     return (await Promise.all(read)).filter((one) => one !== undefined);
   }
 
-  /** The candidates that exist and are what was asked for, in their order. */
+  /** The numbers of the candidates that match the log and satisfy `isMeant`, in their original order. */
   async function matching(
     register: string,
     candidates: Promise<string[]>,

@@ -21,9 +21,9 @@ export interface Following {
 
 /** If an item does not match the log, the first two methods throw UNAVAILABLE_MISMATCH, and the others leave it out. */
 export interface SubscriptionReader {
-  /** Undefined if it has ended. */
+  /** Undefined if the subscription has ended. */
   readSubscription(register: string, id: string): Promise<Proved<Subscription> | undefined>;
-  /** All that follow the record. */
+  /** All subscriptions that follow the record. */
   listSubscriptions(register: string, record: string): Promise<Proved<Subscription>[]>;
   /** The ids of the subscriptions that follow any of these records. */
   listFollowers(register: string, records: readonly string[]): Promise<string[]>;

@@ -27,9 +27,9 @@ export interface CheckedSecrets extends Secrets {
   /** Those of the hashes for which `open` throws. */
   lost(hashes: readonly Hash[], records: readonly RecordState[]): Promise<Set<Hash>>;
   /**
-   * The name to store for a party with a key: the one that it has, if any. A name is stored before its step is logged,
-   * so replacing it would lose the proved one if the step then failed.
-   * @throws as `open`
+   * Returns the name to store for a party with a key: its existing name if it has one, otherwise `name`. A name is
+   * stored before its step is logged, so replacing the existing name would lose it if the step then failed.
+   * @throws the same errors as `open`
    */
   nameParty(party: Hash, name: string): Promise<Secret>;
 }
@@ -111,7 +111,7 @@ function openOrDamaged(opened: Openings, hash: Hash): ReturnType<Openings> | "da
 /**
  * Writes the `ValueMark`s that differ from the log's.
  * @param change Returns a hash's next mark.
- * @param tags Of the parties' names that are stored with this change.
+ * @param tags The tags (`Opening.tag`) of the parties' names that are stored with this change.
  */
 export async function markValues(
   prover: Prover,

@@ -1,7 +1,7 @@
 /**
- * An index of the words in names, places and numbers, in memory only: nothing that could give a name away is stored, and
- * an import does no work for it. The first search of a register builds it, and each later one adds the new steps. It is
- * read from unchecked rows, so it merely leads to candidates.
+ * An index of the words in names, places and numbers. It exists only in memory, so that storage reveals no names and
+ * imports are not slowed down. A register's first search builds it, and each later search adds the new steps. It is
+ * built from unchecked rows, so its results are only candidates, which the caller must check.
  */
 import { setImmediate } from "node:timers/promises";
 import { createLock, type Lock } from "@attestry/core/lock";
@@ -12,19 +12,22 @@ import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
 
-/** How far a search may look. Each depth includes those before it. */
+/** Which kinds of word a search may match, by what its user may see. Each depth includes those before it. */
 export const depths = { numbers: 0, places: 1, values: 2 } as const;
 export type Depth = (typeof depths)[keyof typeof depths];
 
 export interface Term {
   /** A word, a `compact` number, or the key of an entry's holder. */
   readonly text: string;
-  /** Whether it may be the beginning of a word. It then has three letters or more. */
+  /** Whether `text` also matches as a prefix. If so, it must have three letters or more. */
   readonly isBeginning?: boolean;
 }
 
 export interface WordIndex {
-  /** Adds what was registered since. False if that is much: it then goes on in the background. */
+  /**
+   * Indexes the steps registered since the last call. Returns false if there are too many to wait for; indexing then
+   * continues in the background.
+   */
   catchUp(register: string): Promise<boolean>;
   /**
    * The numbers of the records that may have all these terms. Words beyond the depth are never compared, so that the
@@ -34,12 +37,12 @@ export interface WordIndex {
   close(): Promise<void>;
 }
 
-/** Some records. One that has changed is also in a later page. */
+/** The index of a batch of records. A record that changes is indexed again in a later page. */
 interface Page {
-  /** Joined by line feeds, which takes a third of the memory of single strings. */
+  /** The records' numbers, joined by line feeds. That takes a third of the memory of separate strings. */
   readonly numbers: string;
   readonly keys: Uint32Array;
-  /** Where each record's keys end. */
+  /** For each record, the position in `keys` at which its keys end. */
   readonly ends: Uint32Array;
 }
 
@@ -48,13 +51,13 @@ interface Indexed {
   readonly lock: Lock;
   /** The log entry of the last step that is included. */
   entry: number | undefined;
-  /** The last record of the first reading; undefined once that is complete. */
+  /** The last record that the initial scan has read; undefined once that scan is complete. */
   scanned: string | undefined;
-  /** The update that goes on in the background. */
+  /** The update that is running in the background. */
   building?: Promise<void> | undefined;
 }
 
-/** Records that are read between two turns of the event loop, and the pages that a search waits for. */
+/** How many records are read before yielding to the event loop, and how many such pages a search waits for. */
 const [pageLength, awaitedPages] = [200, 10];
 
 export function createWordIndex(store: RegisterStore, openSecrets: () => Promise<Secrets>): WordIndex {
@@ -109,7 +112,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
         if (own.building !== undefined) return false;
         if (await update(register, own, awaitedPages)) return true;
         const done = (): void => {
-          own.building = undefined; // after an error the next search goes on, and reports it
+          own.building = undefined; // after an error, the next search retries and reports the error
         };
         own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done);
         return false;
@@ -180,7 +183,7 @@ function patternOf({ text, isBeginning = false }: Term): Pattern {
 function findIn({ keys, ends }: Page, patterns: readonly Pattern[], depth: Depth): number[] {
   const found: number[] = [];
   const [first, ...others] = patterns;
-  // Most pages lack one of the words altogether, even if the first is as common as "Lane".
+  // Skips the page if it lacks one of the other words. Most pages do, even if the first word is as common as "Lane".
   if (first === undefined || others.some((pattern) => seek(keys, 0, keys.length, pattern, depth) < 0)) return found;
   let record = 0;
   for (let at = seek(keys, 0, keys.length, first, depth); at >= 0; ) {

@@ -42,7 +42,10 @@ import { sealApplication } from "./seal.ts";
 import { draftEnding, draftFollowing, type Following } from "./subscriptions.ts";
 import { hashesOf, markValues } from "./values.ts";
 
-/** All methods throw as `RegisterLogWriter.write`, and UNAVAILABLE_MISMATCH for an item that they would have to change. */
+/**
+ * All methods throw the errors of `RegisterLogWriter.write`, and UNAVAILABLE_MISMATCH if an item that they must change
+ * does not match the log.
+ */
 export interface RegisterWriter {
   /** The register's next application number. It is used up only by an application or step that has it. */
   nextNumber(register: string): Promise<number>;
@@ -52,7 +55,7 @@ export interface RegisterWriter {
    * Stores the application, new or not, in its next state, and returns it.
    * @param secrets for a new application, the values behind its step's hashes. They become permanent once it is
    *   registered, and are deleted if it is refused.
-   * @throws as `transition`
+   * @throws CONFLICT_EXISTS when the new state cannot follow the present one
    */
   putApplication(application: Application, status: Status, secrets?: readonly Secret[]): Promise<Application>;
   /** Adds a note to an application that is in the log, whatever its state, and returns the application. */
@@ -83,7 +86,7 @@ export interface RegisterWriter {
   addExtract(extract: Extract): Promise<void>;
   /** Begins subscriptions to alerts, or lets them follow further records. The transaction must lock those records. */
   addFollowing(register: string, all: readonly Following[]): Promise<void>;
-  /** Ends the subscription, unless it has ended. The transaction must lock all registers. */
+  /** Ends the subscription, if it has not ended already. The transaction must lock all registers. */
   endSubscription(register: string, id: string): Promise<void>;
 }
 

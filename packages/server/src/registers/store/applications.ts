@@ -12,7 +12,7 @@ import type { Application, Secret } from "./values.ts";
 /** The states of applications that have priority over later ones. */
 const pending = ["waiting", "submitted"];
 
-/** Those that exist, in any order. */
+/** Reads the applications with these numbers, in any order, and leaves out those that do not exist. */
 export async function readApplications(
   { db, dialect }: RegisterSql,
   register: string,

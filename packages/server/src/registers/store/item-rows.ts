@@ -67,7 +67,7 @@ export async function writeProposals(on: RegisterSql, register: string, proposal
   await putRows(on, "proposals", ["register", "id"], rows);
 }
 
-/** Stores the record's current extracts, and deletes its others: the log has that they are outdated. */
+/** Stores the record's current extracts, and deletes its others: the log already records that they are outdated. */
 export async function writeOpenExtracts(
   on: RegisterSql,
   register: string,

@@ -15,7 +15,7 @@ import { readFollowers, readSubscriptions, writeSubscription } from "./subscript
 import { type Application, type ItemChange, type ItemKind, type ItemValues, parcelsOpenedBy } from "./values.ts";
 
 interface ItemRows<Value> {
-  /** By id; an item without rows may be left out. */
+  /** Reads the items as pairs of id and value. An item without rows may be left out. */
   read(on: RegisterSql, register: string, ids: readonly string[]): Promise<Iterable<readonly [string, Value]>>;
   /** Omitted if the rows are written with those of another item. */
   write?(on: RegisterSql, register: string, id: string, value: Value): Promise<void>;
@@ -65,12 +65,12 @@ export async function readItems<K extends ItemKind>(
   return new Map(ids.length === 0 ? [] : await rows[kind].read(on, register, ids));
 }
 
-/** Within a transaction. */
+/** Writes an item's rows. Call it within a transaction. */
 export async function writeItem<K extends ItemKind>(on: RegisterSql, change: ItemChange<K>): Promise<void> {
   await rows[change.kind].write?.(on, change.register, change.id, change.value);
 }
 
-/** Whether `writeItem` has anything to do for it. */
+/** Whether this kind of item has rows of its own for `writeItem` to write. */
 export function hasOwnRows({ kind }: Pick<ItemChange, "kind">): boolean {
   return rows[kind].write !== undefined;
 }

@@ -207,7 +207,7 @@ async function addProofs({ addColumn, createTable }: Migrator): Promise<void> {
   await createTable("blinding", { columns: { secret: "digest" }, key: ["secret"] });
 }
 
-/** Adds what shows which alerts a subscription must get, and which were sent (`state/due-alerts.ts`). */
+/** Adds the columns that show which alerts a subscription must get, and which were sent (`state/due-alerts.ts`). */
 async function addSentAlerts({ addColumn, createIndex }: Migrator): Promise<void> {
   await addColumn("followed", "after_number", "integer", 0);
   await addColumn("deliveries", "sent_at", "integer", 0);

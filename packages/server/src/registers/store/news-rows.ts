@@ -7,8 +7,8 @@ import { partyTargetsOf } from "./subscriptions.ts";
 import type { Application, Delivery, NewsItem } from "./values.ts";
 
 /**
- * Stores each state of an application once, and queues it for the subscribers. A refusal is stored only if the
- * application has an earlier event.
+ * Stores the event that an application reached this state, unless it is stored already, and queues its alerts. A
+ * refusal is stored only if the application has an earlier event.
  */
 export async function addNews(
   on: RegisterSql,
@@ -44,7 +44,7 @@ export async function addDeliveries(
   await insertRows(on, "deliveries", alerts.map((alert, at) => ({ id: first + at, ...alert, ...queued }))); // biome-ignore format: one line
 }
 
-/** Changes run one after the other, so no other change takes the same id. */
+/** The table's next free id. Writes run one after the other, so no other write can take the same id. */
 async function nextId({ db }: RegisterSql, table: "news" | "deliveries"): Promise<number> {
   const query = db.selectFrom(table).select(({ fn }) => fn.max("id").as("last"));
   return ((await query.executeTakeFirst())?.last ?? 0) + 1;

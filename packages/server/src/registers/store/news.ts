@@ -40,7 +40,7 @@ export async function readNews({ db }: RegisterSql, id: number): Promise<NewsIte
   return (await db.selectFrom("news").selectAll().where("id", "=", id).executeTakeFirst()) as NewsItem | undefined;
 }
 
-/** Inserts or replaces rows of what subscriptions follow. */
+/** Inserts or replaces the rows that say which records each subscription follows. */
 export function putFollowed({ write }: StoreContext, rows: readonly RegisterTables["followed"][]): Promise<void> {
   return write((on) => putRows(on, "followed", ["register", "record", "follow"], rows));
 }
@@ -61,7 +61,7 @@ export async function countFollows({ db }: RegisterSql): Promise<number> {
   return (await query.executeTakeFirstOrThrow()).count;
 }
 
-/** Call it under the write lock. */
+/** Adds alerts to the queue. Call it under the write lock. */
 export function queueAlerts(
   { write }: StoreContext,
   alerts: readonly Pick<Delivery, "follow" | "news">[],
@@ -71,7 +71,7 @@ export function queueAlerts(
 
 /**
  * The oldest undelivered event of each subscriber, if it is due. Subscribers without a backlog come first.
- * @param longestPause Seconds. A time that lies further ahead was not written by the notary, and counts as due.
+ * @param longestPause Seconds. A due time further ahead than this was not written by the notary, and counts as due.
  */
 export function listDue(on: RegisterSql, now: number, limit: number, longestPause: number): Promise<Delivery[]> {
   const due = oldestOfEach(on)
@@ -86,7 +86,7 @@ export async function nextDue(on: RegisterSql): Promise<number | undefined> {
   return (await query.executeTakeFirst())?.due ?? undefined;
 }
 
-/** One at a time for each subscriber, so that events arrive in order. */
+/** Selects only each subscriber's oldest queued delivery, so that events arrive in order. */
 function oldestOfEach({ db }: RegisterSql) {
   const ids = db.selectFrom("deliveries").select(({ fn }) => fn.min("id").as("id"));
   return db.selectFrom("deliveries").where("id", "in", ids.where("sent_at", "=", 0).groupBy("follow"));
@@ -107,13 +107,13 @@ export function delay({ writeAnytime }: StoreContext, delivery: Delivery, until:
   });
 }
 
-/** If the subscription has ended meanwhile, the id alone may belong to another delivery by now. */
+/** The columns that identify a delivery. The id is not enough: it may be reused once the subscription has ended. */
 const identityOf = ({ id, follow, news }: Delivery) => ({ id, follow, news });
 
 /**
  * Takes a delivery out of the queue. The subscriber's next event then waits behind those of other subscribers, so that
  * slow subscribers cannot hold up the rest.
- * @param seal The notary's seal that it was sent now. Without one the row is deleted.
+ * @param seal The notary's seal, which confirms that the alert was just sent. Without one the row is deleted.
  */
 export function delivered(
   { writeAnytime }: StoreContext,

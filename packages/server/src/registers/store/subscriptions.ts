@@ -5,7 +5,7 @@ import type { RegisterSql } from "./context.ts";
 import type { RegisterTables } from "./schema.ts";
 import type { Subscription } from "./values.ts";
 
-/** What a subscription follows, in place of a record's number, to be told of applications that name this party. */
+/** A pseudo record number. A subscription follows it to get alerts about applications that name this party. */
 export const partyTarget = (party: Party): string => `key:${party}`;
 
 export function partyTargetsOf({ applicant, change }: Step): string[] {
@@ -51,7 +51,10 @@ export async function readFollowers(
   ]);
 }
 
-/** Within a transaction. @param subscription undefined: it has ended, and its alerts are deleted with it */
+/**
+ * Writes a subscription's rows. Call it within a transaction.
+ * @param subscription undefined if it has ended; its rows and its alerts are then deleted
+ */
 export async function writeSubscription(
   on: RegisterSql,
   register: string,

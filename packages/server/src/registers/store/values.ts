@@ -76,7 +76,7 @@ export interface Application {
   /** From `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly StoredApproval[];
-  /** As in `state/application.ts`. */
+  /** The states are explained in `state/application.ts`. */
   readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
   /** Why it waits or was refused, for people. */
   readonly reason: string;
@@ -93,7 +93,7 @@ export interface Application {
 
 /** What was added to an application after it was lodged. `time` is in seconds of Unix time. */
 export type Note =
-  /** An examiner asks for more. */
+  /** An examiner's request for more documents. */
   { readonly kind: "request"; readonly text: string; readonly time: number } | DocumentNote;
 
 export interface DocumentNote {
@@ -117,7 +117,7 @@ export interface Objection {
   readonly reason: string;
   /** Seconds of Unix time. */
   readonly time: number;
-  /** Over the `answerHash` of the objection. */
+  /** The objector's signature over the `answerHash` of the objection. */
   readonly signed: StoredApproval;
   /** How the objection ended; undefined while it is open. */
   readonly settled: string | undefined;
@@ -168,9 +168,9 @@ export interface Secret {
   /** The hash, 32 bytes. */
   readonly digest: Uint8Array;
   readonly sealed: Uint8Array;
-  /** The search key of a name; undefined for other values. */
+  /** The value's search key; undefined if the value is not searchable. */
   readonly lookUp: Uint8Array | undefined;
-  /** Of a party's name that was just encrypted; it is stored only within `sealed`. */
+  /** The `Opening.tag` of a party's name that was just encrypted. It has no column: it is stored inside `sealed`. */
   readonly tag?: Uint8Array;
 }
 
@@ -197,14 +197,14 @@ export interface NewsItem {
   readonly time: number;
 }
 
-/** A webhook subscription. */
+/** A subscription to alerts, by webhook or by mail. */
 export interface Follow {
   readonly id: string;
   readonly url: string;
   readonly time: number;
 }
 
-/** A subscription with what it follows. */
+/** A subscription with the records that it follows. */
 export interface Subscription extends Follow {
   /**
    * Sorted by record, which is empty for the whole register. `afterNumber` was the register's highest application

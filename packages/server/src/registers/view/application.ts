@@ -31,9 +31,9 @@ export interface Relation {
   readonly isParty: boolean;
   /** Reasons and objections in people's own words are for parties and officers, whatever the rule file says. */
   readonly readsFreeText: boolean;
-  /** The officials and the records' parties, whose keys the viewer is shown. Undefined: strangers' keys too. */
+  /** The parties whose keys the viewer may see: officials, and the records' parties. If undefined, all keys. */
   readonly known?: ReadonlySet<Party>;
-  /** Only strangers have signed it, and the viewer is shown none of the values that they chose. */
+  /** Set if only strangers have signed the application, so that the values they chose are hidden from the viewer. */
   readonly isWithheld?: boolean;
 }
 
@@ -132,7 +132,7 @@ export function showApplication(
       ),
     }),
     ...(requests && { requests: requests.map((one) => (readsFreeText ? one : { ...one, text: "" })) }),
-    // Staff are told that there is nothing to check.
+    // Staff get even an empty list of warnings, which tells them that there is nothing to check.
     ...(warnings && (warnings.length > 0 || viewer.roles.length > 0) && { warnings }),
   };
 }
@@ -176,7 +176,8 @@ export async function showValues(
     const { field, value } = opening;
     const allows = (some: Grants, item?: string): boolean =>
       fields.has(hash) && !isNameField(field) ? isGranted(some, "field", item) : isGranted(some, "names");
-    // Anybody can write into an application, so of the public fields only an outline, which is numbers, is shown early.
+    // Anybody can write into an application, so public fields are hidden until it is registered. The exception is an
+    // outline, which contains only numbers.
     const isPublished = allows(grants, showsOutline && isOutlineField(field) && isOutline(value) ? field : undefined);
     // Anybody can put a registered value's hash into a step, so its parties see only values that were supplied with the
     // application.

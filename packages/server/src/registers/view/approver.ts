@@ -17,13 +17,14 @@ export function warningsFor(rules: Rules, { step }: Application, relation: Relat
   const isStaff = viewer.roles.length > 0 && isGranted(ownGrants(rules, viewer), "application");
   const examines = isStaff || isExaminer(rules, viewer, step);
   const concerns: Readonly<Record<WarningCode, boolean>> = {
-    // These name other records and applications, or tell something about a value.
+    // These warnings name other records and applications, or reveal something about a value, so only examiners get
+    // them.
     DUPLICATE: examines && isGranted(grants, "application"),
     REPEATED: examines && isGranted(grants, "application"),
     LATE: examines && isGranted(grants, "application"),
     IDENTITY: examines,
     REPRESENTED: examines || isParty,
-    // A buyer may open the application by its link alone, and must still be told.
+    // A buyer may open the application by its link alone, without a pass, and must still be warned of charges.
     CHARGE: isStaff || (coversDecisions(grants) && isWithheld !== true),
     RUNS_OUT: examines || isParty,
   };
@@ -58,7 +59,10 @@ export async function showTexts(context: ReadContext, record: RecordState, grant
   return [...new Set([...fields, ...names.values()])].slice(0, 8);
 }
 
-/** A document may be a passport or a loan's terms, so the other parties learn only that it is there. */
+/**
+ * The viewer's access to a document. It may be a passport or a loan's terms, so only its sender, examiners and staff
+ * can read it. The other parties see only that it exists.
+ */
 export function accessTo(
   rules: Rules,
   { step }: Application,

@@ -29,7 +29,7 @@ test("an owner and a parent get their own records and documents", { skip: noScan
   const judge = async (pdf: Uint8Array): Promise<string> =>
     (await judgePdf({ digest: sha256(pdf) }, context, async (use) => use(pdf))).outcome;
 
-  await t.test("an extract has the owner's name, and no value that the rules keep from them", async () => {
+  await t.test("an extract has the owner's name, and no value that the rules hide from the owner", async () => {
     const holders = [owner, neighbour].map(({ party }, at) => ({
       name: `Heir ${at}`,
       key: party,
@@ -52,7 +52,7 @@ test("an owner and a parent get their own records and documents", { skip: noScan
   });
 
   await t.test(
-    "a birth certificate names office and officer, tells no correction, and is outdated by one",
+    "a birth certificate names the office and officer, shows no earlier correction, and is outdated by a new one",
     async () => {
       const own = clientOf(server, mother);
       await assert.rejects(own.certificate("births", "B1"), forbidden, "the office has not approved one");

@@ -52,7 +52,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
       const describe = async (): Promise<RegisterRecord> => {
         const { record } = await open(register, number, viewer);
         const described = isRecordParty(viewer, [record]) ? await view.record(record) : undefined;
-        // The proof has every step, so the viewer must be allowed to see them all.
+        // The extract's proof contains every step, so the viewer must be allowed to see them all.
         if (described !== undefined && coversRecord([...view.grants, ...ownGrants(view.rules, viewer, [record])]))
           return withOwnNames(context, viewer, record, described);
         throw new AttestryError(

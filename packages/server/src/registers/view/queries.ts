@@ -88,7 +88,7 @@ export interface SearchResult {
   readonly incomplete?: true;
 }
 
-/** Searches only in what the viewer may see. Whole numbers, names and places come first. */
+/** Searches only in what the viewer may see. Matches of a complete number, name or place come first. */
 export async function search(context: ReadContext, view: View, typed: string): Promise<SearchResult> {
   const { rules, viewer, grants } = view;
   if (!isGranted(grants, "record") && viewer.parties.length === 0) return { records: [] };
@@ -106,7 +106,8 @@ export async function search(context: ReadContext, view: View, typed: string): P
   };
   await add(await searchRecords(context, register, text, searched, seesAll ? mostFound : mostExamined));
   const isNumber = found.size > 0 && /\d/.test(text) && !text.includes(" ");
-  // Whether the index is complete would tell others how large a hidden register is.
+  // The word index is used only for viewers who may see all records: whether it is complete would reveal how large a
+  // hidden register is.
   if (!seesAll || isNumber || found.size === mostFound) return { records: [...found.values()] };
   const isComplete = await context.words.catchUp(register);
   for await (const records of searchByWords(context, register, text, searched, mostExamined)) {

@@ -89,7 +89,10 @@ export interface View {
    * @throws POLICY_FORBIDDEN, before `read` is called, unless the viewer may see everything
    */
   everything<T>(read: () => Promise<T>): Promise<Shown<T>>;
-  /** For a party's own document. It has what `record` shows them, or what an official has certified for them. */
+  /**
+   * Marks a party's own document as `Shown`, without any check. The document must contain only what `record` shows that
+   * party, or what an official has certified for them.
+   */
   ownDocument<T>(read: () => Promise<T>): Promise<Shown<T>>;
 }
 

@@ -18,7 +18,7 @@ export interface VaultAuditSummary {
   /** Bytes of content that were decrypted and hashed. */
   readonly bytes: number;
   readonly findings: number;
-  /** What this audit did not or cannot check, as sentences. */
+  /** One sentence for each thing that this audit did not or cannot check. */
   readonly limits: readonly string[];
 }
 

@@ -76,7 +76,7 @@ export async function checkFileName({ catalogue, keys, log, found }: VaultAudit,
   });
 }
 
-/** A label is removed just after its object's erasure. */
+/** Whether the object was erased so long ago that its label, which is removed just afterwards, must be gone. */
 function isLongErased(row: object & { readonly erasedAt?: number | undefined }): boolean {
   return row.erasedAt !== undefined && Date.now() / 1000 - row.erasedAt > labelDelay;
 }

@@ -197,7 +197,7 @@ export interface Catalogue {
 
   /** Stores an encrypted part of an upload's or object's label. @throws CONFLICT_EXISTS when it has that part */
   addLabel(id: string, part: string, sealed: Uint8Array): Promise<void>;
-  /** Its parts, ordered by their names. */
+  /** Reads the encrypted parts of a label, ordered by their names. */
   readLabel(id: string, part?: string): Promise<Uint8Array[]>;
   /** Ids that have a label, in order, after the given one. */
   listLabelled(after: string | undefined, limit: number): Promise<string[]>;

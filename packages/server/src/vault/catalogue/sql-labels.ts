@@ -1,6 +1,6 @@
 /**
- * The encrypted labels of objects in SQL. Their table is not part of the schema's version:
- * a catalogue is whole without it, and an earlier program can use one that has it.
+ * The encrypted labels of objects in SQL. Their table is not part of the schema's version: a catalogue is valid without
+ * the table, and an earlier release can use a catalogue that has it.
  */
 import { take } from "../../db/sql/dialect.ts";
 import { createMigrator } from "../../db/sql/migrator.ts";
@@ -13,7 +13,10 @@ export async function hasLabelTable({ db, dialect }: CatalogueDatabase): Promise
   return (await dialect.findTable("vault_label").execute(db)).rows.length > 0;
 }
 
-/** Creates it unless it exists. @throws UNAVAILABLE_STORAGE, as for a user who may create no tables */
+/**
+ * Creates the table unless it exists.
+ * @throws UNAVAILABLE_STORAGE, as for a user who may create no tables
+ */
 export async function createLabelTable(database: CatalogueDatabase): Promise<void> {
   if (await hasLabelTable(database)) return;
   try {

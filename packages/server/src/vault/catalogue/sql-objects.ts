@@ -58,7 +58,10 @@ export function sqlObjects({
   };
 }
 
-/** No index serves these: the rows are read from the newest on until the page is full. */
+/**
+ * The conditions of a search for recordings. No index covers them, so rows are scanned, newest first, until the page is
+ * full.
+ */
 async function recordingConditions(
   database: CatalogueDatabase,
   { withoutProofs, device, labelPart, around }: ObjectQuery,
@@ -70,7 +73,7 @@ async function recordingConditions(
   const isAmong = (ids: typeof labels) => (hasLabels ? [eb("id", "in", ids)] : []);
   const conditions: Expression<SqlBool>[] = [];
   if (withoutProofs) {
-    const type = eb.fn.coalesce("content_type", "id"); // a comparison with null is never true
+    const type = eb.fn.coalesce("content_type", "id"); // replaces null, for which `<>` is never true
     conditions.push(eb.or([eb("subject", "not like", "%.proof"), eb(type, "<>", "application/cose")]));
   }
   if (device !== undefined)

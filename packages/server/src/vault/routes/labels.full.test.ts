@@ -48,7 +48,7 @@ test("only the uploader labels an upload; a label is private, set once, and eras
   assert.deepEqual(db.prepare("select * from vault_label").all(), []);
 });
 
-test("a reader finds recordings by device, day and case; a case number is in no file of the notary", async (t) => {
+test("a reader finds recordings by device, day and case; no file of the notary contains a case number", async (t) => {
   const server = await startVaultServer(t);
   const as = async (role: Role) => createVaultClient({ url: server.url, token: await server.tokenFor(role, role) });
   const [creator, reader, custodian] = [await as("creator"), await as("reader"), await as("custodian")];

@@ -8,10 +8,10 @@ import type { StatedFact } from "@attestry/core/map";
 import { type Fact, nextFact, type OwnState } from "../../log/map/own-state.ts";
 import type { StoredObject } from "../catalogue/catalogue.ts";
 
-/** Where an object's ciphertext is, and which one it is. */
+/** Where an object's ciphertext is stored, and the header that identifies it. */
 export type Ciphertext = Pick<StoredObject, "storageId" | "header">;
 
-/** Ids are random, so the facts need no secret. */
+/** These facts are not blinded with a secret, because object ids are random and cannot be guessed. */
 const factsOf = (own: OwnState) => own.facts(new Uint8Array());
 const objectName = (id: string): string => `vault object ${id}`;
 const storageName = (storageId: string): string => `vault storage ${storageId}`;
