@@ -156,7 +156,7 @@ export interface VerifyFolderOptions
 export interface FolderVerification {
   /** `verified` if every one of `files` is; otherwise the first other verdict. */
   readonly verdict: FileVerification["verdict"];
-  /** Set if it is set for any file. */
+  /** Set if `unanswered` is set for at least one of the files. */
   readonly unanswered?: true | undefined;
   /** The verdict on each file. Manifests come first. */
   readonly files: readonly FileInFolder[];
