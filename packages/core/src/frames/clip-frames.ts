@@ -152,7 +152,10 @@ async function locate(
     const placed = (await hashFrames(video, within)).map((track, at) => {
       const channel = (layout.channels[at] ?? 0) - 1;
       const view = signed.tracks[channel]?.view;
-      return view && equalBytes(view, sha256(track.track.view)) ? placeRuns(track, chosen[channel] ?? [], layout) : [];
+      if (view === undefined || !equalBytes(view, sha256(track.track.view))) return [];
+      // The other runs are placed too, or their frames could be taken for equal ones of a chosen run.
+      const wanted = new Set(chosen[channel]);
+      return placeRuns(track, signed.runs[channel] ?? [], layout).filter(({ run }) => wanted.has(run));
     });
     if (placed.flat().length === chosen.flat().length) return { within, placed };
   }

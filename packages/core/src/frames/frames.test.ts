@@ -46,6 +46,16 @@ async function clipOf(proof: ProofFile, bytes: Uint8Array, choice: ClipChoice, r
   return { ...clip, content, parsed: parseProofFile(clip.proof) };
 }
 
+/** The sound as equal frames of ten milliseconds, which uncompressed silence is. */
+function silenced(given: readonly Frame[]): Frame[] {
+  const [units, duration] = [[Uint8Array.of(7)], second / 100];
+  return given.flatMap((frame) =>
+    frame.track === 0
+      ? frame
+      : [0, 1, 2, 3, 4].map((at) => ({ ...frame, units, duration, time: frame.time + at * duration })),
+  );
+}
+
 const original = videoOf(frames);
 const proof = await signVideo(original);
 
@@ -143,6 +153,13 @@ describe("a clip", () => {
     assert.deepEqual([report?.isIntact, report?.parts], [true, [{ from: 6, to: 8, channel: 1 }]]);
   });
 
+  test("is intact although the frames of its sound are short and all equal", async () => {
+    const silent = videoOf(silenced(frames));
+    const clip = await clipOf(await signVideo(silent), silent, { from: 2, to: 8, without: [{ from: 4, to: 6 }] });
+    const report = await compare(clip.parsed, clip.content);
+    assert.deepEqual([differences(report), report?.isIntact], [[], true]);
+  });
+
   test("is refused where the recording was changed, and where there is nothing", async () => {
     const changed = original.with(original.length - 5, 0);
     await assert.rejects(clipOf(proof, changed, { from: 8 }), { code: "VERIFY_DIGEST" });
@@ -204,10 +221,15 @@ describe("a clip", () => {
 });
 
 describe("a redacted file", () => {
-  const redact = async (spans: Redacting["spans"], choice: ClipChoice = {}): Promise<SegmentsReport> => {
+  const redact = async (
+    spans: Redacting["spans"],
+    choice: ClipChoice = {},
+    film: (frames: readonly Frame[]) => Uint8Array = videoOf,
+  ): Promise<SegmentsReport> => {
     const replacement: Redacting["replacement"] = async ({ channel }) =>
-      contentOf(videoOf(framesOf(10, 9).filter(({ track }) => track === channel - 1)));
-    const { parsed, content } = await clipOf(proof, original, choice, { spans, replacement });
+      contentOf(film(framesOf(10, 9).filter(({ track }) => track === channel - 1)));
+    const recorded = film(frames);
+    const { parsed, content } = await clipOf(await signVideo(recorded), recorded, choice, { spans, replacement });
     const source = { ...parsed, recording: parsed.recording ?? assert.fail() };
     return (await compareRelease(source, contentOf(content), true)) ?? assert.fail();
   };
@@ -228,7 +250,12 @@ describe("a redacted file", () => {
     assert.equal(hasNoOriginalPicture(report), false);
   });
 
-  test("is flagged as having no original picture if all of its pictures were replaced", async () => {
+  test("is original again where the muting ends, also if the recording is silent there", async () => {
+    const report = await redact([{ from: 3, to: 4, channel: 2 }], {}, (given) => videoOf(silenced(given)));
+    assert.deepEqual(differences(report), ["altered 2 3-4"]);
+  });
+
+  test("may be any video if all of its pictures were replaced", async () => {
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 1 }])), true);
     assert.equal(hasNoOriginalPicture(await redact([{ from: 0, to: 10, channel: 2 }])), false);
   });

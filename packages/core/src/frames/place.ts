@@ -13,7 +13,10 @@ export interface PlacedRun {
 /** Milliseconds by which the tracks of a clip may overlap at a cut, since frames of sound and picture differ in length. */
 const overlap = 25;
 
-/** The offset to add to a time in the file to get the time in the recording. */
+/** The most frames of sound within that time; the shortest, of Opus, last 2.5 milliseconds. */
+const mostWithinOverlap = 20;
+
+/** What is added to a time of the file to get the recording's. */
 export function shiftAt({ pieces }: Layout, time: number): number {
   const { file, source } = pieces[
     Math.max(
@@ -53,6 +56,14 @@ export function hidesFrames(track: HashedTrack, { run, position }: PlacedRun, du
   return run.times.some((time, at) => time >= 0 && time < duration && track.isHiddenAt(position + at));
 }
 
+/** Whether the run is also there a few frames later, closer to its time. That happens where frames repeat, as in silence. */
+function fitsLater(track: HashedTrack, { run, position }: PlacedRun, shift: number, tolerance: number): boolean {
+  const errorAt = (at: number): number => Math.abs((track.times[at] ?? Number.NaN) + shift - (run.times[0] as number));
+  for (let at = position + 1; at <= position + mostWithinOverlap && errorAt(at) < errorAt(position); at++)
+    if (hasRun(track, at, run, shift, tolerance)) return true;
+  return false;
+}
+
 /** The runs that the track has, in order. */
 export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout: Layout): PlacedRun[] {
   const placed: PlacedRun[] = [];
@@ -64,8 +75,10 @@ export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout
       .map((at) => (at < next ? undefined : runs[at]))
       .find((run) => {
         if (run === undefined || !hasRun(track, position, run, shift, tolerance)) return false;
-        // A run must lie within one piece of the layout. Otherwise two tracks could play different moments of the
-        // recording at the same time.
+        const last = placed.at(-1);
+        const follows = last !== undefined && last.position + last.run.times.length === position;
+        if (!follows && fitsLater(track, { run, position }, shift, tolerance)) return false;
+        // A run lies within one piece, or the tracks could show different times together.
         return run.times.every((signed) => shiftAt(layout, signed - shift - overlap) <= shift);
       });
   };
