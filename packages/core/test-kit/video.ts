@@ -16,6 +16,7 @@ import { readerOf } from "../src/media/open.ts";
 import { trackOf } from "../src/media/transport-stream.ts";
 import { createMp4Writer } from "../src/media/write-mp4.ts";
 import { createTransportWriter } from "../src/media/write-transport.ts";
+import type { Writer } from "../src/media/writer.ts";
 import { encodeMark, type Mark } from "../src/recording/mark.ts";
 import { ed25519Signer } from "./note.ts";
 import { contentOf, noise } from "./recording.ts";
@@ -52,20 +53,36 @@ export function framesOf(seconds: number, seed = 1): Frame[] {
 
 /** H.264 and AAC in that container. */
 export function videoOf(frames: readonly Frame[], container: "mp4" | "transport" = "mp4"): Uint8Array {
-  const flaws = { isDamaged: false, hasExtras: false };
-  const unread = (): never => assert.fail("a writer reads no frames");
-  const writer =
-    container === "mp4"
-      ? createMp4Writer(
-          { container, brands: text("isom\0\0\0\0"), matrix, tracks: mp4Tracks, flaws, frames: unread },
-          false,
-        )
-      : createTransportWriter({
-          container,
-          tracks: [27, 15].map((type) => trackOf(type, type, new Uint8Array())),
-          flaws,
-          frames: unread,
-        });
+  if (container === "transport") return written(frames, transportWriter([27, 15]));
+  const source = { ...unread, container, brands: text("isom\0\0\0\0"), matrix, tracks: mp4Tracks };
+  return written(frames, createMp4Writer(source, false));
+}
+
+/** The pictures as H.265 in a transport stream. Each key frame but the first is open: it precedes two earlier pictures. */
+export function openGroupsOf(frames: readonly Frame[]): Uint8Array {
+  const unitOf = (type: number, body: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(type << 1, 1), body);
+  const settings = [32, 33, 34].map((type) => unitOf(type, sequence));
+  const pictures: Frame[] = [];
+  for (const frame of frames.filter(({ track }) => track === 0)) {
+    const isOpen = frame.entry === "clean" && pictures.length > 0;
+    const type = isOpen ? 21 : frame.entry === "clean" ? 19 : 1;
+    const units = frame.units.map((unit) => unitOf(type, unit));
+    pictures.splice(isOpen ? -2 : pictures.length, 0, { ...frame, settings, units });
+  }
+  return written(pictures, transportWriter([36]));
+}
+
+const unread = {
+  flaws: { isDamaged: false, hasExtras: false },
+  frames: (): never => assert.fail("a writer reads no frames"),
+};
+
+function transportWriter(streamTypes: readonly number[]): Writer {
+  const tracks = streamTypes.map((type) => trackOf(type, type, new Uint8Array()));
+  return createTransportWriter({ ...unread, container: "transport", tracks });
+}
+
+function written(frames: readonly Frame[], writer: Writer): Uint8Array {
   for (const frame of frames) writer.plan(frame);
   return new Uint8Array(Buffer.concat([...writer.begin(), ...frames.flatMap((frame) => writer.write(frame))]));
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { contentOf } from "../../test-kit/recording.ts";
 import { positions } from "../../test-kit/runs.ts";
-import { framesOf, signVideo, videoOf } from "../../test-kit/video.ts";
+import { framesOf, openGroupsOf, signVideo, videoOf } from "../../test-kit/video.ts";
 import {
   compareContent,
   encodeProofFile,
@@ -253,6 +253,18 @@ describe("a redacted file", () => {
   test("is original again where the muting ends, also if the recording is silent there", async () => {
     const report = await redact([{ from: 3, to: 4, channel: 2 }], {}, (given) => videoOf(silenced(given)));
     assert.deepEqual(differences(report), ["altered 2 3-4"]);
+  });
+
+  test("counts the pictures that players skip before an open key frame as changed, unless they were cut out", async () => {
+    const blurred = [{ from: 3, to: 3.5, channel: 1 }];
+    const report = await redact(blurred, {}, openGroupsOf);
+    assert.deepEqual(differences(report), ["altered 1 2.8-4"]);
+    assert.deepEqual(
+      report.parts?.map(({ from, to }) => `${from}-${to}`),
+      ["0-2.8", "4-10"],
+    );
+    const cut = await redact(blurred, { without: [{ from: 4, to: 5 }] }, openGroupsOf);
+    assert.deepEqual(differences(cut), ["altered 1 2.8-3.8"]);
   });
 
   test("may be any video if all of its pictures were replaced", async () => {

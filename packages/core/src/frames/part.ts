@@ -90,10 +90,15 @@ function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: nu
   return playing;
 }
 
-/** The intervals, in milliseconds of the recording, in which the track shows frames that are not in a `playing` run. */
+/** When other frames are shown. A changed picture also stays in place of those that are skipped after it. */
 function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: SignedFrames): Interval[] {
   const isOriginal = new Uint8Array(track.times.length);
-  for (const { run, position } of playing) isOriginal.fill(1, position, position + run.times.length);
+  const shiftOf = (position: number): number => shiftAt(layout, (track.times[position] as number) + 1);
+  for (const { run, position, shown } of playing) {
+    const followsChange = isOriginal[position - 1] === 0 && shiftOf(position - 1) === shiftOf(position);
+    const from = followsChange && run.entry === "open" ? shown.from : Number.NEGATIVE_INFINITY;
+    for (const [at, time] of run.times.entries()) isOriginal[position + at] = time < from ? 0 : 1;
+  }
   if (!isOriginal.includes(0)) return [];
   const order = [...track.times.keys()].sort((a, b) => (track.times[a] as number) - (track.times[b] as number));
   return joined(
@@ -101,7 +106,7 @@ function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: 
       if (isOriginal[position]) return [];
       const time = track.times[position] as number;
       const to = track.times[order[at + 1] ?? -1] ?? time + durationAt(track, position);
-      const shift = shiftAt(layout, time + 1);
+      const shift = shiftOf(position);
       return [{ from: time + shift, to: Math.max(to, time + 1) + shift }];
     }),
   );
