@@ -115,7 +115,8 @@ const mp4Tracks: Mp4["tracks"] = [
   ...{ ...track, codec: "other" as const, id: 0, timescale: 90_000, view: new Uint8Array(), tables: new Uint8Array() },
   ...{ pcm: undefined, edit: { shift: 0, from: 0, to: 0 } },
   header: {
-    ...{ flags: 3, layout: concatBytes(new Uint8Array(8), matrix, new Uint8Array(8)), language: 0, mediaHeader: [] },
+    ...{ flags: 3, layout: concatBytes(numbers(2, [0, 0, 256, 0]), matrix, new Uint8Array(8)), language: 0 },
+    mediaHeader: handler === "soun" ? [{ type: "smhd", body: new Uint8Array(8) }] : [],
     handler: concatBytes(new Uint8Array(8), text(handler), new Uint8Array(13)),
     description: concatBytes(numbers(4, [0, 1]), entry),
   },

@@ -56,6 +56,14 @@ function silenced(given: readonly Frame[]): Frame[] {
   );
 }
 
+/** The MP4 with bytes replaced in the body of a box: the first of its type, or the last. */
+function patched(mp4: Uint8Array, which: "first" | "last", type: string, at: number, ...bytes: number[]): Uint8Array {
+  const copy = Buffer.from(mp4);
+  const header = copy.subarray(0, copy.indexOf("mdat"));
+  copy.set(bytes, (which === "first" ? header.indexOf(type) : header.lastIndexOf(type)) + 4 + at);
+  return new Uint8Array(copy);
+}
+
 const original = videoOf(frames);
 const proof = await signVideo(original);
 
@@ -178,17 +186,23 @@ describe("a clip", () => {
     const { parsed, content } = await clipOf(proof, original, { from: 2, to: 6 });
     const kept = frames.filter(during(2, 6)).map(moved(-2));
     assert.equal((await compare(parsed, videoOf(kept)))?.isIntact, true);
-    const turned = Buffer.from(content).indexOf("tkhd") + 4 + 52;
     const others = {
-      turned: content.with(turned, 255),
+      mirrored: patched(content, "first", "tkhd", 52, 255, 255),
+      "mirrored as a whole": patched(content, "first", "mvhd", 48, 255, 255),
+      "with its sound disabled": patched(content, "last", "tkhd", 3, 2),
+      "with a silent track": patched(content, "last", "tkhd", 48, 0),
+      "silent as a whole": patched(content, "first", "mvhd", 36, 0),
+      "with only one side of its sound": patched(content, "last", "smhd", 4, 1),
       "with a title": Buffer.concat([content, Buffer.from("\0\0\0\x08udta")]),
       "out of step": videoOf(kept.map((frame) => (frame.track === 1 ? moved(0.1)(frame) : frame))),
       slower: videoOf(kept.map((frame) => (frame.time >= second ? moved(1)(frame) : frame))),
       shorter: videoOf(kept.filter(during(0, 3))),
       longer: videoOf(frames.filter(during(2, 7)).map(moved(-2))),
     };
+    const passed: string[] = [];
     for (const [name, bytes] of Object.entries(others))
-      assert.equal((await compare(parsed, bytes))?.isIntact, false, name);
+      if ((await compare(parsed, bytes))?.isIntact !== false) passed.push(name);
+    assert.deepEqual(passed, []);
   });
 
   test("is not intact without the key frame that its pictures refer to", async () => {

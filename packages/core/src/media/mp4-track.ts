@@ -57,6 +57,12 @@ export function matrixOf(movieHeader: Uint8Array): Uint8Array {
   return movieHeader.subarray(movieHeader[0] === 1 ? 48 : 36).subarray(0, 36);
 }
 
+/** The rate and the volume of `mvhd`, at which all tracks are played. @throws Unreadable */
+export function controlsOf(movieHeader: Uint8Array): { readonly rate: number; readonly volume: number } {
+  const at = movieHeader[0] === 1 ? 32 : 20;
+  return { rate: numberAt(movieHeader, at, 4), volume: numberAt(movieHeader, at + 4, 2) };
+}
+
 /** @throws Unreadable */
 export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragmented: boolean): Mp4Track {
   const [own, media] = [onlyBox(body, "tkhd"), onlyBox(body, "mdia")];
@@ -78,7 +84,12 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
   return {
     ...{ id: afterDates(own), kind, timescale, tables },
     ...decoderOf(kind, entry),
-    view: concatBytes(numbers(4, [flags, layout.length]), layout, matrixOf(movieHeader), encodeUtf8(type), description),
+    view: concatBytes(
+      ...[numbers(4, [flags, layout.length]), layout, matrixOf(movieHeader), encodeUtf8(type)],
+      numbers(4, [mediaHeader.length]),
+      ...mediaHeader.flatMap((box) => [encodeUtf8(box.type), numbers(4, [box.body.length]), box.body]),
+      description,
+    ),
     pcm: kind === "sound" ? pcmOf(entry, tables, timescale) : undefined,
     // The header of a fragmented file is written before its length is known.
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,

@@ -8,14 +8,13 @@ import {
   type Media,
   maxFrames,
   maxTracks,
-  numberAt,
   type Payload,
   type Read,
   Unreadable,
   untilDamage,
 } from "./media.ts";
 import { createFragmentReader, inFileOrder, type Sample, tableSamples } from "./mp4-samples.ts";
-import { isPlain, type Mp4Track, matrixOf, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
+import { controlsOf, isPlain, type Mp4Track, matrixOf, onlyBox, optionalBox, parseTrack } from "./mp4-track.ts";
 import { createNalReader, splitByLength } from "./nal.ts";
 
 export interface Mp4 extends Media<Mp4Track> {
@@ -51,8 +50,8 @@ export async function openMp4(read: Read): Promise<Mp4> {
       type === "trak" ? [parseTrack(body, header, extension !== undefined)] : [],
     );
     if (tracks.length > maxTracks || new Set(tracks.map(({ id }) => id)).size < tracks.length) break;
-    const rate = numberAt(header, header[0] === 1 ? 32 : 20, 4);
-    flaws.hasExtras ||= rate !== 0x1_0000 || !isPlain({ type: "moov", body: movie });
+    const { rate, volume } = controlsOf(header);
+    flaws.hasExtras ||= rate !== 0x1_0000 || volume !== 0x100 || !isPlain({ type: "moov", body: movie });
     async function* batches(within: Interval | undefined): AsyncGenerator<readonly Frame[]> {
       const framesOf = createFrameReader(read, tracks, flaws, within);
       yield* framesOf(inFileOrder(tracks.map(tableSamples)));
