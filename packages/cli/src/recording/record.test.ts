@@ -151,6 +151,13 @@ test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; cut sh
     /ANOTHER CONTAINER\. This is not the file that was signed\. It has the same pictures and sound/,
   );
   assert.equal(remux.code, 1);
+  const mirrored = Buffer.from(videoOf(frames));
+  mirrored.writeInt16BE(-1, mirrored.indexOf("tkhd") + 56);
+  writeFileSync(at("mirrored.mp4"), mirrored);
+  assert.match(
+    (await verified(at("mirrored.mp4"), "--proof", at("body.mp4.proof"))).summary,
+    /^This is not the recording as it was signed\. The picture is turned or mirrored\.$/,
+  );
   writeFileSync(at("short.mp4"), videoOf(frames).subarray(0, -100));
   assert.match(
     (await record("short.mp4")).stderr,

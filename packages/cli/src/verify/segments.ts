@@ -85,6 +85,8 @@ export function describeSegments(report: SegmentsReport): string | undefined {
   ] as const;
   const said = parts.flatMap(([spans, what]) => (spans.length === 0 ? [] : [`${what}: ${list(spans)}.`]));
   if (report.isRemux) return [remuxed, ...(said.length === 0 ? [] : ["Only its data tracks differ."])].join(" ");
+  for (const { channel, change } of report.playback ?? [])
+    said.push(`The ${trackText(channel, report)} is ${change === "off" ? "switched off" : "turned or mirrored"}.`);
   return said.length === 0 ? undefined : said.join(" ");
 }
 
@@ -131,12 +133,13 @@ export function spanText(
 ): string {
   const text = (value: number): string => (unit === "bytes" ? `byte ${value}` : timeText(value));
   const where = from === to ? text(from) : `${text(from)} to ${text(to)}`;
-  if (channel === undefined) return where;
+  return channel === undefined ? where : `${trackText(channel, { channels })} ${where}`;
+}
+
+function trackText(channel: number, { channels }: Pick<SegmentsReport, "channels">): string {
   const kind = channels?.[channel - 1];
-  if (kind === undefined) return `channel ${channel} ${where}`;
-  return channels?.indexOf(kind) === channels?.lastIndexOf(kind)
-    ? `${kind} ${where}`
-    : `${kind} of channel ${channel} ${where}`;
+  if (kind === undefined) return `channel ${channel}`;
+  return channels?.indexOf(kind) === channels?.lastIndexOf(kind) ? kind : `${kind} of channel ${channel}`;
 }
 
 /** Formats seconds as a time such as "1:02:03.5". */

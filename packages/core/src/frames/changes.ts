@@ -9,6 +9,7 @@ import {
   type Differences,
   type Found,
   nameDifferences,
+  type PlaybackChange,
   type SegmentsReport,
   type Span,
 } from "../recording/differences.ts";
@@ -73,6 +74,9 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
   const isUnchanged = shown.every(({ differences }) => kinds.every((kind) => differences[kind].length === 0));
   const outOfStep = isUnchanged ? shown.filter(({ shift }) => Math.abs(shift - (shown[0]?.shift ?? 0)) > drift) : [];
   const strange = [...unused].map(({ track }) => track.kind);
+  const playback = pairs.flatMap(({ channel, kind, track }) =>
+    track === undefined || kind === "data" ? [] : playbackChanges(signed, channel, track),
+  );
   const all = (kind: keyof Differences): Span[] => named.flatMap(({ differences }) => differences[kind]);
   return {
     ...reportOf(signed),
@@ -80,16 +84,24 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
     moved: [...all("moved"), ...outOfStep.map(({ whole }) => whole)],
     added: [...all("added"), ...strange.map((_, at) => ({ from: 0, to: 0, channel: signed.tracks.length + 1 + at }))],
     channels: [...signed.tracks.map(({ kind }) => kind), ...strange],
+    ...(playback.length > 0 && { playback }),
     isRemux:
       !flaws.isDamaged &&
       shown.length > 0 &&
       isUnchanged &&
       outOfStep.length === 0 &&
+      playback.length === 0 &&
       strange.every((kind) => kind === "data"),
   };
 }
 
-/** Splits the track's frames into stretches that match a signed run and stretches that match none. */
+function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: HashedTrack): PlaybackChange[] {
+  const recorded = tracks[channel - 1]?.playback;
+  if (track.playback.isOff && !recorded?.isOff) return [{ channel, change: "off" }];
+  return track.playback.turn === recorded?.turn ? [] : [{ channel, change: "turned" }];
+}
+
+/** Splits the track's frames into the signed runs, and others. */
 function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: SignedFrames): Match[] {
   const known = Map.groupBy(runs.keys(), (at) => runs[at]?.fingerprint);
   const found: Match[] = [];

@@ -112,7 +112,28 @@ describe("a changed video", () => {
     assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [[], false, true]);
   });
 
-  test("if a truncated MP4 has lost its index, the report still says up to which second it is intact", async () => {
+  test("is no remux if players are told to turn its picture, or to leave a track out", async () => {
+    const mirrored = patched(original, "first", "tkhd", 52, 255, 255);
+    const upsideDown = patched(mirrored, "first", "tkhd", 68, 255, 255);
+    const cases = [
+      [proof, mirrored, "turned 1"],
+      [proof, upsideDown, "turned 1"],
+      [proof, patched(original, "first", "mvhd", 64, 255, 255), "turned 1"],
+      [await signVideo(upsideDown), original, "turned 1"],
+      [proof, patched(original, "first", "tkhd", 3, 2), "off 1"],
+      [proof, patched(original, "last", "tkhd", 3, 2), "off 2"],
+      [proof, patched(original, "last", "tkhd", 48, 0), "off 2"],
+      [proof, patched(original, "first", "mvhd", 36, 0), "off 2"],
+      [await signVideo(upsideDown), Buffer.concat([upsideDown, Buffer.from("\0\0\0\x08udta")]), undefined],
+    ] as const;
+    for (const [own, bytes, expected] of cases) {
+      const report = await compare(own, bytes);
+      const playback = report?.playback?.map(({ change, channel }) => `${change} ${channel}`).join();
+      assert.deepEqual([differences(report), report?.isRemux, playback], [[], expected === undefined, expected]);
+    }
+  });
+
+  test("without its index, it is known up to which second the file is the signed one", async () => {
     const mdat = Buffer.from(original).indexOf("mdat") - 4;
     const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
     // The index moves to the end, where cameras have it. A box of its length keeps the offsets right.

@@ -13,7 +13,7 @@ export interface Head {
   /** Where the last frame that is shown ends. */
   readonly duration: number;
   /** By channel, starting with 1. `view` is the SHA-256 of `Track.view`. */
-  readonly tracks: readonly Pick<Track, "kind" | "codec" | "view">[];
+  readonly tracks: readonly Pick<Track, "kind" | "codec" | "view" | "playback">[];
 }
 
 /** Consecutive frames of a track, about a second long. Decoding a run never needs frames of a later run. */
@@ -66,7 +66,10 @@ export function endOf({ from, duration }: Run): number {
 }
 
 export function encodeHead({ origin, duration, tracks }: Head): Uint8Array {
-  const listed = tracks.map(({ kind, codec, view }) => [kinds.indexOf(kind), codecs.indexOf(codec), view]);
+  const listed = tracks.map(({ kind, codec, view, playback: { turn, isOff } }) => [
+    ...[kinds.indexOf(kind), codecs.indexOf(codec), view],
+    ...[turn, Number(isOff)],
+  ]);
   return encodeCbor([0, origin, duration, listed]);
 }
 
@@ -116,8 +119,11 @@ export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
   const marks = leaves.map(({ index, bytes }) => ({ index, fields: list(decodeCbor(bytes, { code })) }));
   const [kind, origin, duration, listed] = marks[0]?.fields ?? [];
   const tracks = list(listed).map((track) => {
-    const [one, codec, view] = list(track);
-    return { kind: oneOf(kinds, one), codec: oneOf(codecs, codec), view: asBytes(view, "A track's view", code, 32) };
+    const [one, codec, view, turn, isOff] = list(track);
+    return {
+      ...{ kind: oneOf(kinds, one), codec: oneOf(codecs, codec), view: asBytes(view, "A track's view", code, 32) },
+      playback: { turn: whole(turn), isOff: oneOf([false, true], isOff) },
+    };
   });
   if (kind !== 0 || tracks.length > maxTracks || layout?.channels.some((one) => one > tracks.length)) refuse();
   const runs = tracks.map((): SignedRun[] => []);

@@ -7,8 +7,10 @@ import {
   maxTracks,
   numberAt,
   type Payload,
+  type Playback,
   type Read,
   type Track,
+  turnOf,
   Unreadable,
   untilDamage,
 } from "./media.ts";
@@ -28,6 +30,7 @@ interface Element {
 const ids = {
   ...{ segment: 0x1853_8067, info: 0x1549_a966, scale: 0x2a_d7b1, tracks: 0x1654_ae6b, cluster: 0x1f43_b675 },
   ...{ entry: 0xae, number: 0xd7, type: 0x83, codec: 0x86, settings: 0x63a2, encodings: 0x6d80 },
+  ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
   ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
 const codecs = new Map<string, Track["codec"]>([
@@ -48,7 +51,7 @@ export function openMatroska(read: Read): Matroska {
       const codec = codecs.get(String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64))) ?? "other";
       if (fields.has(ids.encodings) || track >= maxTracks) throw new Unreadable();
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
-      tracks[track] = { kind, codec, timescale, view: new Uint8Array() };
+      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback: playbackOf(fields) };
       const decode = createDecoder(codec, Uint8Array.from(fields.get(ids.settings) ?? []));
       decoders.set(numberIn(fields.get(ids.number)), { track, decode });
     };
@@ -93,6 +96,15 @@ export function openMatroska(read: Read): Matroska {
   return { container: "matroska", tracks, flaws, frames: () => untilDamage(batches(), flaws) };
 }
 
+/** §15.2: a picture is turned by the roll of its projection, and mirrored by a yaw of 180 degrees. */
+function playbackOf(fields: ReadonlyMap<number, Uint8Array>): Playback {
+  const within = (body: Uint8Array | undefined) => new Map(childrenOf(body ?? new Uint8Array()));
+  const pose = within(within(fields.get(ids.video)).get(ids.projection));
+  const turn = turnOf(floatIn(pose.get(ids.roll)), Math.abs(floatIn(pose.get(ids.yaw))) > 90);
+  const enabled = fields.get(ids.enabled);
+  return { turn, isOff: enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0 };
+}
+
 function createDecoder(codec: Track["codec"], given: Uint8Array): (bytes: Uint8Array) => Payload {
   if (codec === "h264" || codec === "h265") {
     const { settings, lengthSize } = parseConfiguration(codec, given);
@@ -126,4 +138,9 @@ function childrenOf(body: Uint8Array): [number, Uint8Array][] {
 
 function numberIn(bytes: Uint8Array | undefined): number {
   return bytes === undefined ? 0 : numberAt(bytes, 0, bytes.length);
+}
+
+function floatIn(bytes: Uint8Array = new Uint8Array()): number {
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  return bytes.length === 4 ? view.getFloat32(0) : bytes.length === 8 ? view.getFloat64(0) : 0;
 }

@@ -22,6 +22,19 @@ export interface Track {
   readonly timescale: number;
   /** All that the container tells a player about the track, such as its size and rotation. */
   readonly view: Uint8Array;
+  readonly playback: Playback;
+}
+
+/** The part of a track's view that can be compared between containers. */
+export interface Playback {
+  /** Whole degrees by which a picture is turned counter-clockwise, from 0 to 359; 360 more if it is mirrored first. */
+  readonly turn: number;
+  /** Whether the track is disabled, or its volume is 0. */
+  readonly isOff: boolean;
+}
+
+export function turnOf(degrees: number, isMirrored: boolean): number {
+  return (((Math.round(degrees) % 360) + 360) % 360) + (isMirrored ? 360 : 0);
 }
 
 /**

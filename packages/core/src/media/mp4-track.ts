@@ -2,7 +2,7 @@
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";
-import { numberAt, numbers, type Track, Unreadable } from "./media.ts";
+import { numberAt, numbers, type Playback, type Track, turnOf, Unreadable } from "./media.ts";
 import { parseConfiguration } from "./nal.ts";
 
 export interface Mp4Track extends Track {
@@ -90,11 +90,28 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
       ...mediaHeader.flatMap((box) => [encodeUtf8(box.type), numbers(4, [box.body.length]), box.body]),
       description,
     ),
+    playback: playbackOf(kind, flags, layout, movieHeader),
     pcm: kind === "sound" ? pcmOf(entry, tables, timescale) : undefined,
     // The header of a fragmented file is written before its length is known.
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
     header: { flags, layout, language, handler, mediaHeader, description },
   };
+}
+
+/** §8.3.2. The track's matrix is applied first, and then the movie's (§6.2.2). */
+function playbackOf(kind: Track["kind"], flags: number, layout: Uint8Array, movieHeader: Uint8Array): Playback {
+  const volumes = [numberAt(layout, 4, 2), controlsOf(movieHeader).volume];
+  const isOff = !(flags & 1) || (kind === "sound" && volumes.includes(0));
+  if (kind !== "picture") return { turn: 0, isOff };
+  const [own, movie] = [linearPartOf(layout.subarray(8)), linearPartOf(matrixOf(movieHeader))];
+  const angle = Math.atan2(own.c * movie.a + own.d * movie.c, own.c * movie.b + own.d * movie.d);
+  const isMirrored = (own.a * own.d - own.b * own.c) * (movie.a * movie.d - movie.b * movie.c) < 0;
+  return { turn: turnOf((angle * 180) / Math.PI, isMirrored), isOff };
+}
+
+function linearPartOf(matrix: Uint8Array): Record<"a" | "b" | "c" | "d", number> {
+  const at = (index: number): number => numberAt(matrix, 4 * index, 4) | 0;
+  return { a: at(0), b: at(1), c: at(3), d: at(4) };
 }
 
 /** §8.6.6. Only a delay and one stretch at normal speed are read: more would repeat or reorder frames. */

@@ -32,7 +32,8 @@ export function trackOf(pid: number, streamType: number, descriptors: Uint8Array
   const kind = pictureTypes.has(streamType) ? "picture" : soundTypes.has(streamType) ? "sound" : "data";
   const view = concatBytes(Uint8Array.of(streamType), descriptors);
   const codec = codecs[streamType] ?? "other";
-  return { kind, codec, timescale: clockRate, view, pid, streamType, descriptors, streamId: 0xbd };
+  const playback = { turn: 0, isOff: false };
+  return { kind, codec, timescale: clockRate, view, playback, pid, streamType, descriptors, streamId: 0xbd };
 }
 
 interface Surroundings {

@@ -35,6 +35,14 @@ export interface SegmentsReport {
    * remux.
    */
   readonly isRemux?: boolean | undefined;
+  /** The tracks that the file's container has played otherwise than the recording's; absent if there are none. */
+  readonly playback?: readonly PlaybackChange[] | undefined;
+}
+
+export interface PlaybackChange {
+  readonly channel: number;
+  /** `turned`: the picture is turned or mirrored. `off`: the track is disabled, or its volume is 0. */
+  readonly change: "turned" | "off";
 }
 
 /** A piece of the content: a segment by its number, or something else. */

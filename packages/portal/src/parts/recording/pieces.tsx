@@ -42,6 +42,9 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
     <section class="recording" aria-labelledby="recording" data-intact={isIntact}>
       <h3 id="recording">{parts === undefined ? words.heading : words.partHeading}</h3>
       <p>{summary}</p>
+      {recording.playback?.map(({ channel, change }) => (
+        <p key={channel}>{words.playback[change](channel)}</p>
+      ))}
       <Strip words={words} recording={recording} player={player} />
       <p class="recording__began">
         {words.began} <Time at={recording.began / 1000} />, {words.ownClock}.

@@ -22,6 +22,10 @@ export const recording = {
   channel: (number: string, span: string): string => `${span} of channel ${number}`,
   tracks: { picture: "picture", sound: "sound", data: "data" },
   remuxed: "All pictures and all sound that were recorded are here, as they were signed, in another container.",
+  playback: {
+    turned: (channel: number): string => `The picture of channel ${channel} is turned or mirrored.`,
+    off: (channel: number): string => `Channel ${channel} is switched off, so players leave it out.`,
+  },
   byte: (number: string): string => `byte ${number}`,
   lasted: (time: string): string => `for ${time}`,
   more: (count: string): string => `and ${count} more`,

@@ -22,6 +22,10 @@ export const recording: typeof en = {
   channel: (number, span) => `${span} del canal ${number}`,
   tracks: { picture: "imagen", sound: "sonido", data: "datos" },
   remuxed: "Todas las imágenes y todo el sonido que se grabaron están aquí, tal como se firmaron, en otro contenedor.",
+  playback: {
+    turned: (channel) => `La imagen del canal ${channel} está girada o reflejada.`,
+    off: (channel) => `El canal ${channel} está desactivado, así que los reproductores lo omiten.`,
+  },
   byte: (number) => `byte ${number}`,
   lasted: (time) => `durante ${time}`,
   more: (count) => `y ${count} más`,
