@@ -61,7 +61,7 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
       return toSpans([interval], isAlone ? undefined : channel)[0] as Span;
     };
     const differences = nameDifferences(
-      found,
+      [...unneeded(runs, found), ...found],
       runs.map(({ times }) => times.length),
       spanOf,
     );
@@ -95,6 +95,13 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
   };
 }
 
+/** The first runs, where the file lacks them, and the recording neither shows them nor needs them for what it shows. */
+function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] {
+  const needed = runs.findLastIndex(({ entry, from }) => entry === "clean" && from <= 0);
+  const count = found.reduce((least, { segment = least }) => Math.min(least, segment), Math.max(0, needed));
+  return runs.slice(0, count).map(({ times }, segment) => ({ segment, length: times.length }));
+}
+
 function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: HashedTrack): PlaybackChange[] {
   const recorded = tracks[channel - 1]?.playback;
   if (track.playback.isOff && !recorded?.isOff) return [{ channel, change: "off" }];
@@ -107,7 +114,9 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
   const found: Match[] = [];
   // Failed comparisons are bounded, so that a crafted proof cannot take forever.
   let effort = 64 * track.times.length + 100_000;
-  let [next, shift, strange] = [0, undefined as number | undefined, 0];
+  // A remux may begin with a later one of the hidden runs.
+  const first = runs.findIndex(({ from }) => from < 0 && Math.abs(from - (track.times[0] as number)) <= 3);
+  let [next, shift, strange] = [Math.max(0, first), undefined as number | undefined, 0];
   const shiftFor = (position: number, { times }: SignedRun): number =>
     (times.at(-1) as number) - (track.times[position + times.length - 1] ?? 0);
   const isAt = (position: number, at: number | undefined): boolean => {
@@ -150,8 +159,10 @@ function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly
     const [run, before] = [runs[segment ?? -1], runs[found[at - 1]?.segment ?? -1]];
     const follows = run !== undefined && before?.number === run.number - 1;
     if (follows && Math.abs(shift - usual) <= 2 * toleranceOf(track)) return [];
+    // The first frame may have been lengthened, as in `match`. A hidden one is a run of its own.
+    const isLengthened = at === 1 && before?.times.length === 1 && before.from < 0;
     usual = shift;
-    return follows && segment !== undefined ? [segment] : [];
+    return follows && !isLengthened && segment !== undefined ? [segment] : [];
   });
 }
 

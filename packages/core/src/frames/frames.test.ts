@@ -112,6 +112,27 @@ describe("a changed video", () => {
     assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [[], false, true]);
   });
 
+  test("a remux may leave out what an edit list hides, but nothing that is shown or needed to decode it", async () => {
+    const trimmed = frames.map(moved(-3.3));
+    const silent = trimmed.map((frame) => (frame.track === 1 ? { ...frame, units: [Uint8Array.of(7)] } : frame));
+    const cases = [
+      [trimmed, -1.3, -1.05, "mp4", true],
+      [trimmed, -3.3, 0, "mp4", true],
+      [trimmed, -1.3, -1.05, "transport", true],
+      [silent, -1.3, -1.05, "mp4", true],
+      [trimmed, -0.3, -3.3, "mp4", false],
+      [trimmed, -3.3, 0.7, "mp4", false],
+    ] as const;
+    for (const [at, [all, picture, sound, container, isRemux]] of cases.entries()) {
+      const kept = all.filter(({ track, time }) => time >= (track === 0 ? picture : sound) * second - 1);
+      const copy = videoOf(container === "mp4" ? kept : kept.map(moved(2)), container);
+      const report = await compare(await signVideo(videoOf(all)), copy);
+      assert.equal(report?.isRemux, isRemux, `case ${at}: ${differences(report)}`);
+    }
+    const lengthened = frames.map(moved(1)).map((frame, at) => (at === 1 ? moved(-0.4)(frame) : frame));
+    assert.equal((await compare(await signVideo(videoOf(trimmed)), videoOf(lengthened)))?.isRemux, true);
+  });
+
   test("is no remux if players are told to turn its picture, or to leave a track out", async () => {
     const mirrored = patched(original, "first", "tkhd", 52, 255, 255);
     const upsideDown = patched(mirrored, "first", "tkhd", 68, 255, 255);

@@ -31,6 +31,10 @@ export interface Prefixes {
 const second = 1010;
 /** No encoder reorders more frames than this, so a video that seems to do so has wrong times. */
 const maxReordered = 600;
+/** Milliseconds of sound that an encoder hides at the beginning. Remuxers keep them. */
+const longestPriming = 200;
+/** Of the hidden frames of sound, those that are signed singly: over two seconds of AAC. ffmpeg keeps about one. */
+const mostHidden = 128;
 
 /**
  * Reads an MP4, a QuickTime file or an MPEG transport stream once. Undefined for other content, and for a video without
@@ -138,22 +142,29 @@ function pictureStarts(track: HashedTrack, cuts: readonly Cut[], longest: number
   return starts;
 }
 
-/**
- * The positions at which the runs of a sound or data track begin. A run begins wherever a picture run does, so that a
- * clip can cut all tracks at the same time.
- */
-function otherStarts({ times }: HashedTrack, bounds: readonly number[], longest: number): number[] {
+/** Sound and data begin a run with the picture, so that a clip can cut all tracks at the same time. */
+function otherStarts(track: HashedTrack, bounds: readonly number[], longest: number): number[] {
+  const { times } = track;
   const starts: number[] = [];
+  const heard = firstHeard(track);
   let [next, began] = [1, Number.NEGATIVE_INFINITY];
   for (const [position, time] of times.entries()) {
     const before = next;
     while (time >= (bounds[next] ?? Number.POSITIVE_INFINITY) - 0.5) next += 1;
     // The first run also holds what precedes the first picture.
-    if (next === before && time - began < (next === 1 && bounds.length > 1 ? 1.25 : 0.99) * longest) continue;
+    const isDue = next > before || time - began >= (next === 1 && bounds.length > 1 ? 1.25 : 0.99) * longest;
+    // A remuxer may begin with any of the hidden frames, so each is a run of its own.
+    if (!isDue && (position > heard || position < heard - mostHidden)) continue;
     starts.push(position);
     began = time;
   }
   return starts;
+}
+
+/** The position of the first frame of sound after those that an edit list trims away; 0 if it trims none. */
+function firstHeard({ track, times, isHiddenAt }: HashedTrack): number {
+  const first = track.kind === "sound" ? times.findIndex((_, at) => !isHiddenAt(at)) : 0;
+  return first > 0 && (times[first] as number) - (times[0] as number) > longestPriming ? first : 0;
 }
 
 function toRuns(track: HashedTrack, channel: number, origin: number, starts: readonly number[]): Run[] {
