@@ -122,6 +122,10 @@ async function clip({ output }: Context, options: Options, path: string): Promis
   }).catch((error: unknown) => {
     throw clipError(error, path);
   });
+  if (proof.receipts.length === 0)
+    output.note(
+      `${plain(proofPath)} has no receipt yet, so ${plain(out)} cannot be verified. Let attestry record register the recording, then make the clip again.`,
+    );
   return 0;
 }
 

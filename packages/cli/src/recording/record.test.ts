@@ -268,6 +268,8 @@ test("it records while offline, and the next run registers it", async (t) => {
   const open = (await runJson(["verify", file, ...notaryArgs], { home })).values[0];
   assert.equal(open.verdict, "incomplete");
   assert.doesNotMatch(JSON.stringify(open.checks), /serves another log/);
+  const early = await run(["clip", file, "--to", "64k", "--out", "early.bin"], { home });
+  assert.deepEqual([early.code, /has no receipt yet, so early\.bin cannot be verified/.test(early.stderr)], [0, true]);
   const { code: later, values } = await runJson(["record", "--name", "offline", "--out", folder, ...notaryArgs], {
     home,
   });
