@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
+import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
@@ -7,6 +9,7 @@ import { indexVideo } from "@attestry/core/frames";
 import { framesOf, videoOf } from "../../../core/test-kit/video.ts";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { readVideoFile } from "./file.ts";
+import { createRing, fill, take } from "./ring.ts";
 import { tapFrames } from "./tap.ts";
 
 const marksOf = async (bytes: Uint8Array) =>
@@ -25,6 +28,19 @@ test("a large file, which two threads read, has the same hash and frames as in m
   assert.deepEqual([segment.digest, segment.length, segment.duration], [sha256(bytes), bytes.length, 4000]);
   assert.deepEqual(video.marks(1e6).slice(0, -1), await marksOf(bytes));
   await assert.rejects(readVideoFile(path, AbortSignal.abort()), { name: "AbortError" });
+});
+
+test("the threads' memory gives each mebibyte of a file in one piece, so none is read twice", async (t) => {
+  const [path, bytes] = [join(temporaryFolder(t), "large.bin"), randomBytes(14 * 2 ** 20)];
+  writeFileSync(path, bytes);
+  await using file = await open(path);
+  const ring = createRing();
+  const blocks = fill(ring, file.fd, bytes.length);
+  for (let [from, read] = [1001, 0]; from + 2 ** 20 <= bytes.length; from += 2 ** 20) {
+    while (read < from + 2 ** 20) read += blocks.next().value.length;
+    const taken = await take(ring, from, from + 2 ** 20, Promise.withResolvers().promise);
+    assert.ok(taken !== undefined && bytes.subarray(from, from + 2 ** 20).equals(taken), `from byte ${from}`);
+  }
 });
 
 test("a stream has the same frames however it arrives, and other content has none", async () => {

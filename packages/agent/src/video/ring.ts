@@ -11,11 +11,14 @@ export interface Ring {
 }
 
 const [blockLength, slots] = [512 * 1024, 12];
+const ringLength = slots * blockLength;
+/** Bytes after the last slot. What wraps around is copied there, so that it is in one piece. */
+const overhang = 1024 * 1024;
 const [filled, needed] = [0, 1];
 const all = 2 ** 31 - 1;
 
 export function createRing(): Ring {
-  const bytes = new Uint8Array(new SharedArrayBuffer(slots * blockLength));
+  const bytes = new Uint8Array(new SharedArrayBuffer(ringLength + overhang));
   return { bytes, counts: new Int32Array(new SharedArrayBuffer(8)) };
 }
 
@@ -44,8 +47,8 @@ export function* fill(ring: Ring, descriptor: number, size: number): Generator<U
 }
 
 /**
- * The bytes from `from` up to `to`, valid until the next call; earlier blocks may then be overwritten. Undefined if the
- * ring no longer has the range, or does not hold it contiguously.
+ * The bytes from `from` up to `to`, valid until the next call; earlier ones are given up. Undefined if the ring no
+ * longer has them, or cannot hold them in one piece.
  * @param failure rejects if the thread that fills the ring fails
  */
 export async function take(
@@ -60,8 +63,11 @@ export async function take(
   publish(ring, needed, first);
   for (let count = Atomics.load(counts, filled); count < end; count = Atomics.load(counts, filled))
     await Promise.race([Atomics.waitAsync(counts, filled, count).value, failure]);
-  const start = from % bytes.length;
-  return start + to - from > bytes.length ? undefined : bytes.subarray(start, start + to - from);
+  const start = from % ringLength;
+  const stop = start + to - from;
+  if (stop > bytes.length) return undefined;
+  if (stop > ringLength) bytes.copyWithin(ringLength, 0, stop - ringLength);
+  return bytes.subarray(start, stop);
 }
 
 /** Lets the reading thread run to the end of the file. */
