@@ -61,20 +61,21 @@ function needsNoble(key: PublicKey): boolean {
 // A Buffer's slice() shares memory while a Uint8Array's copies, so never return a Buffer.
 const plain = (buffer: Buffer): Uint8Array => new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 
+/** Hashes are taken as Latin-1 text, because a Buffer is allocated outside V8's heap and takes twice as long. */
+function digestFrom(text: string): Uint8Array {
+  const bytes = new Uint8Array(32);
+  for (let at = 0; at < bytes.length; at++) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
 export const provider: CryptoProvider = strictProvider({
-  sha256(data: Uint8Array): Uint8Array {
-    // Latin-1 text is used because a Buffer is allocated outside V8's heap and takes twice as long.
-    const digest = hash("sha256", data, "latin1");
-    const bytes = new Uint8Array(32);
-    for (let at = 0; at < bytes.length; at++) bytes[at] = digest.charCodeAt(at);
-    return bytes;
-  },
+  sha256: (data: Uint8Array): Uint8Array => digestFrom(hash("sha256", data, "latin1")),
 
   createSha256(): Sha256 {
     const state = createHash("sha256");
     return {
       update: (data: Uint8Array) => void state.update(data),
-      digest: () => plain(state.digest()),
+      digest: () => digestFrom(state.digest("binary")),
       soFar: () => plain(state.copy().digest()),
     };
   },
