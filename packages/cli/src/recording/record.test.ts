@@ -163,7 +163,8 @@ test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; cut sh
     (await record("short.mp4")).stderr,
     /short\.mp4 is damaged, cut short, .* signed as bytes, not by frames\./,
   );
-  const { verdict, segments } = await verified(at("short.mp4"));
+  const { verdict, segments, summary } = await verified(at("short.mp4"));
+  assert.match(summary, /All that was signed is here\. The video was signed as bytes, .* cut short before\.$/);
   assert.deepEqual([verdict, segments.unit], ["verified", "bytes"]);
 });
 

@@ -96,10 +96,14 @@ const gapReasons: Readonly<Record<string, string>> = {
   "disk-full": "the disk was full",
 };
 
+const asBytes =
+  "All that was signed is here. The video was signed as bytes, not by frames, so it may have been damaged or cut short before.";
+
 /** Describes what a passing verdict covers: the span, the recording, and the gaps that the device signed. */
-export function describeExtent(report: SegmentsReport, name: string): string {
-  const { isIntact, parts = [], gaps } = report;
-  if (isIntact && parts.length === 0 && gaps.length === 0) return "All that was recorded is here.";
+export function describeExtent(report: SegmentsReport, name: string, contentType = ""): string {
+  const { isIntact, parts = [], gaps, unit } = report;
+  if (isIntact && parts.length === 0 && gaps.length === 0)
+    return unit === "bytes" && contentType.startsWith("video/") ? asBytes : "All that was recorded is here.";
   const spans = parts.map((part) => spanText(part, report)).join(", ");
   const from = spans === "" ? [] : [`It is ${spans} of ${name}.`];
   const [named, more] = [gaps.slice(0, 3), gaps.length - 3];

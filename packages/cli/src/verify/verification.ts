@@ -155,7 +155,8 @@ function withSegments(
     const isTold = verdict === "verified" || (verdict === "incomplete" && segments.channels !== undefined);
     return isTold ? `${summary} ${describeRedacted(segments, name, signer, statement?.redaction?.reason)}` : summary;
   }
-  if (verdict === "verified") return `${summary} ${describeExtent(segments, statement?.subject ?? "it")}`.trimEnd();
+  if (verdict === "verified")
+    return `${summary} ${describeExtent(segments, statement?.subject ?? "it", statement?.contentType)}`.trimEnd();
   const differences = verdict === "altered" ? describeSegments(segments) : undefined;
   if (differences === undefined) return summary;
   return `This is not ${segments.isRemux ? "the file that was" : "the recording as it was"} signed. ${differences}`;

@@ -3,6 +3,8 @@ export const recording = {
   heading: "The recording from its beginning to its end",
   partHeading: "A part of a recording",
   whole: (span: string): string => `${span}: all that was recorded is here, as it was signed.`,
+  wholeBytes: (span: string): string =>
+    `${span}: all that was signed is here. It was signed as bytes, so it may have been damaged or cut short before.`,
   part: (spans: string, name: string): string =>
     `This is ${spans} of the recording “${name}”. Nothing in it was changed.`,
   changed: "This is not the recording as it was signed. What is different:",

@@ -5,6 +5,8 @@ export const recording: typeof en = {
   heading: "La grabación de principio a fin",
   partHeading: "Una parte de una grabación",
   whole: (span) => `${span}: todo lo que se grabó está aquí, tal como se firmó.`,
+  wholeBytes: (span) =>
+    `${span}: todo lo que se firmó está aquí. Se firmó como bytes, así que pudo dañarse o truncarse antes.`,
   part: (spans, name) => `Esto es ${spans} de la grabación «${name}». Nada en ello se cambió.`,
   changed: "Esta no es la grabación tal como se firmó. Lo que es distinto:",
   nothing:
