@@ -177,7 +177,7 @@ export interface ApplicationState {
   readonly behind?: string;
   /** The step's bytes, base64url; approvers sign their SHA-256 */
   readonly step: string;
-  /** The names in its records; for its parties, once an official or a holder has signed it */
+  /** The names in its records; for its parties, once an owner has signed it */
   readonly names?: readonly {
     /** 32 bytes, lower-case hexadecimal */
     readonly party: string;

@@ -193,7 +193,28 @@ test("a buyer is warned of the mortgage; the owner's signature shows the names, 
     );
 });
 
-test("a birth gets its record number automatically, and its fields are validated", async (t) => {
+test("neither an official's signature nor a notice of their own shows a stranger the names", async (t) => {
+  const { server, registrar, apply, approve, officer, senior, surveyor, owner, buyer, asked, sale } =
+    await startSale(t);
+  const names = async (who: Person, { application }: { readonly application: number }) =>
+    (await clientOf(server, who).application("land", application)).names?.map(({ name }) => name);
+  await approve(sale, surveyor, officer);
+  assert.equal(await names(buyer, sale), undefined);
+  assert.deepEqual(await names(officer, sale), ["Ana Moreau", "Old Savings Bank"]);
+
+  const heir = person();
+  const inheritance = await apply({ ...asked, name: "inherit", change: move(owner.party, heir) }, heir, surveyor);
+  assert.equal(await names(heir, inheritance), undefined);
+  await approve(inheritance, senior);
+  assert.deepEqual(await names(heir, inheritance), ["Ana Moreau"]);
+
+  for (const { application } of [sale, inheritance]) await registrar.refuse("land", application, "no");
+  const change: Change[] = [{ verb: "add", kind: "notice", party: buyer.party }];
+  assert.equal((await apply({ ...asked, name: "notify", change }, buyer, officer)).state, "registered");
+  assert.equal(await names(buyer, await apply(asked, buyer)), undefined);
+});
+
+test("the office numbers a birth, and its fields are checked", async (t) => {
   const { server, registrar, administrator } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
   await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });

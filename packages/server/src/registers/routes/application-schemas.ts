@@ -159,7 +159,7 @@ export const applicationSchema: TSchema = resource("ApplicationState", "An appli
   step: Type.String({ description: "The step's bytes, base64url; approvers sign their SHA-256" }),
   names: Type.Optional(
     Type.Array(Type.Object({ party: hash, name: Type.String() }), {
-      description: "The names in its records; for its parties, once an official or a holder has signed it",
+      description: "The names in its records; for its parties, once an owner has signed it",
     }),
   ),
   values: Type.Optional(

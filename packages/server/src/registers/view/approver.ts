@@ -1,11 +1,11 @@
 /** What those who approve an application see beside it: names, the warnings that concern them, and its documents. */
 import type { ApplicationState } from "@attestry/core/client";
-import { coversDecisions, type Grants, isGranted, type RecordState, type Rules } from "@attestry/core/register";
+import { coversDecisions, type Grants, isGranted, partiesIn, type RecordState, type Rules } from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import type { DocumentAccess } from "../applications/documents.ts";
 import type { WarningCode } from "../applications/warnings.ts";
 import { readRights } from "../audience/damage.ts";
-import { holdsAll, isBackedBy, isExaminer, ownGrants } from "../audience/grants.ts";
+import { isBackedBy, isExaminer, ownGrants } from "../audience/grants.ts";
 import { openTexts } from "../records/texts.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
@@ -32,8 +32,8 @@ export function warningsFor(rules: Rules, { step }: Application, relation: Relat
 }
 
 /**
- * The names in the records of a pending application, for its parties. Anybody can name themselves in an application, so
- * a stranger gets them only once an official or a holder has signed it.
+ * The names in the records of a pending application, for its parties. Anybody can name themselves in an application, and
+ * an officer may sign it before the owner has seen it. So an official's signature alone does not show a title's names.
  */
 export async function showNames(
   context: ReadContext,
@@ -48,9 +48,21 @@ export async function showNames(
   const records = (await readRights(context, rules, step)).filter(({ number }) =>
     [step.record, ...closed].includes(number),
   );
-  if (!isBackedBy(rules, signersOf(approvals), step, records) && !holdsAll(viewer, step, records)) return [];
-  const textsOf = await openTexts(context, records, ["names"]);
-  return records.flatMap((record) => [...textsOf(record).names].map(([party, name]) => ({ party, name })));
+  const signers = signersOf(approvals);
+  const others = signers.filter((party) => !viewer.parties.includes(party));
+  const examines = isExaminer(rules, viewer, step) && isBackedBy(rules, others, step, records);
+  const showsAll = ({ holders }: RecordState): boolean =>
+    examines || holders.some(({ party }) => signers.includes(party) || viewer.parties.includes(party));
+  // A ground, such as a checked identity or a death, replaces the owner's approval once an examiner has accepted it.
+  const isGrounded = rules.steps[step.name]?.ground !== undefined && isExaminer(rules, { parties: signers }, step);
+  const named = isGrounded ? partiesIn(step.change) : [];
+  const opened = records.filter((record) => isGrounded || showsAll(record));
+  const textsOf = await openTexts(context, opened, ["names"]);
+  return opened.flatMap((record) =>
+    [...textsOf(record).names].flatMap(([party, name]) =>
+      showsAll(record) || named.includes(party) ? { party, name } : [],
+    ),
+  );
 }
 
 /** A record's names and place, for a list of search results. */
