@@ -7,6 +7,7 @@ import type { RegisterRecord } from "@attestry/core/client";
 import {
   isCertifyStep,
   type Party,
+  partiesOf,
   partyOf,
   type RecordState,
   type Rules,
@@ -27,7 +28,7 @@ import { checkInForce, type IssueExtractOptions } from "./extracts.ts";
 export interface Certification {
   readonly record: RecordState;
   readonly step: HistoryStep;
-  /** Those who signed the step: the person entitled to it, and the official. */
+  /** Those who signed the step as a party of the record, or in an office that it needs. Anybody can be its applicant. */
   readonly signers: readonly Party[];
   readonly certifier: Certifier;
   /** Seconds of Unix time; undefined for an imported record. */
@@ -44,7 +45,9 @@ export async function findCertification(
   if (step === undefined || !isCertifyStep(record.register, step.parsed.name)) return undefined;
   const current = book.current(record.register);
   const { rules } = book.all(record.register).findLast(({ entry }) => Number(entry) < step.entry) ?? current;
-  const signers = step.registered.approvals.map(({ key }) => partyOf(key));
+  const offices = rules.steps[step.parsed.name]?.needs.flat() ?? [];
+  const known = new Set([...partiesOf(record), ...offices.flatMap((office) => rules.officials[office] ?? [])]);
+  const signers = step.registered.approvals.map(({ key }) => partyOf(key)).filter((party) => known.has(party));
   const official = findOfficial(rules, signers, step.parsed);
   if (official === undefined) return undefined;
   const name = rules.names[official.party] ?? current.rules.names[official.party];

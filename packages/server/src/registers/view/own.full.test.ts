@@ -58,9 +58,10 @@ test("an owner and a parent get their own records and documents", { skip: noScan
       await assert.rejects(own.certificate("births", "B1"), forbidden, "the office has not approved one");
       const set = { sex: "female", "date-of-birth": "2020-03-04", mother: "Inés Díaz" };
       await county.apply({ about: ["births", "B1", "correct-identity"], set }, mother, senior);
-      assert.equal((await county.apply({ about: ["births", "B1", "certify"] }, mother, clerk)).state, "registered");
+      const certified = await county.apply({ about: ["births", "B1", "certify"] }, senior, mother, clerk);
+      assert.equal(certified.state, "registered");
       await assert.rejects(clientOf(server, neighbour).certificate("births", "B1"), { code: "NOT_FOUND" });
-      await assert.rejects(clientOf(server, senior).certificate("births", "B1"), forbidden, "he did not sign it");
+      await assert.rejects(clientOf(server, senior).certificate("births", "B1"), forbidden, "he only applied for it");
 
       const pdf = await own.certificate("births", "B1");
       const facts = /Birth Certificate Record B1 .* Child 1 Date of birth March 4, 2020 Sex Female Mother Inés Díaz/;
