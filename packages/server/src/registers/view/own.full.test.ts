@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createRegisterClient, judgePaper, judgePdf, reachNotary } from "@attestry/core/client";
-import { parseRules } from "@attestry/core/register";
+import { type Change, nameFieldOf, parseRules } from "@attestry/core/register";
 import { startTestServer, trustIn } from "../../../test-kit/notary.ts";
 import { clientOf, tokenWith } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, populate } from "../../../test-kit/registers/county.ts";
@@ -49,6 +49,14 @@ test("an owner and a parent get their own records and documents", { skip: noScan
     await assert.rejects(clientOf(server, neighbour).ownExtract("land", "1"), forbidden);
     await assert.rejects(county.anybody.ownExtract("land", "1"), forbidden);
     await assert.rejects(clientOf(server, mother).ownExtract("births", "B1"), forbidden);
+
+    const price = (await county.anybody.record("land", "2")).fields.find(({ name }) => name === "price");
+    const change: Change[] = [
+      { verb: "add", kind: "notice", party: stranger.party },
+      { verb: "set", field: nameFieldOf(stranger.party), digest: price?.digest ?? "" },
+    ];
+    assert.equal((await county.apply({ about: ["land", "2", "notify"], change }, stranger, officer)).state, "registered");
+    assert.doesNotMatch(textOf(await clientOf(server, stranger).ownExtract("land", "2")), /77,000/);
   });
 
   await t.test(

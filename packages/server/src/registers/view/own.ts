@@ -1,7 +1,7 @@
 /** What a person without an account gets of their own records: the list of them, an extract, a birth certificate. */
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
-import { isPublicRegister, type Party, type RecordState } from "@attestry/core/register";
+import { isPublicRegister, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
 import { isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { findCertification, issueCertificate } from "../extracts/certificates.ts";
@@ -86,7 +86,12 @@ async function withOwnNames(
   record: RecordState,
   described: RegisterRecord,
 ): Promise<RegisterRecord> {
-  const { nameOf } = (await openNames(await context.secrets(), [record]))(record);
+  const secrets = await context.secrets();
+  const digests = record.fields.flatMap(({ name, digest }) => (parties.map(nameFieldOf).includes(name) ? digest : []));
+  const opened = await secrets.open(digests, undefined, [record]);
+  // A step can give the hash of any value as one's own name, so the field that is stored with the value decides.
+  const fields = record.fields.filter(({ name, digest }) => opened(digest)?.field === name);
+  const { nameOf } = (await openNames(secrets, [{ ...record, fields }]))({ ...record, fields });
   const named = <T extends { readonly party?: Party | undefined; readonly name?: string | undefined }>(one: T): T => {
     const name = one.name ?? (parties.includes(one.party ?? "") ? nameOf(one.party) : undefined);
     return name === undefined ? one : { ...one, name };
