@@ -150,6 +150,7 @@ test("the manual's table has exactly the limits of the code", () => {
         "strangers' objections to one application",
         `${count(objections)}; then one for each further network, up to ${count(strangerLimits.objectionsInAll)}`,
       ],
+      ["mails that ask to confirm an address", `${count(strangerLimits.mailsOfNetwork)} a day for one network`],
       ["webhooks", `${count(follows)}; ${count(followsOfRecord)} for one record`],
     ].map((row) => [...row, "", ""]),
   ];

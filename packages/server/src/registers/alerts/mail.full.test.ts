@@ -12,8 +12,15 @@ import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
 import { clientOf, hashOf } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, populate } from "../../../test-kit/registers/county.ts";
 import { auditData } from "../../app/audit/data-folder.ts";
+import { createAllowance } from "../state/allowance.ts";
 
 const tokenIn = ({ body }: Mail): string => /#(?:confirm|stop)=(\S+)/.exec(body)?.[1] ?? "";
+
+test("one network causes at most 100 requests for confirmation a day", () => {
+  const { admitMail } = createAllowance(() => 0);
+  const admitted = Array.from({ length: 101 }, (_, at) => admitMail(`2001:db8:1:${at}::1`));
+  assert.deepEqual([admitted.indexOf(false), admitMail("192.0.2.1")], [100, true]);
+});
 
 test("alerts by mail", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
@@ -62,9 +69,10 @@ test("alerts by mail", async (t) => {
     const again = {
       method: "POST",
       headers: { "content-type": "application/json" },
-      body: '{"address":"victim@example.org","record":"1"}',
+      body: '{"address":"vic.tim+6@example.org","record":"1"}',
     };
     assert.equal((await server.fetch("/v1/registers/land/mail-alerts", again)).status, 429);
+    await clientOf(server, owner).followByMail("land", "victim@example.org");
     await assert.rejects(anybody.confirmMail(token.slice(0, -2)), { code: "NOT_FOUND" });
     ahead += 25 * 3_600_000;
     await assert.rejects(anybody.confirmMail(token), { code: "NOT_FOUND" });

@@ -9,6 +9,7 @@ import type { Logger } from "pino";
 import { createRateLimiter } from "../../http/rate-limit.ts";
 import { isMailAddress } from "../../notices/config.ts";
 import type { PublicMail } from "../../notices/notices.ts";
+import { findKnown } from "../applications/strangers.ts";
 import { isOfficial } from "../audience/grants.ts";
 import { anybody, type Viewer } from "../audience/viewer.ts";
 import { findOwnRecords } from "../records/own.ts";
@@ -31,10 +32,10 @@ export interface MailAlerts {
   isOn(): boolean;
   /**
    * Mails a link that confirms the address.
-   * @throws NOT_FOUND, also if alerts by mail are turned off; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN,
-   *   POLICY_RATE, UNAVAILABLE_SERVER
+   * @param network the IP address that asks
+   * @throws NOT_FOUND, also without mail; MALFORMED_REQUEST, POLICY_UNAUTHORISED, POLICY_FORBIDDEN, POLICY_RATE, UNAVAILABLE_SERVER
    */
-  request(register: string, request: MailRequest, viewer: Viewer): Promise<void>;
+  request(register: string, request: MailRequest, viewer: Viewer, network?: string): Promise<void>;
   /**
    * Subscribes the address, unless it is subscribed already.
    * @param network the client's IP address
@@ -59,6 +60,12 @@ export interface MailAlertParts {
 const linkLifetime = 24 * 3600;
 /** A reserved subscription id. The key that encrypts confirmation links is derived from its secret. */
 const linkId = "confirmation";
+
+/** One hash for the addresses that many providers deliver alike: with other dots, or a tag after "+" (RFC 5233). */
+function inboxOf(address: string): string {
+  const plain = address.toLowerCase().replace(/\+.*(?=@)|\.(?=.*@)/g, "");
+  return createHash("sha256").update(plain).digest("hex");
+}
 
 export function createMailAlerts(parts: MailAlertParts): MailAlerts {
   const { context, store, mail, base, logger } = parts;
@@ -100,7 +107,7 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
 
   return {
     isOn,
-    async request(register, { address, language, record: number }, { parties }) {
+    async request(register, { address, language, record: number }, { parties }, network) {
       if (mail === undefined || !isOn())
         throw new AttestryError(
           "NOT_FOUND",
@@ -113,7 +120,11 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
       if (number !== undefined) checkSeesAllNews(viewFor(context, register, anybody));
       if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
         throw noRecord(register, number);
-      ofAddress.take(createHash("sha256").update(address.toLowerCase()).digest("hex"), 1);
+      // A holder or official is counted apart, so that a stranger cannot use up their requests.
+      const known = (await findKnown(context, register, parties)) ?? "";
+      ofAddress.take(known + inboxOf(address), 1);
+      if (!context.allowance.admitMail(network))
+        throw new AttestryError("POLICY_TOO_LARGE", "Your network has asked for too many mails. Try again in an hour.");
       const what = number === undefined ? { parties } : { parties: [], record: { register, number } };
       const mailbox = { address, language, token: randomBytes(16).toString("base64url"), ...what, askedAt: now() };
       const sealed = await sealMailbox(await context.secrets(), linkId, mailbox);

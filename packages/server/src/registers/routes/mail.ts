@@ -37,7 +37,8 @@ export function addMailAlerts(app: FastifyInstance, registers: Registers): void 
       },
       async handler(request) {
         const { language = "en", ...body } = request.body;
-        await mailAlerts.request(request.params.register, { ...body, language }, await viewerOf(registers, request));
+        const viewer = await viewerOf(registers, request);
+        await mailAlerts.request(request.params.register, { ...body, language }, viewer, request.ip);
         return {};
       },
     },

@@ -41,10 +41,9 @@ export interface StrangerLimits {
   /** Bytes of documents that strangers may add to their applications in a day, and one network's share of those. */
   readonly documentBytes: number;
   readonly documentBytesOfNetwork: number;
-  /**
-   * The most subscriptions to alerts in all registers, and on one record. Beyond that, a site may have only one webhook
-   * per record.
-   */
+  /** Mails that one network can make the notary send to unconfirmed addresses in a day. */
+  readonly mailsOfNetwork: number;
+  /** The most webhooks in all registers, and on one record. Beyond that, a site may have only one per record. */
   readonly follows: number;
   readonly followsOfRecord: number;
 }
@@ -61,6 +60,7 @@ export const strangerLimits: StrangerLimits = {
   openObjections: 8,
   documentBytes: 1024 * MiB,
   documentBytesOfNetwork: 64 * MiB,
+  mailsOfNetwork: 100,
   follows: 100_000,
   followsOfRecord: 1000,
 };
@@ -92,6 +92,8 @@ export interface Allowance {
    * address's network and to the register's allowance for subscriptions. False when either is used up.
    */
   admitSubscription(register: string, address?: string): boolean;
+  /** Counts a mail that asks to confirm an address. False when that IP address's network has caused too many today. */
+  admitMail(address?: string): boolean;
   /** Charges a document to the daily allowances of its network and of all strangers. False when either is used up. */
   admitDocument(bytes: number, address?: string): boolean;
   /** Counts an objection from that IP address. False if its network has objected to the application before. */
@@ -123,7 +125,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
   const daily = (bytes: number): RateLimiter =>
     createRateLimiter({ perSecond: bytes / 86_400, burst: bytes }, () => now() * 1000);
   const [ofRegister, ofNetwork] = [daily(limits.listedBytes), daily(limits.listedBytesOfNetwork)];
-  const ofSubscriptions = daily(limits.listedBytes);
+  const [ofSubscriptions, mails] = [daily(limits.listedBytes), daily(limits.mailsOfNetwork)];
   const [documents, documentsOfNetwork] = [daily(limits.documentBytes), daily(limits.documentBytesOfNetwork)];
   const objectors = new Set<string>();
   let total = 0;
@@ -180,6 +182,7 @@ export function createAllowance(now: () => number, limits: StrangerLimits = stra
     spend: (address = "") => charge(siteOf(address), limits.changeBytes),
     admitSubscription: (register, address = "") =>
       charge(siteOf(address), limits.changeBytes) && tryTake(ofSubscriptions, register, limits.changeBytes),
+    admitMail: (address = "") => isLoopback(address) || tryTake(mails, siteOf(address), 1),
     admitDocument(bytes, address = "") {
       const cost = Math.max(bytes, MiB); // each one also adds entries to the log
       return (
