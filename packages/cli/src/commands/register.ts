@@ -155,10 +155,8 @@ function addApplications(command: Command): void {
   );
   apply.option("--set <name=value...>", "sets particulars; they are kept encrypted");
   apply.option("--parcel <number:area...>", "the land of a new record, with its square meters");
-  apply.option(
-    "--into <record=parcels...>",
-    "the records that a split or merge opens: 4711a=P1:400,P2:60; new-1, new-2: the office assigns numbers",
-  );
+  apply.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
+  apply.option("--assign", "the office numbers the records that you call new, or new-1, new-2, …");
   apply.option("--with <record...>", "the other records to merge");
   apply.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
   apply.option("--ranks <entry...>", "the charges in their new order");
@@ -181,7 +179,7 @@ function addApplications(command: Command): void {
         "merges two titles",
       ],
       [
-        "attestry register apply births new declare --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem",
+        "attestry register apply births new declare --assign --set 'name=Ana Diaz' date-of-birth=2026-11-02 --add entitled --to mother.pem",
         "a birth",
       ],
       [

@@ -50,6 +50,7 @@ export async function applyForStep(
     set: "object",
     parcel: "string[]",
     into: "string[]",
+    assign: "boolean",
     with: "string[]",
     holds: "object",
     ranks: "string[]",

@@ -210,6 +210,8 @@ export interface StepOptions extends ReadOptions {
   readonly parcel?: readonly string[] | undefined;
   /** The records that a split or merge opens: `["4711a=P1:400", "4711b=P2:260"]`. */
   readonly into?: readonly string[] | undefined;
+  /** Whether the office numbers the records that you call `new`, or `new-1`, `new-2`, …. */
+  readonly assign?: boolean | undefined;
   /** The other records to merge. */
   readonly with?: readonly string[] | undefined;
   /** The holders of records in `into`. Default: the current holders. */

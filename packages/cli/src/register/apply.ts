@@ -35,6 +35,7 @@ import { type ApplicationWords, requestText, wordsFor } from "./words.ts";
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
   readonly store?: boolean;
+  readonly assign?: boolean;
 }
 
 type Target = readonly [register: string, number: string, step: string];
@@ -66,7 +67,7 @@ export async function applyFor(
 export async function submitApplication(
   [register, number, name]: Target,
   client: RegisterClient,
-  options: ChangeOptions & Pick<ApplyOptions, "instrument">,
+  options: ChangeOptions & Pick<ApplyOptions, "instrument" | "assign">,
   openKey: () => Promise<Signer>,
 ): Promise<{ readonly state: ApplicationState; readonly words?: ApplicationWords }> {
   const rules = parseRules((await client.rules(register)).text);
@@ -104,7 +105,7 @@ export async function submitApplication(
     record: isWhole(record) ? recordStateOf(record) : undefined,
     others: others.map(recordStateOf),
   };
-  const lodged = await lodge(client, { ...known, draft }, values);
+  const lodged = await lodge(client, { ...known, draft }, values, options.assign);
   if (lodged.state === "refused") return { state: lodged };
   const step = parseStep(decodeBase64Url(lodged.step));
   const words = wordsFor(step.change, values, record, rule.needs, barredOffices(rules, step));
@@ -122,8 +123,9 @@ export async function lodge(
   client: RegisterClient,
   asked: AskedFor,
   values: readonly RegisterValue[],
+  assign = false,
 ): Promise<ApplicationState> {
-  const lodged = await client.apply(asked.draft.register, encodeStep(asked.draft), values);
+  const lodged = await client.apply(asked.draft.register, encodeStep(asked.draft), values, { assign });
   if (lodged.state === "refused" || isAsAsked(parseStep(decodeBase64Url(lodged.step)), asked)) return lodged;
   throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }

@@ -110,7 +110,7 @@ for (const [where, args] of [
     assert.equal((await run(["verify", "title.pdf", ...at], { home })).code, 0);
 
     const parts = ["--into", "new-1=P3a:60", "new-2=P3b:40", "--holds", "new-2=buyer.pem", "--instrument", "deed.pdf"];
-    const split = await json("apply", "land", "3", "split", ...parts, "--key", "bank.pem");
+    const split = await json("apply", "land", "3", "split", "--assign", ...parts, "--key", "bank.pem");
     await approve(split, "buyer", "surveyor", "officer");
     const base = `${split.lodgedAt.slice(0, 4)}-${split.application}`;
     assert.deepEqual((await show("3", 3)).steps.at(-1).opened, [`${base}-1`, `${base}-2`]);

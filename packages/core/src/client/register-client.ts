@@ -49,8 +49,16 @@ export interface RegisterClient extends CaseworkClient {
     register: string,
     given: { readonly records: readonly OldRecord[]; readonly source?: Hash; readonly dryRun?: boolean },
   ): Promise<ImportAnswer>;
-  /** @param step the result of `encodeStep`; the notary fills in the application's number and time of arrival */
-  apply(register: string, step: Uint8Array, values: readonly RegisterValue[]): Promise<ApplicationState>;
+  /**
+   * @param step the result of `encodeStep`; the notary fills in its arrival
+   * @param options `assign`: the office numbers the records that the step calls `new`, `new-1`, `new-2`, …
+   */
+  apply(
+    register: string,
+    step: Uint8Array,
+    values: readonly RegisterValue[],
+    options?: { readonly assign?: boolean | undefined },
+  ): Promise<ApplicationState>;
   application(register: string, application: number): Promise<ApplicationState>;
   applications(register: string, query?: ApplicationQuery): Promise<ApplicationPage>;
   approve(register: string, application: number, approval: Approval): Promise<ApplicationState>;
@@ -186,8 +194,8 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       return (await getJson<{ records: MappedRecord[] }>(send, path, ["records"])).records;
     },
     importRecords: (register, given) => postJson(send, at(register, "/import"), given),
-    apply: (register, step, values) =>
-      postJson(send, at(register, "/applications"), { step: encodeBase64Url(step), values }),
+    apply: (register, step, values, { assign } = {}) =>
+      postJson(send, at(register, "/applications"), { step: encodeBase64Url(step), values, ...(assign && { assign }) }),
     application: (register, application) =>
       getJson(send, at(register, `/applications/${application}`), ["application", "state"]),
     applications: (register, query = {}) =>

@@ -219,8 +219,8 @@ test("the office numbers a birth, and its fields are checked", async (t) => {
   const [parent, clerk, officer] = [person(), person(), person()];
   await administrator.proposeOfficials("births", { clerk: [clerk.party], officer: [officer.party] });
   const county = countyAt(server);
-  const declare = (set: Record<string, string>, change: Change[] = []) =>
-    county.apply({ about: ["births", "new", "declare"], change: [opening, ...change], set }, parent, clerk);
+  const declare = (set: Record<string, string>, change: Change[] = [], assign = true) =>
+    county.apply({ about: ["births", "new", "declare"], change: [opening, ...change], set, assign }, parent, clerk);
   await assert.rejects(declare({ "date-of-birth": "2021-02-30" }), /"date-of-birth" is not a day/);
   await assert.rejects(declare({ "date-of-birth": "2931-02-03" }), /is in the future/);
   await assert.rejects(declare({ sex: "banana" }), /one of female, male/);
@@ -231,6 +231,7 @@ test("the office numbers a birth, and its fields are checked", async (t) => {
   assert.equal(first.record, `B-${year}-1`);
   await registrar.importRecords("births", { records: [{ number: `B-${year}-3`, holders: [] }] });
   assert.equal((await declare({ name: "Ben" })).record, `B-${year}-3.1`);
+  assert.equal((await declare({ name: "Cleo" }, [], false)).record, "new", "unless asked, the office changes no number");
 
   const about = ["births", first.record, "register"] as const;
   assert.match((await county.apply({ about }, clerk)).message, /without the field "date-of-birth"/);

@@ -103,8 +103,8 @@ export function createRegisters(
       ),
 
     casework: (vault) => createCasework(context, vault),
-    async lodge(register, draft, values, viewer = anybody, address) {
-      const outcome = await lodge(context, register, draft, values, viewer, address);
+    async lodge(register, draft, values, viewer = anybody, address, assign) {
+      const outcome = await lodge(context, register, draft, values, viewer, address, assign);
       return view(register, viewer).outcome(outcome, "step");
     },
     async application(register, number, viewer) {

@@ -74,13 +74,14 @@ export interface Registers extends OwnRecords {
   /** @param vault where the documents of applications are stored */
   casework(vault: DocumentVault): Casework;
 
-  /** @throws MALFORMED_STEP */
+  /** @param assign whether the office numbers the records that the draft calls `new` @throws MALFORMED_STEP */
   lodge(
     register: string,
     draft: Uint8Array,
     values: readonly RegisterValue[],
     viewer?: Viewer,
     address?: string,
+    assign?: boolean,
   ): Answered;
   application(register: string, number: number, viewer: Viewer): Answered;
   applications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ShownPage>;

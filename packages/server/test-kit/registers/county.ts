@@ -35,6 +35,8 @@ export interface Request {
   readonly change?: readonly Change[];
   /** Fields to set. */
   readonly set?: Readonly<Record<string, string>>;
+  /** Whether the office numbers a record that is called `new`. */
+  readonly assign?: boolean;
 }
 
 export interface County {
@@ -50,7 +52,7 @@ export function countyAt({ url, token }: TestServer): County {
   return {
     admin,
     anybody,
-    async apply({ about: [register, record, name], change = [], set = {} }, ...people) {
+    async apply({ about: [register, record, name], change = [], set = {}, assign }, ...people) {
       const values: RegisterValue[] = [];
       const fields = Object.entries(set).map(([field, value]): Change => {
         const salt = randomBytes(16);
@@ -64,6 +66,7 @@ export function countyAt({ url, token }: TestServer): County {
         register,
         encodeStep({ ...about, change: [...change, ...fields], ...by }),
         values,
+        { assign },
       );
       for (const { sign } of people)
         state = await anybody.approve(register, state.application, await sign(hashOf(state)));

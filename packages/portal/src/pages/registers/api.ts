@@ -60,7 +60,8 @@ export async function lodge(
   values: readonly RegisterValue[],
   session?: Session,
 ): Promise<{ readonly application: ApplicationState; readonly step: Step }> {
-  const application = await registersAs(session).apply(asked.draft.register, encodeStep(asked.draft), values);
+  const { draft } = asked;
+  const application = await registersAs(session).apply(draft.register, encodeStep(draft), values, { assign: true });
   const step = parseStep(decodeBase64Url(application.step));
   if (application.state !== "refused" && !isAsAsked(step, asked)) throw new AttestryError("VERIFY_DIGEST");
   return { application, step };

@@ -53,6 +53,7 @@ const longestWait = 3000;
  * @param draft a step from `encodeStep`; its arrival is filled in here
  * @param values the values behind its hashes; stored encrypted
  * @param address the IP address that it came from
+ * @param assign whether the office numbers the records that the draft calls `new`; otherwise that is their number
  * @throws MALFORMED_STEP, NOT_FOUND for an unknown register, or an unknown record in a court order
  */
 export async function lodge(
@@ -62,6 +63,7 @@ export async function lodge(
   values: readonly RegisterValue[],
   viewer: Viewer,
   address?: string,
+  assign = false,
 ): Promise<Outcome> {
   const step = parseStep(draft);
   if (step.register !== register)
@@ -70,7 +72,7 @@ export async function lodge(
   await checkNoLedgerMismatch(context, step);
   await makeRoom(context);
   if (!context.rules.isBegun(register)) await context.transact((tx) => tx.beginRegister(register));
-  return context.transact((tx) => receive(tx, step, values, viewer, address), step);
+  return context.transact((tx) => receive(tx, step, values, viewer, address, assign), step);
 }
 
 /** The notary applies for a step and signs it on behalf of the court that ordered it. */
@@ -96,6 +98,7 @@ async function receive(
   values: readonly RegisterValue[],
   sender: Viewer,
   address?: string,
+  assign = false,
 ): Promise<Outcome> {
   const { rules } = tx.rules.current(draft.register);
   const fault =
@@ -107,7 +110,8 @@ async function receive(
   const isExamined = mayExamine(rules, sender, draft, rights);
   if (isExamined) await evaluator.expect(recordsOf(draft));
   return tx.withNextNumber(draft.register, async (number) => {
-    const arrived = await assignNumbers(tx, rules, { ...draft, at: { number, time: tx.now() } });
+    const dated = { ...draft, at: { number, time: tx.now() } };
+    const arrived = assign ? await assignNumbers(tx, rules, dated) : dated;
     const step = rules.ledger === undefined ? arrived : commitStep(await evaluator.question(arrived, []));
     const application = createApplication(step, encodeStep(step));
     const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));

@@ -13,18 +13,17 @@ export interface LodgeBody {
   readonly step: string;
   readonly values?: readonly { readonly salt: string; readonly field: string; readonly value: string }[];
 }
-export const lodgeBody: TSchema = Type.Object(
-  {
-    step: Type.String({ maxLength: 400_000, description: "The step (docs/registers.md), base64url" }),
-    values: Type.Optional(
-      Type.Array(
-        Type.Object({ salt: Type.String({ minLength: 22, maxLength: 22 }), field: name, value: fieldValue }, strict),
-        { maxItems: 256, description: "The values behind the hashes in the step" },
-      ),
+const draft = {
+  step: Type.String({ maxLength: 400_000, description: "The step (docs/registers.md), base64url" }),
+  values: Type.Optional(
+    Type.Array(
+      Type.Object({ salt: Type.String({ minLength: 22, maxLength: 22 }), field: name, value: fieldValue }, strict),
+      { maxItems: 256, description: "The values behind the hashes in the step" },
     ),
-  },
-  strict,
-);
+  ),
+};
+const assign = Type.Boolean({ description: "The office numbers the records that the step calls new, new-1, new-2, …" });
+export const lodgeBody: TSchema = Type.Object({ ...draft, assign: Type.Optional(assign) }, strict);
 
 const approval = {
   key: Type.String({ maxLength: 1000, description: "COSE_Key, base64url" }),
@@ -66,7 +65,7 @@ export const orderBody: TSchema = Type.Object(
     order: Type.String({ maxLength: 100_000, description: "The order (docs/format/register.md), base64url" }),
     approvals: Type.Array(approvalBody, { minItems: 1, maxItems: 16 }),
     applications: Type.Optional(
-      Type.Array(lodgeBody, {
+      Type.Array(Type.Object(draft, strict), {
         maxItems: 64,
         description: "Steps to apply for immediately; the order must list their changes",
       }),

@@ -21,7 +21,8 @@ import {
 import { type RegisterParams, registerParams } from "./values.ts";
 
 export function addRegisterApplications(app: FastifyInstance, registers: Registers): void {
-  app.post<{ Params: RegisterParams; Body: LodgeBody }>("/v1/registers/:register/applications", {
+  type Body = LodgeBody & { readonly assign?: boolean };
+  app.post<{ Params: RegisterParams; Body: Body }>("/v1/registers/:register/applications", {
     schema: {
       tags,
       summary: "Apply for a step",
@@ -38,6 +39,7 @@ export function addRegisterApplications(app: FastifyInstance, registers: Registe
         body.values ?? [],
         await viewerOf(registers, request),
         request.ip,
+        body.assign,
       );
     },
   });
