@@ -42,12 +42,18 @@ export function isDay(text: string): boolean {
   return /^\d{4}-\d\d-\d\d$/.test(text) && new Date(`${text}T00:00:00Z`).toJSON()?.startsWith(text) === true;
 }
 
+/** Case is ignored, and an initial is enough if only one value has it: other systems write "Female" or "F". */
+function isChoice(of: readonly string[], value: string): boolean {
+  const [choices, given] = [of.map((one) => one.toLowerCase()), value.toLowerCase()];
+  return choices.includes(given) || choices.filter((one) => one[0] === given).length === 1;
+}
+
 /** Seconds by which the earliest time zone is ahead of UTC. */
 const earliestZone = 14 * 3600;
 
 /** What is wrong with a value; undefined if nothing is. @param now seconds of Unix time */
 export function findFieldProblem({ type, of, past }: FieldRule, value: string, now: number): FieldProblem | undefined {
-  if (type === "choice") return of.includes(value) ? undefined : "choice";
+  if (type === "choice") return isChoice(of, value) ? undefined : "choice";
   if (type === "number") return /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? undefined : "number";
   if (type === "text") return value.trim() === "" ? "empty" : undefined;
   if (!isDay(value)) return "date";
