@@ -231,7 +231,11 @@ test("the office numbers a birth, and its fields are checked", async (t) => {
   assert.equal(first.record, `B-${year}-1`);
   await registrar.importRecords("births", { records: [{ number: `B-${year}-3`, holders: [] }] });
   assert.equal((await declare({ name: "Ben" })).record, `B-${year}-3.1`);
-  assert.equal((await declare({ name: "Cleo" }, [], false)).record, "new", "unless asked, the office changes no number");
+  assert.equal(
+    (await declare({ name: "Cleo" }, [], false)).record,
+    "new",
+    "unless asked, the office changes no number",
+  );
 
   const about = ["births", first.record, "register"] as const;
   assert.match((await county.apply({ about }, clerk)).message, /without the field "date-of-birth"/);

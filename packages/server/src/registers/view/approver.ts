@@ -1,6 +1,13 @@
 /** What those who approve an application see beside it: names, the warnings that concern them, and its documents. */
 import type { ApplicationState } from "@attestry/core/client";
-import { coversDecisions, type Grants, isGranted, partiesIn, type RecordState, type Rules } from "@attestry/core/register";
+import {
+  coversDecisions,
+  type Grants,
+  isGranted,
+  partiesIn,
+  type RecordState,
+  type Rules,
+} from "@attestry/core/register";
 import { signersOf } from "../applications/approvals.ts";
 import type { DocumentAccess } from "../applications/documents.ts";
 import type { WarningCode } from "../applications/warnings.ts";

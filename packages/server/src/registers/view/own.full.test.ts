@@ -55,7 +55,10 @@ test("an owner and a parent get their own records and documents", { skip: noScan
       { verb: "add", kind: "notice", party: stranger.party },
       { verb: "set", field: nameFieldOf(stranger.party), digest: price?.digest ?? "" },
     ];
-    assert.equal((await county.apply({ about: ["land", "2", "notify"], change }, stranger, officer)).state, "registered");
+    assert.equal(
+      (await county.apply({ about: ["land", "2", "notify"], change }, stranger, officer)).state,
+      "registered",
+    );
     assert.doesNotMatch(textOf(await clientOf(server, stranger).ownExtract("land", "2")), /77,000/);
   });
 
