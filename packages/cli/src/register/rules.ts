@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";
 import {
+  locksItself,
   type Party,
   parseRules,
   type Rules,
@@ -87,7 +88,10 @@ export function addRules(command: Command): void {
   );
   action<RegisterOptions>(appoint, async ({ output }, options, register, office, keys) => {
     const { officials, names } = readOfficials([office as string, ...(keys as readonly string[])]);
-    const change = await withRole(options, administrator).proposeOfficials(register as string, officials, names);
+    const client = withRole(options, administrator);
+    const before = parseRules((await client.rules(register as string)).text);
+    checkLock({ amend: before.amend, officials: { ...before.officials, ...officials } }, output);
+    const change = await client.proposeOfficials(register as string, officials, names);
     const [[name, parties] = ["", []], ...others] = Object.entries(officials);
     output.value({
       ...(others.length === 0 ? { office: name, parties } : { officials }),
@@ -131,9 +135,20 @@ function readOfficials([first = "", ...rest]: readonly string[]): {
   return { officials, ...(Object.keys(names).length > 0 && { names }) };
 }
 
+/** Stops a person at a terminal from making rules that nobody could amend. A script gets a warning. @throws USAGE */
+function checkLock(rules: Pick<Rules, "amend" | "officials">, output: Output): void {
+  if (!locksItself(rules)) return;
+  const offices = rules.amend.map((need) => need.join(" or ")).join(" and ");
+  const fact = `The rules could never be changed again: that takes different people as ${offices}.`;
+  const cure = 'Appoint another person, or first list fewer offices under "amend" (docs/register-rules.md).';
+  if (process.stdout.isTTY && !output.json) throw new AttestryError("USAGE", `${fact} ${cure}`);
+  output.note(plain(`WARNING: ${fact}`));
+}
+
 async function changeRules(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
   if (options.propose !== undefined) {
     const text = readText(options.propose);
+    checkLock(parseRules(text), output);
     return printChange(register, await withRole(options, administrator).proposeRules(register, text), output);
   }
   if (options.update === true) return update(register, options, output);

@@ -191,7 +191,10 @@ test("a sole official is told why nothing can be approved, and can work alone on
       "owner.pem",
     );
   await propose({});
-  assert.match((await register(...alone)).error.message, /could never be changed again/);
+  writeFileSync(join(home, "locked.json"), JSON.stringify({ ...rules, register: "locked" }));
+  await register("rules", "locked", "--propose", "locked.json");
+  const locked = await run(["register", ...alone.with(1, "locked"), ...notaryArgs], { home });
+  assert.deepEqual([locked.code, /could never be changed again/.test(locked.stderr)], [0, true]);
   await register("appoint", "plots", "officer=officer.pem");
   await register("import", "plots", "titles.csv", "--mapping", "columns.json");
   assert.match((await inherit("1", "owner")).message, /Nobody can approve as senior.*must appoint somebody/);

@@ -10,7 +10,6 @@ import {
   checkContinuity,
   deadline,
   describeAmendment,
-  locksItself,
   type Missing,
   missingForAmendment,
   newVersion,
@@ -152,12 +151,7 @@ async function propose(
   text: string,
   announce: () => Promise<void>,
 ): Promise<RulesChange> {
-  const { draft, amend, officials } = parseRules(text);
-  if (locksItself({ amend, officials })) {
-    const offices = amend.map((need) => need.join(" or ")).join(" and ");
-    const message = `The rules could never be changed again: that takes different people as ${offices}. Appoint another person, or first list fewer offices under "amend" (docs/register-rules.md).`;
-    throw new AttestryError("MALFORMED_RULES", message, { data: { place: "amend" } });
-  }
+  const { draft } = parseRules(text);
   const known = await listOpen(tx, register);
   const proposal = known.find(({ id }) => id === draft) ?? {
     register,
