@@ -4,17 +4,9 @@
  * has replaced in the record.
  */
 import { isAttestryError } from "@attestry/core";
-import {
-  type Hash,
-  isByName,
-  nameFieldOf,
-  partiesIn,
-  type RecordState,
-  stepContentType,
-  valuesIn,
-} from "@attestry/core/register";
-import { takeOver } from "../import/import.ts";
+import { type Hash, type RecordState, stepContentType } from "@attestry/core/register";
 import { isLogged, parseHistoryStep } from "../state/history.ts";
+import { importedBy, takeOver } from "../state/imported.ts";
 import type { Examiner } from "./examiner.ts";
 
 /**
@@ -28,9 +20,7 @@ export async function listImported(on: Examiner, { register, number }: RecordSta
     const { name, record, change, at } = parseHistoryStep(row).parsed;
     if (name !== takeOver || record !== number || (await on.application(register, at.number)) !== undefined) return [];
     if (!(await isLogged(on.state, row.entry, stepContentType, row.step))) return [];
-    const isNamed = (party: Hash): boolean =>
-      isByName(party) || change.some((one) => one.verb === "set" && one.field === nameFieldOf(party));
-    return [...partiesIn(change).filter(isNamed), ...valuesIn(change).map(({ digest }) => digest)];
+    return importedBy(change);
   } catch (error) {
     if (isAttestryError(error) && error.code.startsWith("MALFORMED_")) return [];
     throw error;

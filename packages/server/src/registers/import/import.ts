@@ -27,6 +27,7 @@ import { openNames } from "../records/describe.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import type { NewStep } from "../state/changes.ts";
 import type { ReadContext, RegisterContext, Transaction } from "../state/context.ts";
+import { takeOver } from "../state/imported.ts";
 import type { CheckedSecrets } from "../state/values.ts";
 import type { Secret } from "../store.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
@@ -56,9 +57,6 @@ export interface RefusedRecord {
   readonly reason: string;
   readonly why: string;
 }
-
-/** The step that opens an imported record. */
-export const takeOver = "take-over";
 
 /** How many records are decided before yielding to the event loop: about twenty milliseconds of work. */
 const atOnce = 100;

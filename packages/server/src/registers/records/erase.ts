@@ -7,6 +7,7 @@ import { AttestryError, encodeHex } from "@attestry/core";
 import type { ErasureAnswer, ErasureRequest } from "@attestry/core/client";
 import { encodeErasure, type Hash, hashesIn, isNameField, isPublicRegister, valuesIn } from "@attestry/core/register";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
+import { importedBy, takeOver } from "../state/imported.ts";
 import type { CheckedSecrets } from "../state/values.ts";
 
 /** @param announce called first; the erasure happens only after it resolves */
@@ -66,7 +67,8 @@ async function findDigests(
   const steps = await reader.readSteps(register, number);
   const changes = steps.flatMap(({ parsed }) => parsed.change);
   const all = [...hashesIn(changes)];
-  const lost = await secrets.lost(all, await reader.readRecords(register, [number]));
+  const imported = steps.flatMap(({ parsed }) => (parsed.name === takeOver ? importedBy(parsed.change) : []));
+  const lost = await secrets.lost(all, await reader.readRecords(register, [number]), imported);
   const hashes = all.filter((hash) => !lost.has(hash));
   const opened = await secrets.open(hashes);
   // An erased name cannot be compared, so it matches any name.

@@ -24,8 +24,11 @@ type Open = Parameters<Secrets["open"]>;
 
 /** `open` throws UNAVAILABLE_MISMATCH for a value that is missing or damaged, and omits one that was erased. */
 export interface CheckedSecrets extends Secrets {
-  /** Those of the hashes for which `open` throws. */
-  lost(hashes: readonly Hash[], records: readonly RecordState[]): Promise<Set<Hash>>;
+  /**
+   * Returns the hashes whose values are missing or damaged.
+   * @param supplied Further hashes that must have a value, although the records no longer contain them.
+   */
+  lost(hashes: readonly Hash[], records: readonly RecordState[], supplied: readonly Hash[]): Promise<Set<Hash>>;
   /**
    * Returns the name to store for a party with a key: its existing name if it has one, otherwise `name`. A name is
    * stored before its step is logged, so replacing the existing name would lose it if the step then failed.
@@ -54,7 +57,11 @@ export function checkSecrets(
   }
 
   /** Reads the rows before the log: a value is deleted only after its erasure is logged, so no erasure is missed. */
-  async function attempt(hashes: readonly Hash[], query: Open): Promise<Openings | string> {
+  async function attempt(
+    hashes: readonly Hash[],
+    query: Open,
+    supplied: readonly Hash[] = [],
+  ): Promise<Openings | string> {
     const opened = await secrets.open(hashes, query[1]);
     const [marks, owners] = await Promise.all([prover.facts(hashes.map(valueName)), findOwners(query)]);
     const values = new Map<Hash, ReturnType<Openings>>();
@@ -63,7 +70,7 @@ export function checkSecrets(
       const mark = parseValueMark(fact);
       if (mark === "erased") continue;
       const value = openOrDamaged(opened, hash);
-      const isExpected = mark === "stored" || (mark === "usual" && owners.has(hash));
+      const isExpected = mark === "stored" || (mark === "usual" && (owners.has(hash) || supplied.includes(hash)));
       if (value === "damaged" || (value === undefined ? isExpected : !fitsTag(fact, value.tag)))
         return owners.get(hash) ?? describeHolder(hash, query[2]);
       values.set(hash, value);
@@ -86,8 +93,8 @@ export function checkSecrets(
       const known = (await open([party]))(party);
       return secrets.sealName(party, known?.value ?? name, known?.tag);
     },
-    async lost(hashes, records) {
-      const found = await Promise.all(hashes.map((hash) => attempt([hash], [[hash], undefined, records])));
+    async lost(hashes, records, supplied) {
+      const found = await Promise.all(hashes.map((hash) => attempt([hash], [[hash], undefined, records], supplied)));
       return new Set(hashes.filter((_, at) => typeof found[at] === "string"));
     },
   };

@@ -1,0 +1,11 @@
+/** The step that opens an imported record. */
+import { type Change, type Hash, isByName, nameFieldOf, partiesIn, valuesIn } from "@attestry/core/register";
+
+export const takeOver = "take-over";
+
+/** The hashes of the values that an import with this change has stored, including the names of parties with keys. */
+export function importedBy(change: readonly Change[]): Hash[] {
+  const isNamed = (party: Hash): boolean =>
+    isByName(party) || change.some((one) => one.verb === "set" && one.field === nameFieldOf(party));
+  return [...partiesIn(change).filter(isNamed), ...valuesIn(change).map(({ digest }) => digest)];
+}
