@@ -26,7 +26,14 @@ export async function bundle({ root, entries, external, folder }: BundleOptions)
     input: { ...entries },
     external: [...external],
     plugins: [filesBeside(root, folder)],
-    output: { dir: folder, format: "esm", entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+    output: {
+      dir: folder,
+      format: "esm",
+      entryFileNames: "[name].js",
+      chunkFileNames: "[name]-[hash].js",
+      // Comments are a third of the text that each start reads.
+      comments: { legal: true, annotation: true, jsdoc: false },
+    },
   });
   return output.filter((file): file is OutputChunk => file.type === "chunk").flatMap((chunk) => chunk.moduleIds);
 }

@@ -5,7 +5,14 @@ const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
 const { crc32 } = require("node:zlib");
 
-const libraries = ["kysely", "typebox", "typebox/compile", "typebox/schema", "viem", "viem/accounts", "viem/utils"];
+const commonJs = [
+  ...["fastify", "@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "@fastify/swagger"],
+  "prom-client",
+];
+const libraries = [
+  ...["kysely", "typebox", "typebox/compile", "typebox/schema", "viem", "viem/accounts", "viem/utils"],
+  ...commonJs,
+];
 const folder = join(__dirname, `../../node_modules/.cache/test-libraries-${crc32(libraries.join())}`);
 
 if (existsSync(folder)) {
@@ -17,4 +24,4 @@ if (existsSync(folder)) {
   });
 }
 
-module.exports = { folder, libraries };
+module.exports = { commonJs, folder, libraries };

@@ -1,5 +1,5 @@
 /**
- * Bundles the libraries that consist of hundreds of small modules. Loading those costs 0.3 processor seconds in each of
+ * Bundles the libraries that consist of hundreds of small modules. Loading those costs 0.5 processor seconds in each of
  * the several hundred processes that a test run starts. The bundles are in `node_modules`, so they are built again
  * whenever the dependencies are installed again.
  */
@@ -7,10 +7,26 @@ import { existsSync, renameSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
-const { folder, libraries } = createRequire(import.meta.url)("./libraries.cjs") as {
+const require = createRequire(import.meta.url);
+const { commonJs, folder, libraries } = require("./libraries.cjs") as {
+  commonJs: readonly string[];
   folder: string;
   libraries: readonly string[];
 };
+
+const wrapper = "\0wrapper:";
+
+/** A bundle of a CommonJS library would have only a default export, so this module names the others. */
+function wrapperOf(name: string): string {
+  const names = Object.keys(require(name) as object).filter((key) => key !== "default");
+  return `const library = require(${JSON.stringify(require.resolve(name))});
+export default library;
+export const { ${names.join(", ")} } = library;`;
+}
+
+function entryOf(name: string): string {
+  return commonJs.includes(name) ? wrapper + name : fileURLToPath(import.meta.resolve(name));
+}
 
 export async function bundleLibraries(): Promise<void> {
   if (existsSync(folder)) return;
@@ -19,7 +35,15 @@ export async function bundleLibraries(): Promise<void> {
   await build({
     platform: "node",
     logLevel: "silent",
-    input: Object.fromEntries(libraries.map((name) => [name, fileURLToPath(import.meta.resolve(name))])),
+    input: Object.fromEntries(libraries.map((name) => [name, entryOf(name)])),
+    external: ["pino"], // it opens files beside its source
+    plugins: [
+      {
+        name: "wrappers",
+        resolveId: (id) => (id.startsWith(wrapper) ? id : null),
+        load: (id) => (id.startsWith(wrapper) ? wrapperOf(id.slice(wrapper.length)) : null),
+      },
+    ],
     output: { dir: draft, entryFileNames: "[name].mjs", chunkFileNames: "[name]-[hash].mjs", keepNames: true },
   });
   try {

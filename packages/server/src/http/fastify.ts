@@ -3,7 +3,7 @@
  * errors as problem documents, one log line without bodies or secrets, and refusal while stopping.
  */
 import { X509Certificate } from "node:crypto";
-import { type IncomingMessage, STATUS_CODES } from "node:http";
+import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { AttestryError, type ErrorCode, errorCatalogue } from "@attestry/core";
 import fastify, {
@@ -22,6 +22,9 @@ import { overrideMethod } from "./method-override.ts";
 import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
 import { type Tls, tlsOptions } from "./tls.ts";
+
+// An import would read all the module's properties, and so load Node's WebSocket client: a thirtieth of the start.
+const { STATUS_CODES } = process.getBuiltinModule("node:http");
 
 export interface HttpOptions {
   /** With it the server accepts HTTPS only. */

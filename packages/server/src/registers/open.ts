@@ -183,7 +183,7 @@ export async function openRegisters({
       if (own !== undefined) context.rules.setPage(own);
       const renew = async (tx: Transaction): Promise<void> => {
         for (const register of context.rules.registers) {
-          if (context.rules.current(register).entry === undefined || context.rules.isBegun(register)) continue;
+          if (context.rules.all(register).length === 0 || context.rules.isBegun(register)) continue;
           await tx.beginRegister(register);
           await reconsider(tx, register);
         }

@@ -16,6 +16,8 @@ const script = "export const answer = 42;".repeat(20);
 function builtPortal(t: TestContext): string {
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, "assets"));
+  mkdirSync(join(folder, "manual"));
+  writeFileSync(join(folder, "manual/a picture.svg"), "<svg/>");
   writeFileSync(join(folder, "index.html"), page);
   writeFileSync(join(folder, "sw.js"), "// none");
   writeFileSync(join(folder, ".stamp"), "secret of the build");
@@ -63,6 +65,7 @@ test("every page's address returns the one document, with a policy against inlin
     "/vault/7",
     "/guards",
     "/admin",
+    "/manual/verify",
   ]) {
     const { status, headers, body } = await get(server, path);
     assert.deepEqual([status, body.toString()], [200, page], path);
@@ -126,6 +129,7 @@ test("only the portal's own files are served", async (t) => {
     "/entry/x/y",
   ])
     assert.equal((await get(server, path)).status, 404, path);
+  assert.equal((await get(server, "/manual/a%20picture.svg")).body.toString(), "<svg/>");
   assert.equal((await get(server, "/sw.js")).headers["cache-control"], "no-cache");
   assert.equal((await get(server, "/v1/status")).status, 200);
 });

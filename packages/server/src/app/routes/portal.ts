@@ -3,7 +3,7 @@
  * Level 3, Trusted Types). Every page's address returns the same document, which then shows that page.
  */
 import { createHash } from "node:crypto";
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Agency } from "../agency.ts";
@@ -95,15 +95,22 @@ export function hasPortal(folder: string | undefined): folder is string {
 export function addPortal(app: FastifyInstance, folder: string, agency: Agency | undefined): void {
   const config = { unlimited: true }; // the portal's files have their own rate limit
   const schema = { hide: true };
-  const assets = readAssets(folder);
   const document = withAgency(readFileSync(join(folder, "index.html"), "utf8"), agency);
-  if (agency !== undefined) assets.set("/index.html", assetOf(html, Buffer.from(document)));
-  if (agency?.seal !== undefined) assets.set(sealPath, assetOf(agency.seal.type, agency.seal.bytes));
-  for (const [name, asset] of assets) {
-    const addresses = name === "/index.html" ? pages : [name];
-    for (const address of addresses)
-      app.get(address, { config, schema }, async (request, reply) => send(request, reply, asset));
-  }
+  const page = agency === undefined ? readAsset(join(folder, "index.html")) : assetOf(html, Buffer.from(document));
+  const seal = agency?.seal && assetOf(agency.seal.type, agency.seal.bytes);
+  // Reading some hundred files, with a route for each, would take a tenth of the notary's start.
+  let files: ReadonlyMap<string, Asset> | undefined;
+  const serve = (address: string, otherwise?: Asset): void => {
+    app.get<{ Params: { "*"?: string } }>(address, { config, schema }, (request, reply) => {
+      files ??= readAssets(folder);
+      const asset = files.get(address.replace("*", () => request.params["*"] ?? "")) ?? otherwise;
+      if (asset === undefined) reply.callNotFound();
+      else send(request, reply, asset);
+    });
+  };
+  for (const address of pages) serve(address, page);
+  for (const address of fileAddresses(folder)) if (!pages.includes(address)) serve(address);
+  if (seal !== undefined) serve(sealPath, seal);
   app.addHook("onSend", (request, reply, payload, done) => {
     if (reply.statusCode !== 404 || !isNavigation(request)) return done(null, payload);
     reply.headers(headers).header("cache-control", "no-store").type(html);
@@ -136,10 +143,20 @@ function variantOf(bytes: Buffer): Variant {
   return { bytes, tag: `"${createHash("sha256").update(bytes).digest("base64url").slice(0, 22)}"` };
 }
 
-/** Every file of the folder except hidden ones, by its address. */
+/** Hidden files are not served, and compressed ones only as variants. */
+const isServed = (name: string): boolean => !/^\.|\.(br|gz)$/.test(name);
+
+/** An address for each file at the top of the folder, except the document, and a wildcard for each folder in it. */
+function fileAddresses(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => isServed(name) && name !== "index.html")
+    .map((entry) => (entry.isDirectory() ? `/${entry.name}/*` : `/${entry.name}`));
+}
+
+/** Every file of the folder that is served, by its address. */
 function readAssets(folder: string): Map<string, Asset> {
   const names = globSync("**/*", { cwd: folder, withFileTypes: true })
-    .filter((entry) => entry.isFile() && !/^\.|\.(br|gz)$/.test(entry.name))
+    .filter((entry) => entry.isFile() && isServed(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)));
   return new Map(names.map((name) => [`/${name.split(sep).join("/")}`, readAsset(join(folder, name))]));
 }

@@ -3,8 +3,6 @@
  * request forgery. The IP address is chosen once, when the name is resolved.
  */
 import { lookup as lookUp } from "node:dns";
-import { request as requestPlainly } from "node:http";
-import { request } from "node:https";
 import { BlockList, isIP, type LookupFunction } from "node:net";
 import { AttestryError } from "@attestry/core";
 
@@ -88,7 +86,9 @@ export async function postToStranger(url: string, { headers, body, own, signal }
   const allows = (address: string): boolean => isAllowed(address, own, isEncrypted);
   if (isIP(host) !== 0 && !allows(host)) throw notPublic(host);
   const { promise, resolve, reject } = Promise.withResolvers<Posted>();
-  const send = isEncrypted ? request : requestPlainly;
+  const { request: send } = isEncrypted
+    ? process.getBuiltinModule("node:https")
+    : process.getBuiltinModule("node:http");
   const length = { "content-length": String(Buffer.byteLength(body)) };
   const options = {
     method: "POST",

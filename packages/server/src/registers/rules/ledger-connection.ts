@@ -30,7 +30,7 @@ export function connectLedger(
   host: Promise<RegisterHost> | undefined,
 ): void {
   const { context, logger } = connection;
-  const there = context.rules.registers.filter((name) => context.rules.current(name).rules.ledger !== undefined);
+  const there = context.rules.registers.filter((name) => context.rules.all(name).at(-1)?.rules.ledger !== undefined);
   for (const register of new Set([...wanted, ...there])) {
     if (host === undefined)
       logger.error({ register }, "the register is on a ledger, and the notary was started without one");

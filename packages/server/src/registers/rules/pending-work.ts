@@ -19,6 +19,7 @@ const ending = "--end-pending-applications";
 
 /** @throws USAGE_PENDING if the settings would end pending applications or rule changes */
 export async function checkSettings(context: ReadContext, { page, ledgerRegisters }: StartSettings): Promise<void> {
+  if (page === undefined && ledgerRegisters.length === 0) return;
   const problems: string[] = [];
   for (const register of context.rules.registers) {
     const { rules } = context.rules.current(register);
@@ -44,12 +45,12 @@ export async function checkSettings(context: ReadContext, { page, ledgerRegister
 export async function deferPageChanges(context: ReadContext, page: string): Promise<string[]> {
   const warnings: string[] = [];
   for (const register of context.rules.registers) {
-    const { rules } = context.rules.current(register);
-    if (rules.page === page) continue;
+    if (context.rules.all(register).at(-1)?.rules.page === page) continue;
     const work = await describePending(context, register).catch(
       () => `what may be pending in the register "${register}"`,
     );
     if (work === undefined) continue;
+    const { rules } = context.rules.current(register);
     context.rules.freezePage(register);
     const passkeys = rules.page === undefined ? "no passkeys" : `passkeys only at ${rules.page}`;
     warnings.push(
