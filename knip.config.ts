@@ -28,7 +28,7 @@ const config: KnipConfig = {
         "examples/*.js",
         "scripts/{kill-recorder,restore-drill,upgrade-drill}.ts", // run by hand, as CONTRIBUTING.md says
         "scripts/enclave/recorder.ts", // bundled into the enclave
-        "scripts/test/causes.ts", // loaded by --test-reporter
+        "scripts/test/host.ts", // started by the runner
         "scripts/test/libraries.cjs", // loaded by --require
         "scripts/test/untracked.cjs", // loaded by --require
         "scripts/pack/{consumer,core-manifest}.ts", // copied into a test's project; run by npm pack

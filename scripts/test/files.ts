@@ -1,5 +1,5 @@
 /** The tiers: which test files they have, and how they run them. A file's name determines its tier. */
-import { globSync, statSync } from "node:fs";
+import { globSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { nodeOptions } from "./node-options.ts";
@@ -13,17 +13,10 @@ export const testOptions: readonly string[] = [
   "--test-timeout=780000", // ends a case that hangs; the longest take eight minutes on a very busy machine
 ];
 
-/** Files that take much longer than their size suggests. */
-const longest =
-  /\b(pack.install|verify.weight|repair.insider|azure.src.audit|cli.src.demo|log.kill|store-memory|registers.day|guard.postgres)\.full/;
-
-/** The full tier includes the quick one. Files that will probably take long come first, so that all jobs end together. */
+/** The full tier includes the quick one. */
 export function testFiles(tier: Tier): string[] {
-  const all = globSync(["packages/*/src/**/*.test.ts", "scripts/**/*.test.ts"]);
-  const weight = (file: string): number => (longest.test(file) ? 1e6 : 0) + statSync(file).size;
-  const bySize = all.sort((a, b) => weight(b) - weight(a));
-  const isFull = (file: string): boolean => file.endsWith(".full.test.ts");
-  return [...(tier === "full" ? bySize.filter(isFull) : []), ...bySize.filter((file) => !isFull(file))];
+  const all = globSync(["packages/*/src/**/*.test.ts", "scripts/**/*.test.ts"]).sort();
+  return all.filter((file) => tier === "full" || !file.endsWith(".full.test.ts"));
 }
 
 export function testEnvironment(tier: Tier): NodeJS.ProcessEnv {

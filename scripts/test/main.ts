@@ -1,13 +1,14 @@
-// `npm test` and `npm run test:full`: runs each test file in a process of its own, and prints its result and processor
+// `npm test` and `npm run test:full`: runs the test files, and prints each one's result and processor
 // time as soon as it ends. CONTRIBUTING.md explains the tiers.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { toBatches } from "./batches.ts";
 import { testEnvironment, testFiles } from "./files.ts";
 import { bundleLibraries } from "./libraries.ts";
 import { describeFile, describeRun } from "./report.ts";
-import { type FileResult, runFile, stopAll } from "./run-file.ts";
+import { type FileResult, runFiles, stopAll } from "./run-files.ts";
 
 const { values: options, positionals: named } = parseArgs({
   allowPositionals: true,
@@ -45,7 +46,7 @@ if (missing.length > 0 || !(Number(options.jobs) >= 1)) {
 const earlier: FileResult[] = options.after === undefined ? [] : JSON.parse(readFileSync(options.after, "utf8"));
 const done = earlier.filter((result) => result.skipped === 0 && !result.isShortened);
 const files = named.length > 0 ? named : testFiles(options.full ? "full" : "quick");
-const waiting = files.filter((file) => !done.some((result) => result.file === file));
+const waiting = toBatches(files.filter((file) => !done.some((result) => result.file === file)));
 const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
   options[name].map((pattern) => `--${name}=${pattern}`),
 );
@@ -53,13 +54,15 @@ const env = testEnvironment(options.full ? "full" : "quick");
 const showsCases = named.length === 1;
 const results: FileResult[] = [];
 
+function onResult(result: FileResult, output: string): void {
+  results.push(result);
+  console.log(describeFile(result, showsCases ? "" : output));
+}
+
 async function runWaitingFiles(): Promise<void> {
-  for (let file = waiting.shift(); file !== undefined; file = waiting.shift()) {
-    const onOutput = (text: string): void => void (showsCases && process.stdout.write(text));
-    const { result, output } = await runFile(file, { nodeOptions: patterns, env, onOutput });
-    results.push(result);
-    console.log(describeFile(result, showsCases ? "" : output));
-  }
+  const onOutput = (text: string): void => void (showsCases && process.stdout.write(text));
+  for (let batch = waiting.shift(); batch !== undefined; batch = waiting.shift())
+    await runFiles(batch, { nodeOptions: patterns, env, onOutput, onResult });
 }
 
 await bundleLibraries();

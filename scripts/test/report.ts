@@ -1,5 +1,5 @@
 /** What the runner prints: a line for each file, and a summary whose last line has the counts. */
-import { type FileResult, skipLines } from "./run-file.ts";
+import { type FileResult, skipLines } from "./run-files.ts";
 
 /** A file's result line, followed by its whole output if it failed, or else by the reasons for skipped tests. */
 export function describeFile(result: FileResult, output: string): string {

@@ -4,12 +4,19 @@ const hooks = require("node:async_hooks");
 
 const { createHook, executionAsyncId } = hooks;
 
-/** @param init the runner's hook, which assigns the given id to a test if the resource is one */
+let blameRunningTest = () => {};
+
+/**
+ * Called once for each test file.
+ * @param hook the runner's hook; its `init` assigns the given id to a test if the resource is one
+ */
 function followTestsOnly({ init }) {
   const tests = [];
   const isRunning = ({ parent, hookType, startTime, finished }) => parent && !hookType && startTime && !finished;
-  const blameRunningTest = () => init(executionAsyncId(), "Test", -1, tests.findLast(isRunning));
-  for (const event of ["uncaughtException", "unhandledRejection"]) process.prependListener(event, blameRunningTest);
+  const events = ["uncaughtException", "unhandledRejection"];
+  for (const event of events) process.off(event, blameRunningTest);
+  blameRunningTest = () => init(executionAsyncId(), "Test", -1, tests.findLast(isRunning));
+  for (const event of events) process.prependListener(event, blameRunningTest);
   return createHook({
     trackPromises: false,
     init(id, type, trigger, resource) {

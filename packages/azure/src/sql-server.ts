@@ -2,6 +2,7 @@
  * The driver for SQL Server and Azure SQL (`tedious` 20, TDS 7.4 and 8.0): sessions for the stores of
  * `@attestry/server`, which provide all the SQL. Its errors contain no password and no token.
  */
+import type { EventEmitter } from "node:events";
 import type { Answer, ConnectOptions, List, SqlValue, StreamingConnection } from "@attestry/server/sqlserver";
 import type * as Tedious from "tedious";
 import { entraCredential } from "./account.ts";
@@ -18,7 +19,8 @@ export async function connectSqlServer(options: ConnectOptions): Promise<Streami
     state.isOpen = false;
   });
   // With encrypt=strict tedious would verify the server that it is redirected to under the first server's name.
-  connection.on("rerouting", () => {
+  // Its types leave this event out.
+  (connection as EventEmitter).on("rerouting", () => {
     connection.config.options.serverName = connection.routingData?.server;
   });
   let refusal: number | undefined;

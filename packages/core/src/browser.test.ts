@@ -2,6 +2,7 @@
  * Browser requirements, tested in Node: no `node:` module is imported, and verify() works with the browsers' crypto
  * provider.
  */
+// Needs a process of its own: it must load core itself, with the browsers' provider.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";

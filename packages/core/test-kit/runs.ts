@@ -3,15 +3,16 @@
 /** Printed so that the user and the test runner know that the full tier runs more cases in this file. */
 export const shortenedNotice = "Random tests run fewer times here than in npm run test:full.";
 
-let hasNoticed = false;
+/** The test file for which the notice was printed. */
+let noticed: string | undefined;
 
 /** @param full the count in the full tier */
 export function runs(full: number): number {
   const scale = Number(process.env["ATTESTRY_TEST_RUNS"] || 1);
   if (!(scale > 0)) throw new Error("ATTESTRY_TEST_RUNS takes a factor above 0, such as 0.05 or 10.");
   const count = Math.max(Math.ceil(full * scale), Math.min(full, 3));
-  if (count < full && !hasNoticed) {
-    hasNoticed = true;
+  if (count < full && noticed !== process.argv[1]) {
+    noticed = process.argv[1];
     console.log(shortenedNotice);
   }
   return count;

@@ -44,7 +44,13 @@ const scriptOptions = [
 
 let built: Promise<void> | undefined;
 let browser: Promise<Browser> | undefined;
-after(async () => (await browser)?.close());
+
+function closeBrowserAfterFile(): void {
+  browser = undefined;
+  after(async () => (await browser)?.close());
+}
+closeBrowserAfterFile();
+process.on("nextTestFile", closeBrowserAfterFile); // the runner gives one process several files
 
 /** The file's browser, started at its first use; undefined, and the test skipped, where there is no Chromium. */
 export async function openBrowser(t: TestContext): Promise<Browser | undefined> {

@@ -1,3 +1,4 @@
+// Needs a process of its own: it measures the memory and counts the threads of this process.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";

@@ -1,4 +1,5 @@
 /** Seals with the agency's certificate: by the command, by the library, and on the notary's own documents. */
+// Needs a process of its own: SoftHSM reads its settings once in a process.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
 /** The keys that agencies have: RSA in a file, under a certificate, and on a PKCS#11 token. */
+// Needs a process of its own: SoftHSM reads its settings once in a process.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { constants, generateKeyPairSync, sign } from "node:crypto";

@@ -11,6 +11,8 @@ export type Cost = ScryptCost | { readonly iterations: number };
 
 /** OpenSSL refuses more than 32 MiB, so N is 2^14 (16 MiB), and p makes a guess as expensive as N = 2^17, p = 1. */
 export const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
+/** The lowest cost that readers accept. */
+export const leastScryptCost: ScryptCost = { N: 1024, r: 8, p: 1 };
 /** As OWASP recommends. */
 export const pbkdf2Iterations = 600_000;
 
@@ -27,7 +29,7 @@ export type PassphraseOrigin = "chosen" | "generated";
 export function newCost(origin: PassphraseOrigin = "chosen"): Cost {
   const wanted = process.env["ATTESTRY_KDF"] || (getFips() ? "pbkdf2" : "scrypt");
   if (wanted === "pbkdf2") return { iterations: pbkdf2Iterations };
-  if (wanted === "scrypt") return origin === "generated" ? { ...scryptCost, p: 1 } : scryptCost;
+  if (wanted === "scrypt") return origin === "generated" ? leastScryptCost : scryptCost;
   throw new AttestryError("USAGE", `ATTESTRY_KDF takes scrypt or pbkdf2, not "${wanted}".`);
 }
 

@@ -14,10 +14,10 @@ import { AttestryError, concatBytes, decodeBase64, encodeBase64, encodeUtf8 } fr
 import {
   type Cost,
   deriveKey,
+  leastScryptCost,
   newCost,
   type PassphraseOrigin,
   pbkdf2Iterations,
-  scryptCost,
 } from "../../keys/derivation.ts";
 
 /** Length of a key-encryption key. */
@@ -131,7 +131,7 @@ function parseScrypt(line: string): Lock | undefined {
   const parts = /^scrypt ([1-9]\d{0,5}) 8 ([1-9]\d?) (\S{24})$/.exec(line);
   const [N, p] = [Number(parts?.[1]), Number(parts?.[2])];
   const salt = base64OrNone(parts?.[3] ?? "");
-  const isAllowed = N >= scryptCost.N && N <= most.N && (N & (N - 1)) === 0 && p <= most.p;
+  const isAllowed = N >= leastScryptCost.N && N <= most.N && (N & (N - 1)) === 0 && p <= most.p;
   return salt !== undefined && isAllowed ? { cost: { N, r: 8, p }, salt } : undefined;
 }
 

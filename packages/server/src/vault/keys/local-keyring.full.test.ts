@@ -130,7 +130,7 @@ test("an extreme scrypt cost is refused before it is tried", async (t) => {
     { N: 2 ** 19, r: 8, p: 1 },
     { N: 2 ** 40, r: 8, p: 1 },
     { N: 16_385, r: 8, p: 1 },
-    { N: 8192, r: 8, p: 1 },
+    { N: 512, r: 8, p: 1 },
     { N: 16_384, r: 8, p: 17 },
     { N: 16_384, r: 8, p: 0 },
     { N: 16_384, r: 9, p: 1 },
@@ -296,7 +296,7 @@ test("only a passphrase that the notary has just generated gets a lower scrypt c
     await openLocalKeyring(folder, given);
     return parseKeyring(await readFile(folder.vaultKeyring, "utf8"), folder.vaultKeyring).lock.cost;
   };
-  assert.deepEqual(await costWith(undefined), { N: 16_384, r: 8, p: 1 });
+  assert.deepEqual(await costWith(undefined), { N: 1024, r: 8, p: 1 });
   assert.deepEqual(await costWith("typed"), { N: 16_384, r: 8, p: 5 });
   assert.deepEqual(await costWith(undefined, "put there by hand"), { N: 16_384, r: 8, p: 5 });
 });

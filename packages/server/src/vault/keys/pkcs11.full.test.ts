@@ -1,3 +1,4 @@
+// Needs a process of its own: SoftHSM reads its settings once in a process.
 import assert from "node:assert/strict";
 import { createDecipheriv } from "node:crypto";
 import { after, test } from "node:test";

@@ -1,3 +1,4 @@
+// Needs a process of its own: it replaces the functions of the file system.
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,0 +1,38 @@
+/**
+ * Which test files share a process. Loading and warming up the program costs more than most files' cases, so neighbours
+ * run one after another in one process. The batches depend on the list of files alone, so a failure can be repeated.
+ */
+import { readFileSync } from "node:fs";
+
+/** A file that starts a line with this, and the reason, shares its process with no other. */
+const aloneMark = /^\/\/ Needs a process of its own: /m;
+
+/** Files that take much longer than others. They run alone, and first, so that all jobs end together. */
+const longest =
+  /\b(pack.install|verify.weight|repair.insider|azure.src.audit|cli.src.demo|log.kill|store-memory|registers.day|guard.postgres)\.full/;
+
+/** A batch holds files up to about this many processor seconds. */
+const mostCost = 60;
+
+/** A guess at a file's processor seconds. */
+function cost(file: string): number {
+  if (longest.test(file)) return Number.POSITIVE_INFINITY;
+  const ofPackage = /packages.(cli|portal)\b/.test(file) ? 2 : 1;
+  return file.endsWith(".full.test.ts") ? 5 * ofPackage : 2 * ofPackage;
+}
+
+/** Each batch has files of one package and tier, in the given order. The costliest batches come first. */
+export function toBatches(files: readonly string[]): string[][] {
+  const kindOf = (file: string): string =>
+    aloneMark.test(readFileSync(file, "utf8")) || longest.test(file)
+      ? file
+      : `${file.split(/[\\/]/, 2)} ${file.endsWith(".full.test.ts")}`;
+  const total = (batch: readonly string[]): number => batch.reduce((sum, file) => sum + cost(file), 0);
+  const batches = [...Map.groupBy(files, kindOf).values()].flatMap((alike) => {
+    const length = Math.max(Math.floor(mostCost / cost(alike[0] as string)), 1);
+    return Array.from({ length: Math.ceil(alike.length / length) }, (_, at) =>
+      alike.slice(at * length, (at + 1) * length),
+    );
+  });
+  return batches.sort((a, b) => total(b) - total(a) || 0);
+}

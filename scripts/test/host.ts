@@ -1,0 +1,71 @@
+/**
+ * A process that runs the test files of its arguments one after another, each with Node's test runner. Modules are then
+ * loaded and compiled once for all of them. A file has ended when nothing is left running, as a process would. After a
+ * file that failed, or that changed the process, the host ends. `run-files.ts` is the other side.
+ */
+import crypto from "node:crypto";
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { resolve } from "node:path";
+import { mock, run } from "node:test";
+import { spec, type TestEvent } from "node:test/reporters";
+import { setImmediate } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { inspect, isDeepStrictEqual } from "node:util";
+import { processorSeconds } from "./processor-time.ts";
+import { endMark } from "./run-files.ts";
+
+const isFiltered = process.execArgv.some((option) => /^--test-(name|skip)-pattern/.test(option));
+
+function judge({ success, counts }: { success: boolean; counts: { topLevel: number } }): void {
+  const isEmpty = counts.topLevel === 0 && !isFiltered;
+  if (isEmpty) console.log("The file declared no test. Did an earlier file of this process import it?");
+  if (!success || isEmpty) process.exitCode = 1;
+}
+
+/** Prints why a case failed at once. Node's reporter prints that only at the end, which a hung file never reaches. */
+async function* printCauses(events: AsyncIterable<TestEvent>): AsyncGenerator<TestEvent> {
+  for await (const event of events) {
+    yield event;
+    if (event.type === "test:summary") judge(event.data);
+    if (event.type !== "test:fail") continue;
+    process.exitCode = 1; // the summary leaves out a failed hook of the file
+    const { cause } = event.data.details.error;
+    if (cause instanceof Error) console.log(inspect(cause).split("\n").slice(0, 12).join("\n"));
+  }
+}
+
+/** What a test file can change for the files after it. */
+function processState(): unknown[] {
+  const { NODE_TEST_WORKER_ID: _, ...environment } = process.env; // Node's runner sets this one
+  const functions = [fs, fs.promises, crypto].flatMap((module) => Object.values(module));
+  return [environment, process.cwd(), process.umask(), functions, fetch, Date, Date.now, setTimeout];
+}
+
+async function runFile(file: string): Promise<void> {
+  // With no file of its own, this run takes the tests that the import declares. Given the file, it would hide an error
+  // that the file throws after its first test.
+  const report = run({ files: [], isolation: "none" }).compose(printCauses).compose(new spec());
+  const printed = report.forEach((text) => void process.stdout.write(text));
+  await setImmediate(); // the run is ready for tests
+  process.argv.splice(1, Infinity, resolve(file));
+  process.emit("nextTestFile");
+  await import(pathToFileURL(file).href).catch((error: unknown) => {
+    console.log(error);
+    process.exit(1);
+  });
+  await printed;
+}
+
+const before = processState();
+let spent = 0;
+for (const file of process.argv.slice(2)) {
+  await runFile(file);
+  mock.reset();
+  syncBuiltinESMExports();
+  const seconds = processorSeconds() - spent;
+  spent += seconds;
+  const next = process.exitCode ? "failed" : isDeepStrictEqual(processState(), before) ? "continues" : "ends";
+  console.log(`${endMark}${next} ${seconds}`);
+  if (next !== "continues") break;
+}

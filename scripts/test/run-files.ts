@@ -1,0 +1,130 @@
+/** Runs test files in a host (`host.ts`), and reads each file's counts from its closing lines. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { shortenedNotice } from "../../packages/core/test-kit/runs.ts";
+import { testOptions } from "./files.ts";
+
+export interface FileResult {
+  readonly file: string;
+  readonly passed: number;
+  /** At least 1 when the process failed, even if no case did. */
+  readonly failed: number;
+  readonly skipped: number;
+  /** Whether random tests ran fewer times than in the full tier. */
+  readonly isShortened: boolean;
+  /** As `processorSeconds` counts them; 0 if the process ended in the middle of the file. */
+  readonly processorSeconds: number;
+  readonly seconds: number;
+}
+
+export interface RunOptions {
+  readonly nodeOptions?: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
+  /** Milliseconds until a file is ended, with all that it started. */
+  readonly timeout?: number;
+  /** Milliseconds without output until a file with a failed case is ended: such a case often leaves a server open. */
+  readonly silenceAfterFailure?: number;
+  readonly onOutput?: (text: string) => void;
+  readonly onResult: (result: FileResult, output: string) => void;
+}
+
+/** The host prints this after each file, followed by `continues`, `ends` or `failed`, and the processor seconds. */
+export const endMark = "\0end of the file\0";
+const endLine = new RegExp(`${endMark}(\\w+) (\\S+)\n`);
+
+/** The process groups of the running hosts. */
+const groups = new Set<number>();
+
+/** Runs the files in order. They share one process, until one fails or changes it; the rest then get a new one. */
+export async function runFiles(files: readonly string[], options: RunOptions): Promise<void> {
+  const waiting = [...files];
+  while (waiting.length > 0) await runHost(waiting, options);
+}
+
+/** Takes at least one file off the list. */
+async function runHost(waiting: string[], options: RunOptions): Promise<void> {
+  const { nodeOptions = [], env, timeout = 900_000, silenceAfterFailure = 120_000, onOutput, onResult } = options;
+  const node = [process.execPath, ...testOptions, ...nodeOptions, join(import.meta.dirname, "host.ts"), ...waiting];
+  // One pipe for both outputs keeps them in order.
+  const host = spawn("sh", ["-c", 'exec "$@" 2>&1', "sh", ...node], {
+    env,
+    detached: true,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
+  await once(host, "spawn");
+  const group = host.pid as number;
+  groups.add(group);
+  let output = "";
+  let began = performance.now();
+  let continues = true;
+  const report = (text: string, isFailed: boolean, processorSeconds: number): void => {
+    const seconds = (performance.now() - began) / 1000;
+    onResult({ file: waiting.shift() as string, ...readCounts(text, isFailed), processorSeconds, seconds }, text);
+    began = performance.now();
+  };
+  const end = (reason: string): void => {
+    output += `\n${reason}\n`;
+    onOutput?.(`\n${reason}\n`);
+    stop(group);
+  };
+  const timer = setTimeout(end, timeout, `The file did not end within ${timeout / 1000} s.`);
+  let silence: NodeJS.Timeout | undefined;
+  host.stdout.setEncoding("utf8").on("data", (piece: string) => {
+    output += piece;
+    onOutput?.(piece.replace(endLine, ""));
+    if (piece.includes("✖")) silence ??= setTimeout(end, silenceAfterFailure, "The file hung after a failed case.");
+    silence?.refresh();
+    for (let match = endLine.exec(output); match !== null; match = endLine.exec(output)) {
+      report(output.slice(0, match.index), match[1] === "failed", Number(match[2]));
+      continues = match[1] === "continues";
+      output = output.slice(match.index + match[0].length);
+      timer.refresh();
+    }
+  });
+  host.once("exit", () => stop(group)); // a process that a test left behind would keep the output open
+  await once(host, "close");
+  clearTimeout(timer);
+  clearTimeout(silence);
+  if (continues && waiting.length > 0) report(output, true, 0); // the process ended in the middle of this file
+}
+
+function readCounts(output: string, isFailed: boolean): Omit<FileResult, "file" | "processorSeconds" | "seconds"> {
+  const count = (name: string): number => lastCount(stripVTControlCharacters(output), name);
+  return {
+    passed: count("pass"),
+    failed: Math.max(count("fail") + count("cancelled"), isFailed ? 1 : 0),
+    skipped: count("skipped") + count("todo") + skippedSuites(output, count("skipped")),
+    isShortened: output.includes(shortenedNotice),
+  };
+}
+
+/** Ends all running files, with what they started. */
+export function stopAll(): void {
+  for (const group of groups) stop(group);
+}
+
+/** The lines that name a skipped case or suite, with its reason. */
+export function skipLines(output: string): string[] {
+  return stripVTControlCharacters(output).match(/^ *﹣ .*$/gm) ?? [];
+}
+
+/** Node prints a skipped suite, but counts neither it nor its cases. */
+function skippedSuites(output: string, skippedCases: number): number {
+  return Math.max(skipLines(output).length - skippedCases, 0);
+}
+
+function lastCount(output: string, name: string): number {
+  const [, count] = [...output.matchAll(new RegExp(`^ℹ ${name} (\\d+)$`, "gm"))].at(-1) ?? [];
+  return Number(count ?? 0);
+}
+
+function stop(group: number): void {
+  if (!groups.delete(group)) return;
+  try {
+    process.kill(-group, "SIGKILL");
+  } catch {
+    // All of its processes have ended already.
+  }
+}
