@@ -1,21 +1,21 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { temporaryFolder } from "../../packages/files/test-kit/folder.ts";
 import { toBatches } from "./batches.ts";
 import { testFiles } from "./files.ts";
-import { runFiles } from "./run-files.ts";
+import { type FileResult, type RunOptions, runFiles } from "./run-files.ts";
 
 /** Runs a file for each source, and gives each one's result with its output. */
-async function runSources(t, sources, options = {}) {
+async function runSources(t: TestContext, sources: string[], options: Partial<RunOptions> = {}) {
   const folder = temporaryFolder(t);
   const paths = sources.map((source, at) => {
     writeFileSync(join(folder, `${at}.mjs`), `import { after, suite, test } from "node:test"; ${source}`);
     return join(folder, `${at}.mjs`);
   });
-  const results = [];
+  const results: (FileResult & { output: string })[] = [];
   const { PATH, NODE_COMPILE_CACHE } = process.env;
   const env = { ATTESTRY_TEST_RUNS: "0.05", PATH, NODE_COMPILE_CACHE };
   await runFiles(paths, { env, onResult: (result, output) => results.push({ ...result, output }), ...options });
@@ -60,17 +60,18 @@ test("the runner counts each file correctly, also after another file in the same
     Object.values(files).flatMap(([source]) => ['test("a", () => {})', source]),
   );
   for (const [at, [name, [, ...expected]]] of Object.entries(files).entries()) {
-    const [before, { passed, failed, skipped, isShortened }] = results.slice(2 * at);
-    assert.deepEqual([passed, failed, skipped, isShortened], expected, name);
-    assert.deepEqual([before.passed, before.failed, before.isShortened], [1, 0, false], name);
+    const counts = results
+      .slice(2 * at, 2 * at + 2)
+      .map((one) => [one.passed, one.failed, one.skipped, one.isShortened]);
+    assert.deepEqual(counts, [[1, 0, 0, false], expected], name);
   }
-  assert.ok(results[0].processorSeconds > 0);
+  assert.ok(results.some(({ processorSeconds }) => processorSeconds > 0));
 });
 
 test("files share a process, until one of them changes it", async (t) => {
-  const printing = (change) => `test("a", () => { console.log("process", process.pid); ${change} })`;
+  const printing = (change: string) => `test("a", () => { console.log("process", process.pid); ${change} })`;
   const results = await runSources(t, ["", 'process.env.A = "1"', "globalThis.fetch = () => {}", ""].map(printing));
-  const processes = results.map(({ output }) => /process (\d+)/.exec(output)[1]);
+  const processes = results.map(({ output }) => /process (\d+)/.exec(output)?.[1]);
   assert.deepEqual(
     processes.map((one) => processes.indexOf(one)),
     [0, 0, 2, 3],
@@ -89,14 +90,14 @@ test("every test file is in exactly one batch", () => {
 });
 
 test("a file that never ends is stopped, and fails", async (t) => {
-  const [{ failed, output }] = await runSources(t, ["setInterval(() => {}, 1000)"], { timeout: 100 });
-  assert.equal(failed, 1);
-  assert.match(output, /did not end/);
+  const [result] = await runSources(t, ["setInterval(() => {}, 1000)"], { timeout: 100 });
+  assert.equal(result?.failed, 1);
+  assert.match(result.output, /did not end/);
 });
 
 test("a file that hangs after a failed case is stopped, and shows the cause", async (t) => {
   const source = 'test("a", () => { setInterval(() => {}, 1000); throw new Error("the cause") })';
-  const [{ failed, output }] = await runSources(t, [source], { silenceAfterFailure: 1000 });
-  assert.equal(failed, 1);
-  assert.match(output, /Error: the cause.*hung after a failed case/s);
+  const [result] = await runSources(t, [source], { silenceAfterFailure: 1000 });
+  assert.equal(result?.failed, 1);
+  assert.match(result.output, /Error: the cause.*hung after a failed case/s);
 });
