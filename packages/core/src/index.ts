@@ -160,6 +160,7 @@ export {
   parseSignatureLines,
   signNote,
 } from "./note/note.ts";
+export type { QuotedCheckpoint } from "./note/quoted.ts";
 export {
   createVerifierKey,
   encodeVerifierKey,
@@ -197,6 +198,7 @@ export { hasNoOriginalPicture } from "./recording/redaction.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/rule.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText, isInCodePage } from "./saved-text.ts";
+export { checkClaims, type Relation, type StatementClaims } from "./statement/claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/evidence.ts";
 export {
   encodeProofFile,
@@ -222,14 +224,10 @@ export {
   withTreeEvidence,
 } from "./statement/receipt.ts";
 export {
-  checkClaims,
   defaultSubject,
   maxEntryLength,
   parseStatement,
-  type QuotedCheckpoint,
-  type Relation,
   type Statement,
-  type StatementClaims,
   signStatement,
 } from "./statement/statement.ts";
 export { entryHashes } from "./statement/twin.ts";

@@ -9,11 +9,6 @@ export { AttestryError, type ErrorCode } from "./errors.ts";
 export type { QuotedCheckpoint } from "./note/quoted.ts";
 export { decodeSavedProof } from "./saved-proof.ts";
 export { decodeSavedText } from "./saved-text.ts";
+export type { Relation, StatementClaims } from "./statement/claims.ts";
 export { parseProofFile } from "./statement/proof-file.ts";
-export {
-  defaultSubject,
-  type Relation,
-  type Statement,
-  type StatementClaims,
-  signStatement,
-} from "./statement/statement.ts";
+export { defaultSubject, type Statement, signStatement } from "./statement/statement.ts";

@@ -24,6 +24,7 @@ import { leafHash } from "../merkle/hash.ts";
 import { inclusionChecker } from "../merkle/proof.ts";
 import { parseCheckpoint } from "../note/checkpoint.ts";
 import { checkNote, parseNote } from "../note/note.ts";
+import type { QuotedCheckpoint } from "../note/quoted.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import { parseEvidence } from "../statement/evidence.ts";
 import { proofFileWriter, type WriteProofFile } from "../statement/proof-file.ts";
@@ -35,7 +36,7 @@ import {
   receiptToBeSigned,
 } from "../statement/receipt.ts";
 import { parseEnvelope } from "../statement/signed-header.ts";
-import { type QuotedCheckpoint, statementFromSign1 } from "../statement/statement.ts";
+import { statementFromSign1 } from "../statement/statement.ts";
 import { isErrorCode } from "./http.ts";
 
 /** The result for one statement: registered, or refused with its own error. */

@@ -9,9 +9,9 @@ import { encodeCoseKey, keyThumbprint, parseKeySet, thumbprintUri } from "../cos
 import type { PublicKey } from "../crypto/index.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { RecordName } from "../map/status-proof.ts";
+import type { QuotedCheckpoint } from "../note/quoted.ts";
 import { maxNoteLength } from "../statement/evidence.ts";
 import { maxProofFileLength } from "../statement/proof-file.ts";
-import type { QuotedCheckpoint } from "../statement/statement.ts";
 import { type Registration, readAnswer, readCheckpoint, type ShownCheckpoint } from "./answer.ts";
 import type {
   AnchorSummary,

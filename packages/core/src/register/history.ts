@@ -10,7 +10,7 @@ import { sha256 } from "../crypto/index.ts";
 import { handOverKind } from "../custody/event.ts";
 import { AttestryError } from "../errors.ts";
 import type { Checkpoint } from "../note/checkpoint.ts";
-import type { ExtractedRecord } from "../statement/statement.ts";
+import type { ExtractedRecord } from "../statement/claims.ts";
 import { type Erasure, erasureContentType, parseErasure } from "./erasure.ts";
 import { bytes, code, type Form, list, map, optional } from "./form.ts";
 import { headOf, ledgerRecord } from "./ledger/record.ts";

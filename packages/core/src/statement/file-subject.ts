@@ -1,6 +1,6 @@
 /** The subject of a file that a device signed in place: `unit-12/DCIM/A.MP4` (docs/format/recording.md). */
 
-import { isSubject } from "./statement.ts";
+import { isSubject } from "./claims.ts";
 
 export interface FileSubject {
   /** Letters, digits, dots and dashes. */

@@ -1,6 +1,8 @@
 /** The report of a verification: the verdict, and every check with what it relies on. */
+
+import type { QuotedCheckpoint } from "../note/quoted.ts";
 import type { Redaction } from "../recording/redaction.ts";
-import type { QuotedCheckpoint, Relation } from "../statement/statement.ts";
+import type { Relation } from "../statement/claims.ts";
 
 /**
  * - `verified`: every check that the verdict needs passed

@@ -7,8 +7,8 @@
 import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys, withAllThefts } from "../log-keys/follow.ts";
 import { leafHash } from "../merkle/hash.ts";
+import type { Relation } from "../statement/claims.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
-import type { Relation } from "../statement/statement.ts";
 import type { Trust } from "../trust.ts";
 import { checkContent, checkOriginalSegments } from "./content.ts";
 import { describe, type Examined } from "./describe.ts";

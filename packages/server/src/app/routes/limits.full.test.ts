@@ -1,3 +1,4 @@
+// Needs a process of its own: it measures the memory of this process.
 import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { test } from "node:test";
