@@ -1,10 +1,10 @@
 /** Reads the holders of a table's row. */
 import type { OldHolder } from "@attestry/core/client";
 import type { Row } from "../table/csv.ts";
-import { isSameName, type Table } from "../table/table.ts";
+import type { Table } from "../table/table.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
-import { columnsOf, headOf, type Mapping, type Read, type TextOf, Unreadable } from "./mapping.ts";
-import { furtherHolderColumns } from "./named-columns.ts";
+import { headOf, type Mapping, type Read, type TextOf, Unreadable } from "./mapping.ts";
+import { overlookedReader } from "./named-columns.ts";
 import { parseShare } from "./share.ts";
 
 /** The notary's limit, in characters. */
@@ -75,14 +75,11 @@ function withFurtherHolders(
   mapping: Mapping,
   first: (cells: readonly string[]) => OldHolder | undefined,
 ): (cells: readonly string[]) => OldHolder[] {
-  const mapped = columnsOf(mapping);
-  const overlooked = furtherHolderColumns(table, Array.isArray(mapping.holder) ? mapping.holder : [])
-    .filter((column) => !mapped.some((one) => isSameName(one, column)))
-    .map((column) => [column, text([column])] as const);
+  const findFurther = overlookedReader(table, text, mapping, mapping.holder);
   const groups = new Map<string, number>();
   const others = (mapping.jointHolders ?? []).map((column) => text([column]));
   return (cells) => {
-    const [column] = overlooked.find(([, read]) => read(cells) !== "") ?? [];
+    const column = findFurther(cells);
     if (column !== undefined)
       throw new Unreadable(
         `"${column}" names a further holder; map it with "jointHolders": ["${column}"], or give each holder a row with their share`,

@@ -175,7 +175,8 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
   }
   return (cells) => {
     const text = cells[position]?.trim() ?? "";
-    const day = text === "" ? "" : parseDay(text, known);
+    // dBASE files and assessors write 20081110. Only a mapping says that this is a date: it may also be a number.
+    const day = text === "" ? "" : parseDay(text.replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined)
       throw new Unreadable(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
     return day;

@@ -1,5 +1,6 @@
 /** Columns that mean the same in every table of titles, and so need no mapping. */
 import { isSameName, type Table } from "../table/table.ts";
+import { columnsOf, type Mapping, type Source, type TextOf } from "./mapping.ts";
 
 export function plainName(text: string): string {
   const german = text.toLowerCase().replace(/ä/g, "ae").replace(/ö/g, "oe").replace(/ü/g, "ue").replace(/ß/g, "ss");
@@ -11,6 +12,36 @@ export function furtherHolderColumns({ columns }: Table, holder: readonly string
   const stem = (column: string): string => plainName(column).replace(/\d+|^(co|second|third|joint|mit)/g, "");
   const stems = holder.map(stem).filter((one) => one !== "");
   return columns.filter((column) => stems.includes(stem(column)) && !holder.some((one) => isSameName(one, column)));
+}
+
+/** Returns a function that finds a filled column of a row which is like the source's, but is not in the mapping. */
+export function overlookedReader(
+  table: Table,
+  text: TextOf,
+  mapping: Mapping,
+  source: Source | undefined,
+): (cells: readonly string[]) => string | undefined {
+  const mapped = columnsOf(mapping);
+  const overlooked = furtherHolderColumns(table, Array.isArray(source) ? source : [])
+    .filter((column) => !mapped.some((one) => isSameName(one, column)))
+    .map((column) => [column, text([column])] as const);
+  return (cells) => overlooked.find(([, read]) => read(cells) !== "")?.[0];
+}
+
+/** The columns of a name that is split into its parts, such as "First name" and "Last name"; none if it is not. */
+export function nameColumns(columns: readonly string[]): string[] {
+  const find = (part: string): string | undefined =>
+    columns.find((column) => new RegExp(`^(owner|holder|proprietor|child)?s?1?(${part})s?1?$`).test(plainName(column)));
+  const given = find("firstname|givenname|forename|vorname|prenom|nombre");
+  const family = find("lastname|familyname|surname|nachname|familienname|nom|apellido");
+  return given === undefined || family === undefined ? [] : [given, find("middlename") ?? [], family].flat();
+}
+
+/** The column with the land's own address. That field is public, so it must never be an owner's postal address. */
+export function addressColumn(columns: readonly string[]): string | undefined {
+  return columns.find((column) =>
+    /^((property|prop|site|situs|physical)(address|addr)|situs)$/.test(plainName(column)),
+  );
 }
 
 type Named = Readonly<Record<string, readonly string[] | { readonly text: string }>>;

@@ -169,6 +169,9 @@ test("a row that could be misread is refused with its cause", () => {
       "number,holder,share,lender\n1,Al,1/3,Bank\n1,Bo,1/3,Bank\n1,Cy,1/3,",
       /the same mortgage, which may be one or two/,
     ],
+    ["number,holder,share,lender,lender2\n1,Al,1,A Bank,B Bank", /^2: "lender2" names the holder of a further entry/],
+    ["number,holder,share\n1,NULL,1", /^2: it has no holder/],
+    ["number,holder,share\n1,#REF!,1", /^2: it has the spreadsheet's error #REF!/],
     ["number,holder,share,entry,amount\n1,Al,1,,9 EUR", /but not its kind/],
     ["number,name\nY1,Al\nTotal,1", /^3: it is a row of totals/, { hasHolders: false }],
     ["number,dob\n1,25/03/2020\n2,unknown\n3,43894", /^3: its dob "unknown" is not a date/, { hasHolders: false }],
@@ -183,4 +186,31 @@ test("a row that could be misread is refused with its cause", () => {
     ].map(dayOrderOf),
     ["month-day-year", undefined],
   );
+});
+
+function recordsIn(text: string, hasHolders = true, more: object = {}) {
+  const table = tableOf(text);
+  const { records, refused } = gatherRecords(table, { ...proposeMapping(table, hasHolders), ...more }, { hasHolders });
+  assert.deepEqual(refused, []);
+  return records.map(({ record }) => record);
+}
+
+test("a marker for no value becomes no owner, lender or parent", () => {
+  for (const marker of ["NULL", "<Null>", "NA", "N/A", "#N/A", "None", "NaN", "\\N", "-"]) {
+    const [title] = recordsIn(`APN,OWNER1,OWNER2,LENDER,AMOUNT\n1-1,Al Ash,${marker},${marker},0`);
+    assert.deepEqual([title?.holders, title?.entries], [[{ name: "Al Ash", share: [1, 1] }], undefined], marker);
+    assert.deepEqual(recordsIn(`no,name,father\nB1,Nan,${marker}`, false)[0]?.fields, { name: "Nan" }, marker);
+  }
+});
+
+test("an assessor's columns are proposed as the number, the whole name and the land's address", () => {
+  const county =
+    "LOC,MAP_PAR_ID,Owner Last Name,Owner First Name,OWN_ADDR,SITE_ADDR,LS_DATE\nM,101_1,Ash,Al,PO Box 7,1 Mill St,19930516";
+  const [title] = recordsIn(county);
+  assert.deepEqual([title?.number, title?.holders[0]?.name], ["101_1", "Al Ash"]);
+  assert.deepEqual(title?.fields, { LOC: "M", OWN_ADDR: "PO Box 7", address: "1 Mill St", LS_DATE: "19930516" });
+  assert.deepEqual(recordsIn(county, true, { fields: { sold: { date: "LS_DATE" } } })[0]?.fields, {
+    sold: "1993-05-16",
+  });
+  assert.deepEqual(recordsIn("Reg No,Surname,Forenames\n1,Ash,Al Bo", false)[0]?.fields, { name: "Al Bo Ash" });
 });

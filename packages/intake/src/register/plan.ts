@@ -78,9 +78,16 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
       ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
       ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
     ],
-    notes: table.notes ?? [],
+    notes: [...(table.notes ?? []), ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : [])],
     leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
   };
+}
+
+const bareAmounts =
+  'Amounts without a currency are taken as cents: 80000 is 800.00. Otherwise add one to the mapping: "currency": {"text": "USD"}.';
+
+function hasBareAmounts({ records }: Gathered): boolean {
+  return records.some(({ record }) => record.entries?.some(({ amount, currency }) => amount && !currency));
 }
 
 function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {

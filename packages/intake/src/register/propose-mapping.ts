@@ -4,7 +4,7 @@ import { isSameName, type Table } from "../table/table.ts";
 import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
 import { columnsOf, type Mapping, type Part, type Source, usual } from "./mapping.ts";
-import { furtherHolderColumns, namedColumns, plainName } from "./named-columns.ts";
+import { addressColumn, furtherHolderColumns, nameColumns, namedColumns, plainName } from "./named-columns.ts";
 
 /**
  * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
@@ -30,7 +30,7 @@ export function usualMapping(table: Table, hasHolders: boolean): Mapping | undef
 const names: Readonly<Partial<Record<Part, readonly string[]>>> = {
   number: [
     "number", "registrationnumber", "registrationno", "regnr", "regno", "registernummer", "casenumber", "caseno", "aktenzeichen",
-    "ordernumber", "certificatenumber", "titlenumber", "titleno", "recordnumber", "titelnummer", "nummer", "numero", "parcelnumber", "parcelno", "parcelnum", "parcelid", "apn", "folio",
+    "ordernumber", "certificatenumber", "titlenumber", "titleno", "recordnumber", "titelnummer", "nummer", "numero", "parcelnumber", "parcelno", "parcelnum", "parcelid", "mapparid", "parid", "apn", "pin", "folio",
     "landnr", "grundstuecknummer", "grundstuecknr", "grundbuchblatt", "blatt", "flurstueck", "flurstuecknr", "egrid", "egrid1",
     "numero", "matricula", "finca", "fastighet", "fastighetsbeteckning", "parnum", "plotnumber", "nummer", "nr", "no",
   ], // biome-ignore format: a list of words
@@ -63,7 +63,12 @@ export function proposeMapping(table: Table, hasHolders = true): Mapping {
   const number = find("number") ?? firstCode(table);
   if (number !== undefined) taken.add(number);
   const wanted = hasHolders ? (["holder", "share", "area", "parcel"] as const) : [];
+  const split = nameColumns(columns);
   const found = wanted.flatMap((part) => {
+    if (part === "holder" && split.length > 0) {
+      for (const one of split) taken.add(one);
+      return [[part, split] as const];
+    }
     const column = find(part) ?? columns.find((one) => !taken.has(one) && isByUnit(part, one, columns));
     const source = column === undefined ? [] : part === "area" ? withUnit(column, columns) : [column];
     for (const one of source) taken.add(one);
@@ -109,18 +114,27 @@ function isUnitOf(column: string, area: string): boolean {
 
 /** Maps each column to a field with its own name, or with the name that the rules use. */
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
-  const known = new Set<string>();
-  return Object.fromEntries(
-    columns.map((column) => {
+  const split = hasHolders || columns.some((column) => plainName(column) === "name") ? [] : nameColumns(columns);
+  const address = columns.includes("address") ? undefined : addressColumn(columns);
+  const known = new Set(split.length > 0 ? ["name"] : []);
+  const fields = columns
+    .filter((column) => !split.includes(column))
+    .map((column) => {
       const position = table.columns.indexOf(column);
       const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
-      const usualName = isOutline ? "outline" : hasHolders ? undefined : birthField(column);
+      const usualName = isOutline
+        ? "outline"
+        : hasHolders
+          ? column === address
+            ? "address"
+            : undefined
+          : birthField(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
-    }),
-  );
+    });
+  return { ...Object.fromEntries(fields), ...(split.length > 0 && { name: split }) };
 }
 
 /** The field's name in the rules of births, so that their steps can correct it later. */

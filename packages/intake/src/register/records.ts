@@ -9,6 +9,8 @@ import { holdersReader } from "./holder-columns.ts";
 import { asDays, headOf, type Mapping, type Read, readerOf, type Source, type TextOf, Unreadable } from "./mapping.ts";
 import { mergeRows, type ReadRow } from "./merge-rows.ts";
 import { moneyProblems } from "./money.ts";
+import { overlookedReader } from "./named-columns.ts";
+import { withoutMarkers } from "./no-value.ts";
 import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
 
 /** A row that cannot be imported. */
@@ -75,6 +77,8 @@ function findLarge({ fields = {} }: OldRecord): string | undefined {
 
 const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
 
+const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
+
 const total =
   /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$/i;
 
@@ -90,12 +94,13 @@ function rowReader(
   const number = text(mapping.number);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const state = text(mapping.state);
-  const holders = holdersReader(table, text, mapping, hasHolders);
+  const said = mapping.isOwn ? text : withoutMarkers(text);
+  const holders = holdersReader(table, said, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
-  const entry = entryReader(text, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
+  const entry = entryReader(table, said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
     name,
-    text(name === "date-of-birth" ? asDays(table, source, true) : source),
+    (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
   ]);
   const surplus = surplusOf(table);
   return ({ row, cells }) => {
@@ -156,7 +161,7 @@ function parcelReader(
   };
 }
 
-function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
+function entryReader(table: Table, text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
   const [kind, name, key, amount, currency, until, words] = [
     mapping.entry,
     mapping.entryHolder,
@@ -166,10 +171,15 @@ function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[])
     mapping.until,
     mapping.text,
   ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
+  const findFurther = overlookedReader(table, text, mapping, mapping.entryHolder);
   return (cells) => {
+    const column = findFurther(cells);
+    if (column !== undefined)
+      throw new Unreadable(`"${column}" names the holder of a further entry; give each entry a row`);
     const about = { name: name(cells), key: key(cells), until: until(cells), text: words(cells) };
     const [what, sum] = [kind(cells), amount(cells)];
-    const isNone = sum === "" && Object.values(about).every((one) => one === "");
+    const isNone =
+      (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
     // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
     if (what === "" && !isNone)
       throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');

@@ -1,5 +1,5 @@
 /** Record numbers and values that a new record may not have: the rules forbid them, or they could not be stored or shown. */
-import { decodeBase64Url } from "@attestry/core";
+import { decodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import {
   describeFieldProblem,
@@ -44,6 +44,19 @@ export function findFault(
   if (number !== undefined) return `the number "${number}" cannot be part of an address; choose another`;
   const isDeep = values.some(({ field, value }) => isOutlineField(field) && measureJson(value).depth > maxOutlineDepth);
   return isDeep ? `its outline is nested deeper than ${maxOutlineDepth} levels` : undefined;
+}
+
+/** Returns why an imported value breaks its field's rule, as a clause for an error message. */
+export function findImportedFault(
+  rules: Rules,
+  fields: Readonly<Record<string, string>>,
+  now: number,
+): string | undefined {
+  for (const [name, rule] of Object.entries(rules.fields)) {
+    const problem = Object.hasOwn(fields, name) && findFieldProblem(rule, tidyText(fields[name] ?? ""), now);
+    if (problem) return `its ${name} ${describeFieldProblem(rule, problem)}`;
+  }
+  return undefined;
 }
 
 /**

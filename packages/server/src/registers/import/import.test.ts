@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { startTestServer } from "../../../test-kit/notary.ts";
 
-test("the end of an imported entry is never guessed", async (t) => {
+test("the end of an imported entry is never guessed, and imported fields obey the rule file", async (t) => {
   const { url, token } = await startTestServer(t);
   const registrar = createRegisterClient({ url, token });
   const ends = ["01.03.2090", "01/03/2090", "2090-02-30", "2090-03-01", "2090-02-28T19:00:00.500-05:00"];
@@ -19,6 +19,24 @@ test("the end of an imported entry is never guessed", async (t) => {
   );
   for (const number of ["KT3", "KT4"])
     assert.match((await registrar.record("land", number)).entries[0]?.until ?? "", /^2090-03-01T00:00:00/);
+
+  const born = ["2021-02-30", "2931-02-03", "2021-02-28"].map((day) => ({ "date-of-birth": day }));
+  const births = [...born, { sex: "banana" }, { sex: "F" }].map((fields, at) => ({
+    number: `B${at}`,
+    holders: [],
+    fields,
+  }));
+  for (const dryRun of [true, false])
+    assert.deepEqual(
+      (await registrar.importRecords("births", { records: births, dryRun })).refused.map(
+        ({ number, why }) => `${number}: ${why}`,
+      ),
+      [
+        "B0: its date-of-birth is not a day of the calendar; write it like 2026-11-02",
+        "B1: its date-of-birth is in the future",
+        "B3: its sex must be one of female, male, other, unknown",
+      ],
+    );
 });
 
 test("an imported holder is found whether the family name comes first or last", async (t) => {

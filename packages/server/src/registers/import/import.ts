@@ -22,7 +22,7 @@ import {
   signApproval,
 } from "@attestry/core/register";
 import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
-import { findFault } from "../fields/form.ts";
+import { findFault, findImportedFault } from "../fields/form.ts";
 import { openNames } from "../records/describe.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import type { NewStep } from "../state/changes.ts";
@@ -146,11 +146,12 @@ function createOpener(
   return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
-    const fault = findFault(
-      [number],
-      Object.entries(fields).map(([field, value]) => ({ field, value })),
-      parcels,
-    );
+    const fault =
+      findFault(
+        [number],
+        Object.entries(fields).map(([field, value]) => ({ field, value })),
+        parcels,
+      ) ?? findImportedFault(rules, fields, now());
     if (fault !== undefined) return { reason: "CHANGE", why: fault };
     const sealed: Secret[] = [];
     const change: Change[] = [];
