@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { cpSync, globSync, mkdirSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, globSync, mkdirSync, rmSync, statfsSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { guardOf, sqliteIn } from "../../test-kit/guard.ts";
+import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/guard.ts";
 import { launch, nextLine, startSuite } from "../../test-kit/program.ts";
 import { vouch } from "../library/index.ts";
 
@@ -49,6 +50,8 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
       "scan",
       "UPDATE rows SET cells = unhex(hex(substr(cells, 1, length(cells) - 16)) || hex(zeroblob(16))) WHERE text = '7'",
     ],
+    ["scan", "UPDATE rows SET cells = unhex(hex(cells) || '00') WHERE text = '7'"],
+    ["scan", "INSERT INTO rows SELECT tbl, printf('%064d', 0), text, since, cells, kept FROM earlier"],
     ["scan", "UPDATE buckets SET hash = zeroblob(32)"],
     ["scan", "UPDATE scans SET tables = replace(tables, 'owner', 'other')"],
     ["scan", "DELETE FROM scans WHERE number = 2"],
@@ -69,6 +72,32 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
   await guard.fails(2, /The log has scans of your guard own/, "add", ...options);
   await guard.call("add", ...options, "--restart");
   assert.deepEqual((await guard.scan()).said, ["restarted"]);
+});
+
+test("wherever the disk fills up, a scan says so, and the next one loses nothing", async (t) => {
+  const folder = join(notary.data, "guards/full");
+  mkdirSync(folder, { recursive: true });
+  if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=2m", "tmpfs", folder]).status !== 0)
+    return t.skip("needs the right to mount a small tmpfs: run as root on Linux");
+  t.after(() => void spawnSync("umount", ["--lazy", folder]));
+  const guard = guardOf("full", home, notaryArgs);
+  await guard.call("add", ...deeds("full", 200), "--rule", "deeds:append-only");
+
+  /** Scans with ever more room, until that is enough. */
+  async function scanInLittleRoom(): Promise<string[]> {
+    for (let room = 0; ; room = 1.5 * room + 16_384) {
+      rmSync(join(folder, "fill"), { force: true });
+      const { bavail, bsize } = statfsSync(folder);
+      writeFileSync(join(folder, "fill"), Buffer.alloc(bavail * bsize - room));
+      const { code, value } = await guard.call("scan");
+      if (room > 0 && value.error === undefined) return value.alarms.map(describeAlarm);
+      assert.match(value.error.message, /guards.full cannot be written: its disk is full.*Make room/);
+      assert.equal(code, 3);
+    }
+  }
+  assert.deepEqual(await scanInLittleRoom(), []);
+  sql("full.db", "UPDATE deeds SET owner = 'thief' WHERE id = 5");
+  assert.deepEqual(await scanInLittleRoom(), ["append-only deeds 5 owner"]);
 });
 
 test("an exported table is guarded with --row-key; an unsuitable source is refused with advice", async () => {

@@ -1,29 +1,50 @@
 import assert from "node:assert/strict";
+import { hash } from "node:crypto";
 import { test } from "node:test";
-import { hasOwnSalts, hasValue } from "../state/cells.ts";
-import { type Bucket, withCells } from "./buckets.ts";
+import { hashCell } from "@attestry/core/row";
+import { hashOf, saltOf } from "../state/cells.ts";
+import { hashStoredRows } from "../state/tree.ts";
+import { type Bucket, type ComparedRows, type NewRows, unpack } from "./bucket.ts";
+import { hashOnTwoThreads } from "./buckets.ts";
 
-const rowOf = (bucket: number, at: number) => [`${bucket} ${at}`, null, "two\nlines, Müller"];
+type Row = (string | null)[];
+const keyOf = ([text]: Row): string => `abc${hash("sha256", String(text)).slice(3)}`;
 
-test("large buckets get their own rows' cells from the thread, and all buckets stay in order", async () => {
-  const lengths = [3, 40, 0, 17, 16, 15, 200, 1, 30];
-  const buckets = lengths.map((length, bucket): Bucket => {
-    const found = Array.from({ length }, (_, at) => ["", JSON.stringify(rowOf(bucket, at))] as const);
-    return { prefix: String(bucket), found };
-  });
-  const made = await Array.fromAsync(withCells(buckets));
-  assert.deepEqual(
-    made.map(({ found, cellsAt }) => [found.length, cellsAt !== undefined]),
-    lengths.map((length) => [length, length >= 16]),
+function bucketOf(rows: Row[], stored?: Bucket["stored"]): Bucket {
+  const lines = new TextEncoder().encode(rows.map((row) => `${keyOf(row)}${JSON.stringify(row)}\n`).join(""));
+  return { lines, width: 3, keyPlaces: [0], keep: false, stored, isSameLayout: true };
+}
+
+test("buckets get their own rows' hashes from either thread, and stay in order", async () => {
+  const tables = [3, 40, 1, 17, 16, 15, 200, 1, 30].map((length, bucket) =>
+    Array.from({ length }, (_, at): Row => [`${bucket} ${at}`, null, "two\nlines, Müller"]),
   );
-  for (const [bucket, { found, cellsAt }] of made.entries())
-    for (const at of cellsAt ? found.keys() : []) {
-      const cells = cellsAt?.(at) as Buffer;
-      assert.ok(hasOwnSalts(cells) && rowOf(bucket, at).every((value, column) => hasValue(cells, column, value)));
-    }
+  const made = await Array.fromAsync(hashOnTwoThreads(tables.map((rows) => ({ bucket: bucketOf(rows) }))));
+  const again = made.map(([, hashed], bucket) => {
+    const { keys, cells, texts, hash: root } = hashed as NewRows;
+    const rows = (tables[bucket] as Row[]).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+    assert.deepEqual([keys, texts], [rows.map(keyOf), rows.map(([text]) => text)]);
+    const stored = unpack({ keys, cells });
+    assert.equal(hashStoredRows(stored), root);
+    for (const [at, row] of stored.entries())
+      for (const [column, value] of (rows[at] as Row).entries())
+        assert.ok(hashOf(row.cells, column).equals(hashCell(saltOf(row.cells, column), value)));
+    assert.equal(new Set(stored.map((row) => saltOf(row.cells, 1).toString("hex"))).size, rows.length);
+    const changed = (rows[0] as Row).with(1, "");
+    return { root, changed, bucket: bucketOf(rows.with(0, changed), { keys, cells }) };
+  });
+  const compared = await Array.fromAsync(hashOnTwoThreads(again));
+  assert.equal(compared.length, tables.length);
+  for (const [{ root, changed }, hashed] of compared) {
+    const { keys, values, isUnchanged, storedHash } = hashed as ComparedRows;
+    assert.deepEqual(
+      [storedHash, isUnchanged, values],
+      [root, keys.map((_, at) => at > 0), keys.map((_, at) => (at > 0 ? null : JSON.stringify(changed)))],
+    );
+  }
 });
 
 test("a thread that fails ends the scan with its error", async () => {
-  const found = Array.from({ length: 16 }, () => ["", "no JSON"] as const);
-  await assert.rejects(Array.fromAsync(withCells([{ prefix: "000", found }])), /not valid JSON/);
+  const bucket = { ...bucketOf([]), lines: new TextEncoder().encode(`${keyOf([""])}no JSON\n`) };
+  await assert.rejects(Array.fromAsync(hashOnTwoThreads([{ bucket }])), /not valid JSON/);
 });

@@ -4,10 +4,22 @@ import { usage } from "../settings.ts";
 import type { Row } from "../sources/source.ts";
 import { type CellSource, hasValue, isKnown, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
-import { bucketsOf, withCells } from "./buckets.ts";
-import type { Sorter } from "./sorter.ts";
-import { keyReader } from "./spill.ts";
+import { hashRows } from "../state/tree.ts";
+import { type Bucket, type ComparedRows, type NewRows, type PackedRows, unpack } from "./bucket.ts";
+import { hashHere, hashOnTwoThreads } from "./buckets.ts";
+import { release, type Sorter } from "./sorter.ts";
+import { keyPlacesOf, keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
+
+/** A table with fewer rows is hashed before a second thread has started. */
+const fewestForThread = 30_000;
+
+interface Task {
+  readonly prefix: string;
+  /** The bucket's stored rows. They must not be used until their hash is checked. */
+  readonly versions: readonly Version[];
+  readonly bucket: Bucket;
+}
 
 /** @param by `missed` if the replication stream was complete, so that any difference found here bypassed it */
 export async function compareTable(
@@ -23,63 +35,96 @@ export async function compareTable(
   const isSameLayout = columns?.length === names.length && places.every((place, at) => place === at);
   const textOf = keyReader(layout);
 
-  function add(key: string, json: string, cells: Buffer | undefined): Version {
-    const row: Row = JSON.parse(json);
-    const added = { key, text: textOf(row), since: number, cells: cells ?? makeCells(row), kept: keep ? json : null };
-    if (columns !== undefined) {
-      const values = new Map(names.map((name, at) => [name, row[at] ?? null]));
-      table.judge({ key, text: added.text, before: undefined, values, by });
+  function* tasks(): Generator<Task> {
+    const shape = { width: names.length, keyPlaces: keyPlacesOf(layout), keep, isSameLayout };
+    const occupied = rows.occupied();
+    for (const [prefix, lines] of sorter.buckets()) {
+      if (lines === undefined && !occupied.has(prefix)) continue;
+      const versions = occupied.has(prefix) ? rows.unchecked(prefix) : [];
+      const stored = columns === undefined ? undefined : pack(versions);
+      yield { prefix, versions, bucket: { ...shape, lines: lines ?? new Uint8Array(), stored } };
     }
+  }
+
+  function refuseTwins(text: string): never {
+    const cure = "Remove one, or choose another key with --row-key.";
+    throw usage(`Two rows of ${layout.name} have the same key (${layout.key.join(", ")} = ${text}). ${cure}`);
+  }
+
+  function storeNew(prefix: string, made: NewRows): void {
+    for (const [at, { key, cells }] of unpack(made).entries()) {
+      const text = made.texts[at] as string;
+      if (key === made.keys[at + 1]) refuseTwins(text);
+      rows.replace(undefined, { key, text, since: number, cells, kept: made.kept[at] ?? null });
+    }
+    rows.settle(prefix, () => made.hash);
+    release(made.cells);
+  }
+
+  function add(key: string, json: string): Version {
+    const row: Row = JSON.parse(json);
+    const added = { key, text: textOf(row), since: number, cells: makeCells(row), kept: keep ? json : null };
+    const values = new Map(names.map((name, at) => [name, row[at] ?? null]));
+    table.judge({ key, text: added.text, before: undefined, values, by });
     rows.replace(undefined, added);
     return added;
   }
 
-  function compare(before: Version, json: string): Version {
+  function change(before: Version, json: string): Version {
     const { key, cells } = before;
     const row: Row = JSON.parse(json);
-    const kept = keep ? json : null;
     const sources = row.map((value, at): CellSource => {
       const place = places[at] as number;
       return place >= 0 && hasValue(cells, place, value) ? place : value;
     });
-    if (isSameLayout && sources.every((source) => typeof source === "number")) {
-      if (kept !== before.kept) rows.keep(key, kept);
-      return before;
-    }
     const values = new Map<string, string | null>();
     for (const [at, place] of places.entries())
       if (typeof sources[at] !== "number" && place >= 0 && isKnown(cells, place))
         values.set(names[at] as string, row[at] ?? null);
-    const after = { key, text: textOf(row), since: number, cells: makeCells(sources, cells), kept };
+    const after = { key, text: textOf(row), since: number, cells: makeCells(sources, cells), kept: keep ? json : null };
     if (values.size > 0) table.judge({ key, text: after.text, before, values, by });
     rows.replace(before, after);
     return after;
   }
 
-  let paused = performance.now();
-  const buckets = bucketsOf(sorter);
-  for await (const { prefix, found, cellsAt } of columns === undefined ? withCells(buckets) : buckets) {
-    const stored = new Map(rows.bucket(prefix).map((version) => [version.key, version]));
+  function storeDifferences({ prefix, versions }: Task, { keys, values, isUnchanged, storedHash }: ComparedRows): void {
+    rows.check(prefix, storedHash);
+    const stored = new Map(versions.map((version) => [version.key, version]));
     const current: Version[] = [];
-    for (const [at, [key, json]] of found.entries()) {
-      if (current.at(-1)?.key === key) {
-        const which = `${layout.key.join(", ")} = ${current.at(-1)?.text}`;
-        throw usage(
-          `Two rows of ${layout.name} have the same key (${which}). Remove one, or choose another key with --row-key.`,
-        );
-      }
-      const before = stored.get(key);
+    for (const [at, key] of keys.entries()) {
+      if (key === keys[at - 1]) refuseTwins((current.at(-1) as Version).text);
+      const [before, json = null] = [stored.get(key), values[at]];
       stored.delete(key);
-      current.push(before === undefined ? add(key, json, cellsAt?.(at)) : compare(before, json));
+      if (before === undefined) current.push(add(key, json as string));
+      else if (!isUnchanged[at]) current.push(change(before, json as string));
+      else {
+        if (json !== before.kept) rows.keep(key, json);
+        current.push(before);
+      }
     }
     for (const before of stored.values()) {
       table.judge({ key: before.key, text: before.text, before, values: undefined, by });
       rows.replace(before, undefined);
     }
-    rows.settle(prefix, current);
+    rows.settle(prefix, () => hashRows(current));
+  }
+
+  let paused = performance.now();
+  for await (const [task, hashed] of (sorter.count() < fewestForThread ? hashHere : hashOnTwoThreads)(tasks())) {
+    if ("cells" in hashed) storeNew(task.prefix, hashed);
+    else storeDifferences(task, hashed);
     if (performance.now() - paused < 20) continue;
     await setImmediate();
     signal?.throwIfAborted();
     paused = performance.now();
   }
+}
+
+/** Cells of another length than the first row's are damaged. They become zeros, so that the bucket's check fails. */
+function pack(versions: readonly Version[]): PackedRows {
+  const length = versions[0]?.cells.length ?? 0;
+  const cells = new Uint8Array(versions.length * length);
+  for (const [at, version] of versions.entries())
+    if (version.cells.length === length) cells.set(version.cells, at * length);
+  return { keys: versions.map(({ key }) => key), cells };
 }

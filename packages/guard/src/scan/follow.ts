@@ -1,7 +1,6 @@
 /** Applies the changes from PostgreSQL's replication stream to the stored rows, one write at a time. */
 import { type CellSource, hasValue, isKnown, keyText, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
-import { prefixes } from "../state/tree.ts";
 import type { Tuple } from "../stream/pgoutput.ts";
 import type { Streamed } from "../stream/slot.ts";
 import type { Step, TableStep } from "./table.ts";
@@ -18,7 +17,8 @@ export function follower(step: Step, tables: ReadonlyMap<number, TableStep>): (m
     if (message.kind === "relation") sentColumns.set(message.relation, message.columns);
     else if (message.kind === "truncate") {
       for (const table of message.relations.flatMap(compared))
-        for (const prefix of prefixes) for (const version of table.rows.bucket(prefix)) remove(table, version, xid);
+        for (const prefix of [...table.rows.occupied()].sort())
+          for (const version of table.rows.bucket(prefix)) remove(table, version, xid);
     } else {
       const names = sentColumns.get(message.relation) ?? [];
       const named = (tuple: Tuple | undefined): Sent | undefined =>

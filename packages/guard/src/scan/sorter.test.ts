@@ -3,9 +3,10 @@ import { hash } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
-import { createSorter } from "./sorter.ts";
+import { prefixes } from "../state/tree.ts";
+import { createSorter, sortLines } from "./sorter.ts";
 
-test("texts of any length come back in the order of their keys, also if a large partition is split again", (t) => {
+test("texts of any length come back in the order of their keys, also if a large partition is read in parts", (t) => {
   const folder = temporaryFolder(t);
   const pairs = Array.from({ length: 3000 }, (_, at) => {
     const key = hash("sha256", String(at));
@@ -18,9 +19,11 @@ test("texts of any length come back in the order of their keys, also if a large 
   for (const [key, text] of pairs) sorter.add(key, text);
   sorter.end();
   assert.deepEqual(readdirSync(folder), [], "no value outlasts the process");
+  const buckets = [...sorter.buckets()];
+  assert.deepEqual([sorter.count(), buckets.map(([prefix]) => prefix)], [3000, prefixes]);
   assert.deepEqual(
-    [...sorter.sorted()],
-    pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    buckets.flatMap(([prefix, lines]) => (lines ? sortLines(lines) : []).map(({ key, text }) => [key, text, prefix])),
+    pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([key, text]) => [key, text, key.slice(0, 3)]),
   );
   sorter.close();
 });

@@ -1,17 +1,24 @@
 /**
- * Sorts any number of texts by their keys, in little memory. The keys are hashes, so their first byte divides them
- * evenly into 256 partitions (`parts`). One that is too large to sort in memory is divided again by the next byte.
+ * Sorts any number of texts into the buckets of their keys, in little memory. The keys are hashes, so their first byte
+ * divides them evenly into 256 partitions of a temporary file. Each partition has 16 buckets.
  */
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { digitAt, prefixes } from "../state/tree.ts";
+
+/** A line for each text of a bucket, in any order: its key, the text, and a line feed. They have a buffer of their own. */
+export type Lines = Uint8Array<ArrayBuffer>;
 
 export interface Sorter {
   /** @param key 64 hexadecimal digits @param text without a line feed */
   add(key: string, text: string): void;
+  /** How many texts were added. */
+  count(): number;
   /** Call it after the last `add`: it writes out the buffered texts and frees the buffer. */
   end(): void;
-  sorted(): Generator<readonly [key: string, text: string]>;
+  /** Every bucket in order. An empty one has no lines. */
+  buckets(): Generator<readonly [prefix: string, lines: Lines | undefined]>;
   close(): void;
 }
 
@@ -21,24 +28,24 @@ const blockLength = 32_768;
 
 /**
  * @param folder where the temporary file is created; it is unlinked at once, so that no value outlasts the process
- * @param mostBytes the size of the largest partition that is sorted in memory
- * @param depth how many leading bytes all keys have in common
+ * @param mostBytes a partition that is larger is read several times, for some of its buckets each time
  */
-export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): Sorter {
+export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
   const path = join(folder, randomUUID());
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);
-  /** For each partition: the offsets and lengths of its blocks in the file, its bytes written, and those buffered. */
-  const parts = Array.from({ length: 256 }, () => ({ blocks: [] as number[], bytes: 0, waiting: 0 }));
+  /** For each partition: the offsets and lengths of its blocks in the file, its buffered bytes, and its buckets' sizes. */
+  const parts = Array.from({ length: 256 }, () => ({ blocks: [] as number[], waiting: 0, sizes: Array(16).fill(0) }));
   type Part = (typeof parts)[number];
-  let buffer = Buffer.allocUnsafe(256 * blockLength);
-  let written = 0;
+  const buffer = Buffer.allocUnsafeSlow(256 * blockLength);
+  const readBuffer = Buffer.allocUnsafe(blockLength);
+  let [written, count] = [0, 0];
 
-  function append(part: Part, block: Buffer): void {
+  function append(part: Part, block: Buffer): number {
     writeFileSync(file, block);
     part.blocks.push(written, block.length);
-    part.bytes += block.length;
     written += block.length;
+    return block.length;
   }
 
   function flush(at: number): void {
@@ -47,55 +54,76 @@ export function createSorter(folder: string, mostBytes = 2_000_000, depth = 0): 
     part.waiting = 0;
   }
 
-  function* linesOf({ blocks }: Part): Generator<string> {
+  /** @returns the line's length in bytes */
+  function write(at: number, key: string, text: string): number {
+    const part = parts[at] as Part;
+    const most = keyLength + 3 * text.length + 1;
+    if (most > blockLength) return append(part, Buffer.from(`${key}${text}\n`));
+    if (part.waiting + most > blockLength) flush(at);
+    const start = at * blockLength + part.waiting;
+    const length = buffer.write(key, start, "latin1") + buffer.write(text, start + keyLength);
+    buffer[start + length] = 0x0a;
+    part.waiting += length + 1;
+    return length + 1;
+  }
+
+  /** The lines of a partition's buckets from `from` up to `to`. */
+  function gather({ blocks, sizes }: Part, from: number, to: number): (Lines | undefined)[] {
+    const buckets = sizes
+      .slice(from, to)
+      .map((size) => (size > 0 ? { lines: new Uint8Array(size), end: 0 } : undefined));
     for (let at = 0; at < blocks.length; at += 2) {
-      const block = Buffer.allocUnsafe(blocks[at + 1] as number);
-      if (readSync(file, block, 0, block.length, blocks[at] as number) < block.length)
+      const length = blocks[at + 1] as number;
+      const block = length > blockLength ? Buffer.allocUnsafe(length) : readBuffer;
+      if (readSync(file, block, 0, length, blocks[at] as number) < length)
         throw new Error("The scan's temporary file is cut off.");
-      yield* block.toString("utf8", 0, block.length - 1).split("\n");
+      for (let start = 0, end = 0; start < length; start = end) {
+        end = block.indexOf(0x0a, start + keyLength) + 1 || length;
+        const code = block[start + 2] as number;
+        const bucket = buckets[code - (code > 57 ? 87 : 48) - from];
+        if (bucket !== undefined) bucket.end += block.copy(bucket.lines, bucket.end, start, end);
+      }
     }
+    return buckets.map((bucket) => bucket?.lines);
   }
 
   return {
     add(key, text) {
-      const at = Number.parseInt(key.slice(2 * depth, 2 * depth + 2), 16);
-      const part = parts[at] as Part;
-      const most = keyLength + 3 * text.length + 1;
-      if (most > blockLength) return append(part, Buffer.from(`${key}${text}\n`));
-      if (part.waiting + most > blockLength) flush(at);
-      const start = at * blockLength + part.waiting;
-      const length = buffer.write(key, start, "latin1") + buffer.write(text, start + keyLength);
-      buffer[start + length] = 0x0a;
-      part.waiting += length + 1;
+      const at = 16 * digitAt(key, 0) + digitAt(key, 1);
+      (parts[at] as Part).sizes[digitAt(key, 2)] += write(at, key, text);
+      count += 1;
     },
+    count: () => count,
     end() {
       for (const at of parts.keys()) flush(at);
-      buffer = Buffer.alloc(0);
+      release(buffer);
     },
-    *sorted() {
-      for (const part of parts) {
-        // Splitting stops at the fourth byte: keys that share four bytes are almost always equal, and cannot be split.
-        if (part.bytes <= mostBytes || depth === 3) {
-          const pairs = Array.from(linesOf(part), (line) => [line.slice(0, keyLength), line.slice(keyLength)] as const);
-          yield* inOrder(pairs, depth);
-          continue;
+    *buckets() {
+      for (const [at, part] of parts.entries())
+        for (let from = 0, to = 1; from < 16; from = to++) {
+          for (let size = part.sizes[from]; to < 16 && size + part.sizes[to] <= mostBytes; ) size += part.sizes[to++];
+          for (const [next, lines] of gather(part, from, to).entries())
+            yield [prefixes[16 * at + from + next] as string, lines];
         }
-        const inner = createSorter(folder, mostBytes, depth + 1);
-        try {
-          for (const line of linesOf(part)) inner.add(line.slice(0, keyLength), line.slice(keyLength));
-          inner.end();
-          yield* inner.sorted();
-        } finally {
-          inner.close();
-        }
-      }
     },
     close: () => closeSync(file),
   };
 }
 
-/** Sorts by key. Seven digits of each key are first compared as a number, which is several times faster than text. */
-function inOrder<T extends readonly [string, string]>(pairs: readonly T[], depth: number): T[] {
-  const ranked = pairs.map((pair) => ({ pair, rank: Number.parseInt(pair[0].slice(2 * depth, 2 * depth + 7), 16) }));
-  return ranked.sort((a, b) => a.rank - b.rank || (a.pair[0] < b.pair[0] ? -1 : 1)).map(({ pair }) => pair);
+/** The keys and texts of a bucket, in the order of the keys. */
+export function sortLines(lines: Lines): { readonly key: string; readonly text: string }[] {
+  const texts = Buffer.from(lines.buffer).toString().split("\n");
+  texts.pop();
+  // Seven digits of each key are first compared as a number, which is several times faster than comparing text.
+  const ranked = texts.map((line) => {
+    let rank = 0;
+    for (let at = 3; at < 10; at++) rank = 16 * rank + digitAt(line, at);
+    return { key: line.slice(0, keyLength), text: line.slice(keyLength), rank };
+  });
+  return ranked.sort((a, b) => a.rank - b.rank || (a.key < b.key ? -1 : 1));
+}
+
+/** Frees a buffer now. The garbage collector would let tens of megabytes of them pile up first. */
+export function release({ buffer }: Uint8Array<ArrayBuffer>): void {
+  buffer.transfer(0);
 }

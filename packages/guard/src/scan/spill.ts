@@ -4,7 +4,7 @@
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { usage } from "../settings.ts";
-import type { Row, Snapshot } from "../sources/source.ts";
+import type { Layout, Row, Snapshot } from "../sources/source.ts";
 import { keyText } from "../state/cells.ts";
 import type { Sorter } from "./sorter.ts";
 import type { TableStep } from "./table.ts";
@@ -35,9 +35,15 @@ export async function spillTable(
   sorter.end();
 }
 
+/** The indexes of the key's columns. */
+export function keyPlacesOf({ key, columns }: Layout): number[] {
+  return key.map((column) => columns.findIndex((one) => one.name === column));
+}
+
 /** Returns the function that gives a row's key as text. That function throws USAGE if a key column is null. */
-export function keyReader({ name, key, columns }: TableStep["layout"]): (row: Row) => string {
-  const places = key.map((column) => columns.findIndex((one) => one.name === column));
+export function keyReader(layout: Layout): (row: Row) => string {
+  const { name, key } = layout;
+  const places = keyPlacesOf(layout);
   return (row) => {
     const values = places.map((at) => row[at]);
     if (values.every((value) => typeof value === "string")) return keyText(values);

@@ -9,7 +9,7 @@ import { type Drivers, openSnapshot } from "../sources/open.ts";
 import type { Layout, Snapshot } from "../sources/source.ts";
 import { changeWriter } from "../state/changes.ts";
 import { type StoredScan, storeScan } from "../state/scans.ts";
-import type { State } from "../state/state.ts";
+import { type State, useJournal } from "../state/state.ts";
 import { openStream, type Place, type Stream, type StreamResult } from "../stream/slot.ts";
 import { openMatcher } from "../vouch/match.ts";
 import { compareTable } from "./compare.ts";
@@ -55,6 +55,8 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     opened.defer(snapshot.close);
     const matcher = settings.vouchToken === undefined ? undefined : openMatcher(state);
     opened.defer(() => matcher?.close());
+    // A first scan writes the whole state, and until it is done there is nothing that others could read.
+    useJournal(state, last === undefined ? "DELETE" : "WAL");
     state.db.exec("BEGIN IMMEDIATE");
     opened.defer(() => void (state.db.isTransaction && state.db.exec("ROLLBACK")));
     const [number, keep] = [(last?.number ?? 0) + 1, settings.keep === true];
@@ -62,6 +64,7 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     const place = await examine(context, step, { settings, snapshot, stream, opened }, options);
     state.write("place", place);
     state.db.exec("COMMIT");
+    useJournal(state, "WAL");
     matcher?.forgetUsed(snapshot.time);
     // A failure is harmless: the next step skips the transactions already applied, and advances the slot.
     if (place !== undefined) await stream?.advance(place).catch(() => {});

@@ -32,6 +32,11 @@ export function keyHasher(secret: string, table: string): (text: string) => stri
 
 const cellLength = 32 + saltLength;
 
+/** How many bytes the cells of a row with that many columns have. */
+export function cellsLength(columns: number): number {
+  return 32 + cellLength * columns;
+}
+
 function saltsAt(cells: Buffer): number {
   return ((cells.length - 32) / cellLength) * 32 + 32;
 }
@@ -88,10 +93,16 @@ let used = 0;
 
 /** @param earlier the row's previous cells, from which sources that are indexes are copied */
 export function makeCells(sources: readonly CellSource[], earlier?: Buffer): Buffer {
-  const length = 32 + cellLength * sources.length;
+  const length = cellsLength(sources.length);
   if (used + length > random.length) [random, used] = [randomBytes(Math.max(length, 65_536)), 0];
   const cells = random.subarray(used, used + length);
   used += length;
+  fillCells(cells, sources, earlier);
+  return cells;
+}
+
+/** @param cells random bytes, of which the new cells' salts remain */
+export function fillCells(cells: Buffer, sources: readonly CellSource[], earlier?: Buffer): void {
   const salts = saltsAt(cells);
   for (let column = 0; column < sources.length; column++) {
     const source = sources[column];
@@ -102,7 +113,6 @@ export function makeCells(sources: readonly CellSource[], earlier?: Buffer): Buf
     } else putHash(cells, 32 * column, hashCell(cells, salts + saltLength * column, source));
   }
   putHash(cells, salts - 32, sha256(cells.subarray(salts)));
-  return cells;
 }
 
 export function putHash(bytes: Buffer, offset: number, text: Hash): void {

@@ -4,9 +4,19 @@
  */
 import type { MapPath } from "@attestry/core/map";
 import type { TableDescription } from "@attestry/core/row";
-import { type Hash, hasOwnSalts, keyHasher, mapValueOf, sha256, viewOf } from "./cells.ts";
+import { type Hash, keyHasher, mapValueOf, sha256, viewOf } from "./cells.ts";
 import { damaged, type State } from "./state.ts";
-import { branchesTo, hashLeaf, hashSubtrees, prefixLength, rootOf, type Subtree } from "./tree.ts";
+import {
+  branchesTo,
+  hashRows,
+  hashStoredRows,
+  leavesOf,
+  prefixes,
+  prefixLength,
+  rootOf,
+  type StoredHash,
+  type Subtree,
+} from "./tree.ts";
 
 /** One version of a row, first seen in the scan numbered `since`. */
 export interface Version {
@@ -24,6 +34,12 @@ export interface TableWriter {
   keyOf(text: string): string;
   /** The current rows whose keys begin with the prefix, in order. */
   bucket(prefix: string): Version[];
+  /** The same for a caller that hashes them elsewhere. It must pass that hash to `check` before it uses them. */
+  unchecked(prefix: string): Version[];
+  /** @throws VERIFY_AUDIT unless the bucket had that hash at the previous scan, or was checked before */
+  check(prefix: string, hash: StoredHash): void;
+  /** The prefixes of the buckets that have rows, or should have. */
+  occupied(): ReadonlySet<string>;
   get(key: string): Version | undefined;
   /** The last version of a row that was removed. */
   removed(key: string): Version | undefined;
@@ -31,8 +47,8 @@ export interface TableWriter {
   replace(before: Version | undefined, after: Version | undefined): void;
   /** Stores or drops the values of a row that did not change. */
   keep(key: string, kept: string | null): void;
-  /** Updates a bucket's hash from `versions`, which must be all its current rows. This saves reading them again. */
-  settle(prefix: string, versions: readonly Version[]): void;
+  /** If the bucket changed, takes its new hash from the caller. This saves reading its rows again. */
+  settle(prefix: string, hash: () => Hash | undefined): void;
   finish(): Pick<TableDescription, "rows" | "root">;
 }
 
@@ -48,14 +64,6 @@ function tableId({ db }: State, name: string): number {
 function asVersion(row: object): Version {
   const { key, text, since, cells, kept } = row as Version;
   return { key, text, since, cells: viewOf(cells), kept };
-}
-
-function leavesOf(versions: readonly Version[]): Subtree[] {
-  return versions.map(({ key, cells }) => ({ key, hash: hashLeaf(key, mapValueOf(cells)) }));
-}
-
-function hashBucket(versions: readonly Version[]): Hash | undefined {
-  return versions.length === 0 ? undefined : hashSubtrees(leavesOf(versions));
 }
 
 /** The hashes of the buckets as of a scan, in order. @throws VERIFY_AUDIT */
@@ -89,6 +97,7 @@ export function writeTable(
   const keyOf = keyHasher(state.settings().secret, name);
   const sql = {
     bucket: db.prepare(`SELECT ${fields} FROM rows WHERE ${inBucket} ORDER BY key`),
+    next: db.prepare("SELECT key FROM rows WHERE tbl = ? AND key >= ? ORDER BY key LIMIT 1"),
     get: db.prepare(`SELECT ${fields} FROM rows WHERE tbl = ? AND key = ?`),
     removed: db.prepare(`SELECT ${fields} FROM earlier WHERE tbl = ? AND key = ? ORDER BY since DESC LIMIT 1`),
     put: db.prepare(`REPLACE INTO rows VALUES (${tbl}, ?, ?, ${scan}, ?, ?)`),
@@ -97,23 +106,40 @@ export function writeTable(
     keep: db.prepare("UPDATE rows SET kept = ? WHERE tbl = ? AND key = ?"),
   };
 
-  function bucket(prefix: string): Version[] {
-    const versions = sql.bucket.all({ tbl, prefix }).map(asVersion);
-    if (checked.has(prefix)) return versions;
-    if (hashBucket(versions) !== stored.get(prefix) || !versions.every(({ cells }) => hasOwnSalts(cells)))
+  const unchecked = (prefix: string): Version[] => sql.bucket.all({ tbl, prefix }).map(asVersion);
+
+  function check(prefix: string, hash: StoredHash): void {
+    if (!checked.has(prefix) && hash !== stored.get(prefix))
       throw damaged(`its rows of ${name} are not those of scan ${scan - 1}`);
     checked.add(prefix);
+  }
+
+  function bucket(prefix: string): Version[] {
+    const versions = unchecked(prefix);
+    if (!checked.has(prefix)) check(prefix, hashStoredRows(versions));
     return versions;
   }
 
-  function settle(prefix: string, versions: readonly Version[]): void {
-    if (changed.delete(prefix)) hashes.set(prefix, hashBucket(versions));
+  function settle(prefix: string, hash: () => Hash | undefined): void {
+    if (changed.delete(prefix)) hashes.set(prefix, hash());
   }
 
   return {
     keyOf,
     bucket,
+    unchecked,
+    check,
     settle,
+    occupied() {
+      const found = new Set(stored.keys());
+      // Each query finds the next bucket with a row, so a small table needs few of them.
+      let next = "";
+      for (const prefix of prefixes) {
+        if (next < prefix) next = (sql.next.get(tbl, prefix)?.["key"] as string | undefined) ?? "g";
+        if (next.startsWith(prefix)) found.add(prefix);
+      }
+      return found;
+    },
     get(key) {
       const prefix = key.slice(0, prefixLength);
       if (!checked.has(prefix)) bucket(prefix);
@@ -137,7 +163,7 @@ export function writeTable(
     },
     keep: (key, kept) => void sql.keep.run(kept, tbl, key),
     finish() {
-      for (const prefix of [...changed]) settle(prefix, bucket(prefix));
+      for (const prefix of [...changed]) settle(prefix, () => hashRows(bucket(prefix)));
       const end = db.prepare("UPDATE buckets SET until = ? WHERE tbl = ? AND until = ? AND prefix = ?");
       const begin = db.prepare("INSERT INTO buckets VALUES (?, ?, ?, ?, ?)");
       const buckets: Subtree[] = [];
@@ -166,7 +192,7 @@ export function readRow(
   const query = `SELECT ${fields} FROM rows WHERE ${inBucket} AND since <= :scan UNION ALL
     SELECT ${fields} FROM earlier WHERE ${inBucket} AND since <= :scan AND until > :scan ORDER BY key`;
   const versions = state.db.prepare(query).all({ tbl, prefix, scan }).map(asVersion);
-  if (hashBucket(versions) !== buckets.find((bucket) => bucket.key === prefix)?.hash)
+  if (hashRows(versions) !== buckets.find((bucket) => bucket.key === prefix)?.hash)
     throw damaged(`its rows of ${table.name} are not those of scan ${scan}`);
   const version = versions.find((one) => one.key === key);
   if (version === undefined) return undefined;

@@ -62,14 +62,14 @@ export function openState(folder: string): State {
   makeFolder(scratch, 0o700);
   const db = new DatabaseSync(join(folder, "state.db"), { timeout: 5000 });
   try {
-    db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;
+    db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON;
       PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY`);
     const version = db.prepare("PRAGMA user_version").get()?.["user_version"];
     if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
     else if (version !== 1) throw new AttestryError("FATAL_VERSION");
   } catch (error) {
     db.close();
-    throw translate(error, folder);
+    throw isBusy(error) ? scanning() : translate(error, folder);
   }
   function read<T>(name: string): T | undefined {
     const found = db.prepare("SELECT value FROM meta WHERE name = ?").get(name);
@@ -93,6 +93,27 @@ export function openState(folder: string): State {
 /** SQLite's primary result codes. */
 const [busy, ioError, corrupt, full, notADatabase] = [5, 10, 11, 13, 26];
 
+function isBusy(error: unknown): boolean {
+  return (((error as { errcode?: number }).errcode ?? 0) & 255) === busy;
+}
+
+function scanning(): AttestryError {
+  return new AttestryError("CONFLICT_LOCKED", "Another process is scanning for this guard. Wait until it is done.");
+}
+
+/**
+ * Chooses how the next transactions are made atomic. A write-ahead log (`WAL`) lets others read meanwhile, but writes
+ * everything twice. A rollback journal (`DELETE`) writes new pages once. While another process has the state open, the
+ * choice stays as it is.
+ */
+export function useJournal({ db }: State, mode: "WAL" | "DELETE"): void {
+  try {
+    db.exec(`PRAGMA journal_mode = ${mode}`);
+  } catch (error) {
+    if (!isBusy(error)) throw error;
+  }
+}
+
 /** Turns a failure of the guard's own storage into an error that says what to do. */
 function translate(cause: unknown, folder: string): unknown {
   const { errcode = 0, code } = cause as { errcode?: number; code?: string };
@@ -110,8 +131,7 @@ export async function withLock<T>(folder: string, work: () => Promise<T>): Promi
     try {
       lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
     } catch (cause) {
-      if ((cause as { errcode?: number }).errcode !== busy) throw cause;
-      throw new AttestryError("CONFLICT_LOCKED", "Another process is scanning for this guard. Wait until it is done.");
+      throw isBusy(cause) ? scanning() : cause;
     }
     return await work();
   } catch (cause) {

@@ -3,7 +3,7 @@
  * bits of their keys. Computing the root or a row's path needs only one bucket in memory, and the others' hashes.
  */
 import { emptyMapRoot, type MapPath } from "@attestry/core/map";
-import { type Hash, putHash, sha256 } from "./cells.ts";
+import { type Hash, hasOwnSalts, mapValueOf, putHash, sha256 } from "./cells.ts";
 
 /** The hash of a leaf or of a bucket. `key` is the leaf's key or the bucket's prefix, in hexadecimal. */
 export interface Subtree {
@@ -21,14 +21,32 @@ export const prefixes: readonly string[] = Array.from({ length: 16 ** prefixLeng
 const leafInput = Buffer.alloc(65);
 const nodeInput = Buffer.alloc(66, 1);
 
-export function hashLeaf(key: string, value: Uint8Array): Hash {
+function hashLeaf(key: string, value: Uint8Array): Hash {
   leafInput.write(key, 1, "hex");
   putHash(leafInput, 33, sha256(value));
   return sha256(leafInput);
 }
 
+type Rows = readonly { readonly key: string; readonly cells: Buffer }[];
+
+export function leavesOf(rows: Rows): Subtree[] {
+  return rows.map(({ key, cells }) => ({ key, hash: hashLeaf(key, mapValueOf(cells)) }));
+}
+
+/** The hash of a bucket with these rows, which are in order. An empty bucket has none. */
+export function hashRows(rows: Rows): Hash | undefined {
+  return rows.length === 0 ? undefined : hashSubtrees(leavesOf(rows));
+}
+
+/** A bucket's hash, or `false` if a row's salts are not those that the hash covers. */
+export type StoredHash = Hash | undefined | false;
+
+export function hashStoredRows(rows: Rows): StoredHash {
+  return rows.every(({ cells }) => hasOwnSalts(cells)) && hashRows(rows);
+}
+
 /** The hash of the subtrees from `from` up to `to`, of which there is at least one. */
-export function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
+function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
   if (to - from === 1) return (sorted[from] as Subtree).hash;
   const { position, middle } = split(sorted, from, to);
   const left = hashSubtrees(sorted, from, middle);
@@ -70,7 +88,8 @@ function split(sorted: readonly Subtree[], from: number, to: number): { position
   return { position, middle };
 }
 
-function digitAt(key: string, at: number): number {
+/** The value of a hexadecimal digit. */
+export function digitAt(key: string, at: number): number {
   const code = key.charCodeAt(at);
   return code > 57 ? code - 87 : code - 48;
 }

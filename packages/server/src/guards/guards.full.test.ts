@@ -1,7 +1,12 @@
 // A notary receives guards' reports, alerts the people on duty, detects silent guards, and records acknowledgements.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { createAccessClient, createGuardClient, createNotaryClient, type GuardState } from "@attestry/core/client";
 import { changedOwner, inventGuard } from "../../test-kit/guard.ts";
@@ -16,6 +21,15 @@ const openReasons = (guard: GuardState | undefined): string[] | undefined =>
 test("a guard's alarms reach the people on duty, and are checked against the log", async (t) => {
   const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
   smtp.configure(data);
+  const firstPost = Promise.withResolvers<string>();
+  const hook = createServer(async (request, response) => {
+    firstPost.resolve(await text(request));
+    response.end();
+  });
+  t.after(() => void hook.close().closeAllConnections());
+  await once(hook.listen(0, "127.0.0.1"), "listening");
+  const [notices, webhook] = [join(data, "notices.json"), `http://127.0.0.1:${(hook.address() as AddressInfo).port}`];
+  writeFileSync(notices, JSON.stringify({ ...JSON.parse(readFileSync(notices, "utf8")), webhook }));
   let ahead = 0;
   const options = { data, clock: () => Date.now() + ahead * 1000, noticeTimes: { gather: 1, quiet: 1, retry: 5 } };
   let server = await startTestServer(t, options);
@@ -58,8 +72,11 @@ test("a guard's alarms reach the people on duty, and are checked against the log
     );
   });
 
-  await t.test("the mail names table and column; a stranger learns only that there is an alarm", async () => {
-    await smtp.mailTo("duty@example.gov", /Guard county, scan 2: table "deeds", 1 row/);
+  await t.test("mail and webhook name table and column; a stranger learns only of an alarm", async () => {
+    await smtp.mailTo("duty@example.gov", /Guard county, scan 2: table "deeds", 1 row \("owner"\)/);
+    const posted = JSON.parse(await firstPost.promise);
+    assert.match(posted.text, /a guard raised an alarm.*attestry guard changes/s);
+    assert.match(posted.lines.join(), /Guard county, scan 2: table "deeds", 1 row \("owner"\)/);
     const status = await (await server.fetch("/v1/status")).text();
     assert.match(status, /"guardAlarm":true/);
     assert.match(await (await server.fetch("/metrics")).text(), /^attestry_guard_alarm 1$/m);
