@@ -1,7 +1,7 @@
 /** The server's layers: plumbing ← the log ← features ← the app. An import never runs to a higher layer. */
 import type { Import } from "./imports.ts";
 
-const plumbing = ["db", "folder", "http", "keys", "system"];
+const plumbing = ["db", "folder", "http", "keys", "s3", "system"];
 const layers = ["plumbing", "the log", "a feature", "the app"] as const;
 
 /**

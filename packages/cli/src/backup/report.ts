@@ -44,8 +44,7 @@ function* missingLines(result: RestoreResult): Generator<string> {
 }
 
 function* recordLines({ erased, erasuresUntil, snapshot, hasLeftObjectStore }: RestoreResult): Generator<string> {
-  if (hasLeftObjectStore)
-    yield "The copy has its own stored records: its vault.json no longer names the store in Azure.";
+  if (hasLeftObjectStore) yield "The copy has its own stored records: its vault.json no longer names the object store.";
   if (erased.length > 0) yield "Left out, because they were erased after this snapshot:";
   for (const one of erased)
     yield "object" in one

@@ -1,4 +1,4 @@
-/** `attestry backup`: adds a snapshot of everything that a notary stores to a folder or to Blob Storage. */
+/** `attestry backup`: adds a snapshot of everything that a notary stores to a folder, to S3 or to Blob Storage. */
 import type { Command } from "commander";
 import { backupLocation, describeSnapshot, snapshotJson } from "../backup/location.ts";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -26,7 +26,10 @@ export function configure(command: Command): void {
       "Backs up everything that a notary stores, as of one moment. The notary may be running. Only what has changed since " +
         "the last backup is written; it is checked, encrypted, and read back (docs/restore.md).",
     )
-    .requiredOption("--to <position>", "a folder, or https://ACCOUNT.blob.core.windows.net/CONTAINER")
+    .requiredOption(
+      "--to <position>",
+      "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER",
+    )
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, if it has one (or set ATTESTRY_DATABASE)")
     .option("--keys <location>", "store the keys in this separate location")
@@ -65,15 +68,29 @@ async function backup({ output }: Context, options: Options): Promise<ExitCode> 
     onRecord: () => progress.addFiles(1),
   };
   const { backUp } = await import("@attestry/server/backup");
-  const { snapshot, bytesWritten, repaired, isProtected } = await withPassphrase(settings, backUp).finally(
-    progress.end,
-  );
+  const { snapshot, bytesWritten, repaired, isProtected, keptByStorage } = await withPassphrase(
+    settings,
+    backUp,
+  ).finally(progress.end);
   const ok = snapshot.problems.length === 0;
-  output.value({ ok, ...snapshotJson(snapshot), bytesWritten, repaired, protected: isProtected });
+  output.value({
+    ok,
+    ...snapshotJson(snapshot),
+    bytesWritten,
+    repaired,
+    protected: isProtected,
+    ...(keptByStorage.erased + keptByStorage.snapshots > 0 && { keptByStorage }),
+  });
   output.line(plain(`${ok ? "✓" : "✗"} Wrote ${describeSnapshot(snapshot)}; ${size(bytesWritten)} new.`));
   for (const problem of snapshot.problems) output.line(plain(`  ${problem}`));
   if (!ok) output.line("  Run attestry audit, and attestry repair. No earlier snapshot was removed.");
   if (repaired > 0) output.line(`  Damaged files in the backup: ${count(repaired)}. Check its storage.`);
+  if (keptByStorage.erased > 0)
+    output.line(
+      `  Erased records that the backup still has, because its storage locks them: ${count(keptByStorage.erased)}.`,
+    );
+  if (keptByStorage.snapshots > 0)
+    output.line(`  Old snapshots that are kept until their lock ends: ${count(keptByStorage.snapshots)}.`);
   if (snapshot.isFinal) output.line("  This folder registers nothing from now on. Next: attestry restore.");
   if (!isProtected) {
     const where = plain(options.keys ?? options.to);

@@ -30,7 +30,7 @@ export function configure(command: Command): void {
     )
     .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "the notary's database, with its owner as the user (or set ATTESTRY_DATABASE)")
-    .option("--from <location>", "a backup: a folder, or its address in Blob Storage")
+    .option("--from <location>", "a backup: a folder, or its address on S3 or in Blob Storage")
     .option("--snapshot <n>", "take from this snapshot (default: the newest without known damage)")
     .option("--keys <location>", "the location of the backup's keys, if stored separately")
     .option("--write-off <name...>", "give up lost applications that an earlier repair named, such as land/48")

@@ -39,7 +39,7 @@ export function configure(command: Command): void {
       "Creates a data folder from a backup and audits it. Witnesses, ledgers and clients' proofs show what was registered " +
         "after the backup. A copy that lacks entries registers nothing, unless it becomes a successor log (docs/restore.md).",
     )
-    .requiredOption("--from <position>", "the backup: a folder, or its address in Blob Storage")
+    .requiredOption("--from <position>", "the backup: a folder, or its address on S3 or in Blob Storage")
     .option("--data <dir>", "the new data folder (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--database <url>", "restore into this empty PostgreSQL or SQL Server database (or set ATTESTRY_DATABASE)")
     .option("--keys <location>", "the location of the backup's keys, if stored separately")
@@ -52,7 +52,7 @@ export function configure(command: Command): void {
   for (const option of addAnchoringOptions(new Command()).options)
     if (ledgerOptions.includes(option.name())) command.option(option.flags, "a ledger to ask, as for attestry up");
   command
-    .option("--keep-object-store", "keep using the Azure store in vault.json; the old notary must be gone")
+    .option("--keep-object-store", "keep using the object store in vault.json; the old notary must be gone")
     .addOption(new Option("--prepare", "before a move: only copy the stored records in advance").conflicts("successor"))
     .option("--json", "print one JSON object; with --list, one for each snapshot")
     .addHelpText(

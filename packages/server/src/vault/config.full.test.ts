@@ -36,7 +36,9 @@ test("unsupported settings in vault.json are refused by name, before anything is
       { objects: { ...blob, connectionStringFile: "f" } },
       /"objects" has the unknown member "(connectionStringFile|endpoint)"/,
     ],
-    [{ objects: { kind: "s3" } }, /The "kind" of "objects" must be one of: azure-blob, cosmos\./],
+    [{ objects: { kind: "ftp" } }, /The "kind" of "objects" must be one of: azure-blob, cosmos, s3\./],
+    [{ objects: { kind: "s3" } }, /"objects" lacks "url"\./],
+    [{ objects: { kind: "s3", url: "s3://id:secret@records" } }, /"url" in "objects" must be an address such as s3:/],
     [
       { recordClasses: { deed: "always" } },
       /"deed" in "recordClasses" must be a number of days up to 1000000, or "forever"/,

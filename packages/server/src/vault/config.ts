@@ -7,8 +7,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { type TObject, Type } from "typebox";
 import { replacePrivateFile } from "../system/private-file.ts";
-import { type AzureObjectsConfig, azureObjectsForms, type KeyVaultConfig, keyVaultForm } from "./azure.ts";
+import { type KeyVaultConfig, keyVaultForm } from "./azure.ts";
 import { type Forms, problemIn } from "./config-check.ts";
+import { type ObjectsConfig, objectsForms } from "./named-store.ts";
 import { defaultRecordClasses, maxRetentionDays, type RecordClasses, type Retention } from "./retention.ts";
 
 export interface Pkcs11Config {
@@ -31,14 +32,14 @@ export interface VaultConfig {
   /** Earlier ones, for objects stored with them. The keyring in the data folder need not be listed. */
   readonly earlierKeys: readonly KeysConfig[];
   /** Where the ciphertext is stored, if not in the data folder or the database. */
-  readonly objects?: AzureObjectsConfig | undefined;
+  readonly objects?: ObjectsConfig | undefined;
 }
 
 interface ConfigFile {
   readonly recordClasses?: Readonly<Record<string, number | "forever">>;
   readonly keys?: KeysConfig;
   readonly earlierKeys?: readonly KeysConfig[];
-  readonly objects?: AzureObjectsConfig;
+  readonly objects?: ObjectsConfig;
 }
 
 const text = Type.String({ minLength: 1, maxLength: 1000, description: "a text" });
@@ -140,7 +141,7 @@ function problemInParts({ recordClasses, keys, earlierKeys = [], objects }: Conf
     ['"recordClasses"', recordClasses, [Type.Object(classes, strict)]],
     ['"keys"', keys, keysForms],
     ...earlierKeys.map((one) => ['"earlierKeys"', one, keysForms] as const),
-    ['"objects"', objects, azureObjectsForms],
+    ['"objects"', objects, objectsForms],
   ];
   return parts
     .map(([where, value, forms]) => (value === undefined ? undefined : problemIn(where, value, forms)))

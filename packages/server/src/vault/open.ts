@@ -11,6 +11,7 @@ import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
 import { createVault } from "./create-vault.ts";
+import { openNamedStore } from "./named-store.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open.ts";
 import { openKeys } from "./open-keys.ts";
@@ -128,7 +129,7 @@ export async function openVaultStorage(
   const catalogue = await openCatalogue(storage, { readOnly, freeLocks: !readOnly && !storage.isShared });
   try {
     if (objects === undefined) return { catalogue, objects: await openObjectStore(storage, { readOnly }) };
-    return { catalogue, objects: await (await import("./azure.ts")).openAzureObjects(objects, folder) };
+    return { catalogue, objects: await openNamedStore(objects, folder) };
   } catch (error) {
     await catalogue.close();
     throw error;

@@ -48,6 +48,8 @@ export interface BackupResult {
   readonly repaired: number;
   /** False when the passphrase is stored next to the keys. */
   readonly isProtected: boolean;
+  /** Erased records and old snapshots that the storage's policy did not let go. A later backup removes them. */
+  readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
 }
 
 const needsRepair = "An audit failed, or stored data differed from the log, and that was not mended yet.";
@@ -106,11 +108,17 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   // The folder is retired before the snapshot is written, since a final snapshot states that it is retired.
   if (isFinal && whyRetired(data) === undefined) await retire(data, `${moved} on ${time.slice(0, 10)}.`);
   await writeSnapshot(repository, snapshot);
-  await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
-  if (options.keep !== undefined && problems.length === 0) await writer.prune(options.keep);
+  const erased = await writer.removeRecords(new Set(erasedRecords(copy).map(storageIdOf)));
+  const snapshots = options.keep !== undefined && problems.length === 0 ? await writer.prune(options.keep) : 0;
   if (problems.length === 0) await noteBackup(data, time);
   const { bytes: bytesWritten, repaired } = writer.done;
-  return { snapshot, bytesWritten, repaired, isProtected: repository.isProtected };
+  return {
+    snapshot,
+    bytesWritten,
+    repaired,
+    isProtected: repository.isProtected,
+    keptByStorage: { erased, snapshots },
+  };
 }
 
 async function checkOptions({ data, location, keysLocation = location, passphrase }: BackupOptions): Promise<void> {

@@ -7,10 +7,10 @@ import { DatabaseSync } from "node:sqlite";
 import { isAttestryError } from "@attestry/core";
 import { openStorage } from "../../db/storage.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
-import { openAzureObjects } from "../../vault/azure.ts";
 import { readVaultConfig } from "../../vault/config.ts";
 import { createStream } from "../../vault/format/stream.ts";
 import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
+import { openNamedStore } from "../../vault/named-store.ts";
 import type { ObjectStore } from "../../vault/objects/object-store.ts";
 import { openObjectStore } from "../../vault/objects/open.ts";
 import type { Repository } from "./repository/repository.ts";
@@ -62,7 +62,7 @@ export function dropUploads(folder: string): void {
 export async function openObjects(data: string, database: string | undefined, readOnly: boolean): Promise<ObjectStore> {
   const folder = dataFolder(data);
   const { objects } = readVaultConfig(folder.vaultConfig);
-  if (objects !== undefined) return openAzureObjects(objects, data);
+  if (objects !== undefined) return openNamedStore(objects, data);
   const storage = await openStorage(folder, database);
   return openObjectStore(storage, { readOnly }).finally(() => storage.close());
 }

@@ -9,6 +9,7 @@ import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { type Diagnosis, fail, pass, runChecks } from "./diagnosis.ts";
 import { folderChecks, keyringChecks, storageChecks } from "./folder.ts";
+import { objectChecks } from "./objects.ts";
 import { runningChecks } from "./running.ts";
 
 export type { Diagnosis };
@@ -36,7 +37,11 @@ export async function diagnose({ data, database, url, timeout = 10_000 }: Doctor
       `${data} is not a notary's data folder, or this user cannot read it. Name it with --data.`,
     );
   const { origin, diagnoses } = await examineStorage(folder, database);
-  return [...diagnoses, ...(await runChecks(folderChecks, folder)), ...(await examineRunning(url, timeout, origin))];
+  return [
+    ...diagnoses,
+    ...(await runChecks({ ...folderChecks, ...objectChecks }, folder)),
+    ...(await examineRunning(url, timeout, origin)),
+  ];
 }
 
 async function examineStorage(

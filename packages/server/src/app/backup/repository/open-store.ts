@@ -1,20 +1,22 @@
-/** Opens the location of a backup: a folder, or an address in Blob Storage, whose driver is loaded only then. */
+/** Opens the location of a backup: a folder, or an address on S3 or in Blob Storage, whose driver is loaded only then. */
 
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
+import { isS3Address } from "../../../s3/address.ts";
 import { replacePrivateFile } from "../../../system/private-file.ts";
 import { systemReason } from "../../../system/system-reason.ts";
-import type { BackupStore, BlobLocation } from "./store.ts";
+import type { BackupStore, BlobLocation, StoreAccess } from "./store.ts";
 
 export function isAddress(location: string): boolean {
   return /^[a-z][a-z0-9+.-]+:\/\//i.test(location);
 }
 
 /** Creates nothing. @throws USAGE for an address that cannot be used */
-export async function openStore(location: string, connectionString: string | undefined): Promise<BackupStore> {
+export async function openStore(location: string, { connectionString, env }: StoreAccess): Promise<BackupStore> {
   if (!isAddress(location)) return folderStore(resolve(location));
+  if (isS3Address(location)) return (await import("./s3-store.ts")).openS3Backup({ url: location, env });
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
     openBlobBackup(location: BlobLocation): BackupStore;

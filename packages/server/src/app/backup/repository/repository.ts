@@ -6,16 +6,14 @@ import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes, ra
 import { AttestryError, encodeUtf8, equalBytes } from "@attestry/core";
 import { type BackupKey, readKey, writeKey } from "./key.ts";
 import { isAddress, openStore } from "./open-store.ts";
-import type { BackupStore } from "./store.ts";
+import type { BackupStore, StoreAccess } from "./store.ts";
 
-export interface BackupLocation {
-  /** A folder, or an address in Blob Storage. */
+export interface BackupLocation extends StoreAccess {
+  /** A folder, or an address on S3 or in Blob Storage. */
   readonly location: string;
   /** The location of the keys, in the same form. Default: `location`. */
   readonly keysLocation?: string | undefined;
   readonly passphrase?: string | undefined;
-  /** For Blob Storage. Default: Entra ID. */
-  readonly connectionString?: string | undefined;
 }
 
 export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<BackupKey, "isProtected"> {
@@ -29,11 +27,14 @@ export interface Repository extends Pick<BackupStore, "list" | "remove">, Pick<B
 
 /** @throws USAGE_FILE when there is no backup to read, or its keys are elsewhere; as `readKey` */
 export async function openRepository(where: BackupLocation, use: "read" | "write"): Promise<Repository> {
-  const { location, keysLocation = location, passphrase, connectionString } = where;
-  const data = await openStore(location, connectionString);
-  const keys = await openStore(keysLocation, connectionString);
+  const { location, keysLocation = location, passphrase } = where;
+  const data = await openStore(location, where);
+  const keys = await openStore(keysLocation, where);
   if (use === "write" && passphrase === undefined && isAddress(keysLocation))
-    throw new AttestryError("USAGE_PASSPHRASE", "Keys in Blob Storage need a passphrase: --passphrase-file FILE.");
+    throw new AttestryError(
+      "USAGE_PASSPHRASE",
+      "Keys on S3 or in Blob Storage need a passphrase: --passphrase-file FILE.",
+    );
   let key = await readKey(keys, passphrase);
   if (key === undefined && (await data.list("snapshots")).length > 0) {
     const message = `${keysLocation} lacks keys/backup.keyring. Name the location of the backup's keys: --keys LOCATION.`;

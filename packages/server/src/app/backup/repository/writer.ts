@@ -1,4 +1,5 @@
 /** Adds to a backup what it lacks, and removes what no snapshot needs. */
+import { discard } from "../../../vault/objects/object-store.ts";
 import type { Repository } from "./repository.ts";
 import { listSnapshots, readSnapshot, snapshotName } from "./snapshot.ts";
 
@@ -7,10 +8,13 @@ export interface Writer extends Pick<Repository, "idOf"> {
   readonly done: { readonly bytes: number; readonly repaired: number };
   has(name: string): Promise<boolean>;
   add(name: string, content: Uint8Array): Promise<void>;
-  /** Removes the segments of the records at these locations. */
-  removeRecords(storageIds: ReadonlySet<string>): Promise<void>;
-  /** Removes all but the newest snapshots, and the chunks that only the others had. */
-  prune(keep: number): Promise<void>;
+  /** Removes the segments of the records at these locations. Returns how many records the storage's policy retains. */
+  removeRecords(storageIds: ReadonlySet<string>): Promise<number>;
+  /**
+   * Removes all but the newest snapshots, and the chunks that only the others had. Returns how many of those snapshots
+   * the storage's policy retains; they stay complete.
+   */
+  prune(keep: number): Promise<number>;
 }
 
 export const segmentName = (storageId: string, index: number): string =>
@@ -29,8 +33,11 @@ export async function openWriter(repository: Repository, reread: boolean): Promi
   const names = new Set((await Promise.all(["chunks", "keys/chunks", "objects"].map(repository.list))).flat());
   const done = { bytes: 0, repaired: 0 };
 
-  async function removeAll(isMeant: (name: string) => boolean): Promise<void> {
-    for (const name of names) if (isMeant(name)) await repository.remove(name);
+  /** Returns the names that the storage retains. A later backup removes them. */
+  async function removeAll(isMeant: (name: string) => boolean): Promise<string[]> {
+    const retained: string[] = [];
+    for (const name of names) if (isMeant(name) && !(await discard(repository, name))) retained.push(name);
+    return retained;
   }
 
   return {
@@ -47,15 +54,21 @@ export async function openWriter(repository: Repository, reread: boolean): Promi
       names.add(name);
       done.bytes += content.length;
     },
-    removeRecords: (storageIds) => removeAll((name) => storageIds.has(segmentForm.exec(name)?.[1] ?? "")),
+    async removeRecords(storageIds) {
+      const recordOf = (name: string): string => segmentForm.exec(name)?.[1] ?? "";
+      return new Set((await removeAll((name) => storageIds.has(recordOf(name)))).map(recordOf)).size;
+    },
     async prune(keep) {
       const numbers = await listSnapshots(repository);
+      const retained: number[] = [];
+      for (const number of numbers.slice(keep))
+        if (!(await discard(repository, snapshotName(number)))) retained.push(number);
       const needed = new Set<string>();
-      for (const number of numbers.slice(0, keep))
+      for (const number of [...numbers.slice(0, keep), ...retained])
         for (const { chunks } of (await readSnapshot(repository, number))?.files ?? [])
           for (const chunk of chunks) needed.add(chunk);
-      for (const number of numbers.slice(keep)) await repository.remove(snapshotName(number));
       await removeAll((name) => chunkForm.test(name) && !needed.has(name));
+      return retained.length;
     },
   };
 }

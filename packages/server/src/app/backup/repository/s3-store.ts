@@ -1,0 +1,23 @@
+/** The `BackupStore` in a bucket of S3. Files are read as they were first written (`s3/originals.ts`). */
+import { type BucketOptions, openBucket } from "../../../s3/bucket.ts";
+import { originalsIn } from "../../../s3/originals.ts";
+import type { BackupStore } from "./store.ts";
+
+/** @throws USAGE for a wrong address */
+export function openS3Backup(options: BucketOptions): BackupStore {
+  const files = originalsIn(openBucket(options));
+  return {
+    put: async (name, bytes) => files.write(name, bytes, await files.history(name)),
+    get: (name) => files.read(name),
+    async list(folder) {
+      const names: string[] = [];
+      for await (const { name, original } of files.histories(`${folder}/`))
+        if (original !== undefined) names.push(name);
+      return names;
+    },
+    async remove(name) {
+      const history = await files.history(name);
+      if (history !== undefined) await files.erase(history);
+    },
+  };
+}

@@ -1,0 +1,29 @@
+/** Checks the bucket that `vault.json` names. It writes nothing: under Object Lock a trial file could not be removed. */
+import type { DataFolder } from "../../folder/data-folder.ts";
+import { readVaultConfig } from "../../vault/config.ts";
+import { type ObjectsConfig, openNamedBucket } from "../../vault/named-store.ts";
+import { type Checks, fail, pass } from "./diagnosis.ts";
+
+export const objectChecks: Checks<DataFolder> = {
+  async objects({ folder, vaultConfig }) {
+    const config = namedStore(vaultConfig);
+    if (config?.kind !== "s3") return [];
+    try {
+      const bucket = await openNamedBucket(config, folder);
+      await bucket.versions("", { pageSize: 1 }).next();
+      const lock = (await bucket.hasObjectLock()) ? "has Object Lock" : "has no Object Lock";
+      return pass(`The records' bucket ${config.url} can be listed, and ${lock}.`);
+    } catch (error) {
+      return fail((error as Error).message, "No record can be stored or read until this is fixed (docs/s3.md).");
+    }
+  },
+};
+
+/** The check `settings` reports a file that is not valid. */
+function namedStore(path: string): ObjectsConfig | undefined {
+  try {
+    return readVaultConfig(path).objects;
+  } catch {
+    return undefined;
+  }
+}

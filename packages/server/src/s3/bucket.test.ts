@@ -1,0 +1,203 @@
+import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { inspect } from "node:util";
+import { temporaryFolder } from "../../../files/test-kit/folder.ts";
+import { checkBackupStore } from "../../test-kit/backup-store.contract.ts";
+import { checkBucket, checkLockedBackup, checkLockedVault } from "../../test-kit/s3/bucket.contract.ts";
+import { type MockAnswer, type MockS3, refuse, startMockS3 } from "../../test-kit/s3/mock.ts";
+import { openStore } from "../app/backup/repository/open-store.ts";
+import { openS3Store } from "../vault/objects/s3-store.ts";
+import { bucketUrl } from "./address.ts";
+import { openBucket } from "./bucket.ts";
+
+const bytes = Uint8Array.of(1, 2, 3);
+const open = ({ url, env }: MockS3, more: object = {}) => openBucket({ url, env, ...more });
+
+/** Gives these answers first. Returns those that were not asked for. */
+function answerWith(s3: MockS3, ...answers: MockAnswer[]): MockAnswer[] {
+  s3.intercept = () => answers.shift();
+  return answers;
+}
+
+test("files are put under conditions, read, listed page by page and removed", async (t) => {
+  const s3 = await startMockS3(t, { pageSize: 1 });
+  await checkBucket({ url: `${s3.url}/a folder/`, env: s3.env });
+  await open(s3).put("page", bytes, { contentType: "text/html", cacheControl: "max-age=5" });
+  assert.deepEqual(s3.files.get("page")?.[0]?.headers, { "content-type": "text/html", "cache-control": "max-age=5" });
+  assert.deepEqual([...s3.files.keys()].sort(), ["a folder/tile/0", "a folder/tile/z", "a folder/tiles", "page"]);
+});
+
+test("a backup's store behaves alike in a folder, and in buckets with versions, without, and without their API", async (t) => {
+  const folder = temporaryFolder(t);
+  await checkBackupStore(() => openStore(folder, {}));
+  const withoutApi: MockS3["intercept"] = ({ query }) =>
+    query.has("versions") || query.has("versionId") ? refuse(501, "NotImplemented") : undefined;
+  for (const settings of [{}, { hasVersions: true }, { intercept: withoutApi }]) {
+    const { url, env, files } = await startMockS3(t, { ...settings, pageSize: 2 });
+    await checkBackupStore(() => openStore(url, { env }));
+    assert.equal(files.has("chunks/ab/1"), false, "a version or a delete marker was left");
+  }
+});
+
+test("under Object Lock a name that is written again or hidden reads as before, until its lock ends", async (t) => {
+  const s3 = await startMockS3(t, { locks: true, pageSize: 2 });
+  const id = await checkLockedVault({ url: s3.url, env: s3.env });
+  const store = await openS3Store(open(s3));
+  s3.endLocks();
+  s3.intercept = ({ method }) => (method === "DELETE" ? refuse(403, "AccessDenied") : undefined);
+  await assert.rejects(store.remove(id), { code: "UNAVAILABLE_STORAGE", message: /permissions/ });
+  s3.intercept = undefined;
+  await store.remove(id);
+  assert.equal(s3.files.size, 0);
+  await checkLockedBackup({ url: s3.url, env: s3.env });
+});
+
+test("the vault's check names foreign files and missing segments", async (t) => {
+  const s3 = await startMockS3(t);
+  const [bucket, id] = [open(s3), "a".repeat(26)];
+  for (const name of [`${id}/00000001`, `${id}/whole.2`, "folder/", "notes.txt"]) await bucket.put(name, bytes);
+  const store = await openS3Store(bucket);
+  assert.deepEqual(await store.check(), [
+    `${id} should have 2 segments, but has 1`,
+    "notes.txt is not an object's file",
+  ]);
+  assert.equal(await store.hasRetention?.(), false);
+});
+
+test("an object of thousands of segments is listed as one, and read with one list for many segments", async (t) => {
+  const s3 = await startMockS3(t);
+  const ids = ["a", "e", "i"].map((letter) => letter.repeat(26));
+  for (const [id, count] of [
+    [ids[0], 1],
+    [ids[1], 3500],
+    [ids[2], 1],
+  ] as const)
+    for (let at = 0; at < count; at++)
+      s3.files.set(`${id}/${at.toString(16).padStart(8, "0")}`, [{ id: "null", bytes, isLocked: false }]);
+  const store = await openS3Store(open(s3));
+  let lists = 0;
+  s3.intercept = ({ key }) => void (key === "" && lists++);
+  assert.deepEqual([await store.list(undefined, 10), lists], [ids, 2]);
+  for (const at of [2000, 2001, 2099]) assert.deepEqual(await store.readSegment("e".repeat(26), at), bytes);
+  assert.equal(lists, 3);
+});
+
+test("throttling, an error after 200 OK and half a list are tried again; a refusal is not", async (t) => {
+  const s3 = await startMockS3(t);
+  const bucket = open(s3);
+  const busy = [refuse(503, "SlowDown"), refuse(200, "InternalError"), refuse(400, "RequestTimeout"), { status: 502 }];
+  for (const answer of [...busy, refuse(409, "ConditionalRequestConflict")]) {
+    answerWith(s3, answer);
+    assert.ok(await bucket.put("file", bytes, { ifNoneMatch: true }));
+    assert.ok(s3.files.delete("file"));
+  }
+  const document = Buffer.from(String(refuse(200, "InternalError").body));
+  await bucket.put("error.xml", document);
+  assert.deepEqual((await bucket.get("error.xml"))?.bytes, new Uint8Array(document));
+  const list = (body: string): MockAnswer => ({ status: 200, body: `<ListBucketResult>${body}` });
+  const more = (token: string) => list(`<IsTruncated>true</IsTruncated>${token}</ListBucketResult>`);
+  answerWith(s3, list("<IsTruncated>false</IsTruncated>"), more("<NextContinuationToken>AA==</NextContinuationToken>"));
+  assert.deepEqual(await Array.fromAsync(bucket.list("")), ["error.xml"]);
+  answerWith(s3, more(""));
+  await assert.rejects(Array.fromAsync(bucket.list("")), { message: /no way to get the rest/ });
+
+  for (const answer of [refuse(403, "AccessDenied"), { status: 404, body: "<html>No such site</html>" }]) {
+    const left = answerWith(s3, answer, answer);
+    await assert.rejects(bucket.get("error.xml"), { code: "UNAVAILABLE_STORAGE" });
+    assert.equal(left.length, 1);
+  }
+  s3.intercept = undefined;
+  await assert.rejects(open(s3, { url: "s3://other" }).get("file"), { message: /NoSuchBucket. Create the bucket/ });
+  s3.intercept = () => refuse(503, "SlowDown");
+  await assert.rejects(open(s3, { patience: 300 }).get("file"), { code: "UNAVAILABLE_STORAGE" });
+});
+
+test("it learns the bucket's region and the service's time, and follows no redirect's address", async (t) => {
+  const [s3, elsewhere] = [await startMockS3(t, { region: "eu-west-1", ahead: -3_600_000 }), await startMockS3(t)];
+  const bucket = open(s3);
+  assert.ok(await bucket.put("file", bytes));
+  elsewhere.intercept = () => assert.fail("the redirect was followed");
+  const location = `${elsewhere.env.AWS_ENDPOINT_URL}/records/file`;
+  Object.assign(s3, { region: "us-gov-west-1", ahead: 0 });
+  answerWith(s3, { status: 301, headers: { location, "x-amz-bucket-region": s3.region } });
+  assert.deepEqual((await bucket.get("file"))?.bytes, bytes);
+  answerWith(s3, { status: 307, headers: { location, "x-amz-bucket-region": "no/region" } });
+  await assert.rejects(bucket.get("file"), { message: /answered 307/ });
+});
+
+test("addresses lead to Amazon's hosts or to the endpoint, and wrong ones are refused without being repeated", async (t) => {
+  const fips = "s3-fips.us-gov-west-1.amazonaws.com";
+  assert.deepEqual(
+    [bucketUrl("abc", "eu-west-1"), bucketUrl("a.b", "cn-north-1"), bucketUrl("abc", "", new URL(`https://${fips}`))],
+    ["https://abc.s3.eu-west-1.amazonaws.com", "https://s3.cn-north-1.amazonaws.com.cn/a.b", `https://abc.${fips}`],
+  );
+  const s3 = await startMockS3(t);
+  const urls = ["s3://", "s3://id:hush@records", "s3://Records", "s3://records/a/../b", "s3://records/a?hush"];
+  const endpoints = ["http://storage.example", "https://id:hush@storage.example", "storage.example"];
+  for (const wrong of [
+    ...urls.map((url) => ({ url })),
+    ...endpoints.map((endpoint) => ({ endpoint })),
+    { region: "a/b" },
+  ])
+    assert.throws(
+      () => open(s3, wrong),
+      (error: { code: string }) => error.code === "USAGE" && !inspect(error).includes("hush"),
+    );
+  await assert.rejects(open(s3).remove("a/../b"), { code: "USAGE" });
+});
+
+test("credentials come from a private file, which is read again when they are refused", async (t) => {
+  const [s3, home] = [await startMockS3(t), temporaryFolder(t)];
+  const env = { AWS_ENDPOINT_URL: s3.env.AWS_ENDPOINT_URL, HOME: home, AWS_PROFILE: "office" };
+  const bucket = open(s3, { env });
+  await assert.rejects(bucket.get("file"), { code: "USAGE", message: /needs credentials/ });
+  mkdirSync(join(home, ".aws"));
+  const write = (id: string, path = join(home, ".aws/credentials"), mode = 0o600): string => {
+    const keys = (name: string) => `aws_access_key_id = ${name}\r\n# a comment\naws_secret_access_key=hush\n`;
+    writeFileSync(path, `[default]\n${keys("first")}[office]\n${keys(id)}[other]\n${keys("other")}`, { mode });
+    return path;
+  };
+  for (const id of ["notary", "rotated"]) {
+    write(id);
+    s3.accessKeyId = id;
+    assert.ok(await bucket.put("file", bytes));
+  }
+  s3.accessKeyId = "first";
+  assert.ok(await open(s3, { credentialsFile: write("", join(home, "named")) }).get("file"));
+  await assert.rejects(bucket.get("file"), { message: /InvalidAccessKeyId. Check the credentials/ });
+  for (const wrong of [{ AWS_SECRET_ACCESS_KEY: "" }, { AWS_SESSION_TOKEN: "hush\nhush" }])
+    await assert.rejects(
+      open(s3, { env: { ...s3.env, ...wrong } }).get("file"),
+      (error: { code: string }) => error.code === "USAGE" && !inspect(error).includes("hush"),
+    );
+});
+
+test("a web identity's token is exchanged for credentials, again when they are about to expire", async (t) => {
+  const [s3, sts, file] = [await startMockS3(t), await startMockS3(t), join(temporaryFolder(t), "token")];
+  const asked: string[] = [];
+  // AWS Security Token Service API Reference, AssumeRoleWithWebIdentity
+  sts.intercept = ({ body }) => {
+    const form = new URLSearchParams(body.toString());
+    const token = form.get("WebIdentityToken") ?? "";
+    asked.push(token);
+    if (form.get("Action") !== "AssumeRoleWithWebIdentity" || form.get("RoleArn") !== "role" || token === "hush")
+      return refuse(400, "InvalidIdentityToken", `<Message>${token}</Message>`);
+    const expires = new Date(Date.now() + (token === "short" ? 60_000 : 3_600_000)).toISOString();
+    const keys = "<AccessKeyId>notary</AccessKeyId><SecretAccessKey>s</SecretAccessKey>";
+    return { status: 200, body: `${keys}<SessionToken>of-${token}</SessionToken><Expiration>${expires}</Expiration>` };
+  };
+  const sent: unknown[] = [];
+  s3.intercept = ({ headers }) => void sent.push(headers["x-amz-security-token"]);
+  const endpoints = { AWS_ENDPOINT_URL_S3: s3.env.AWS_ENDPOINT_URL, AWS_ENDPOINT_URL_STS: sts.env.AWS_ENDPOINT_URL };
+  const bucket = open(s3, { env: { ...endpoints, AWS_WEB_IDENTITY_TOKEN_FILE: file, AWS_ROLE_ARN: "role" } });
+  writeFileSync(file, "hush");
+  await assert.rejects(bucket.get("file"), { message: /gave no credentials for role: InvalidIdentityToken\.$/ });
+  for (const token of ["short", "long", "unused"]) {
+    writeFileSync(file, `${token}\n`);
+    await Promise.all([bucket.get("a"), bucket.get("b")]);
+  }
+  assert.deepEqual(asked, ["hush", "short", "long"]);
+  assert.deepEqual(sent, ["of-short", "of-short", "of-long", "of-long", "of-long", "of-long"]);
+});

@@ -1,0 +1,127 @@
+/** `@attestry/server/s3`: a small client for one bucket of Amazon S3, or of a server that speaks its API (docs/s3.md). */
+import { AttestryError } from "@attestry/core";
+import { type Environment, isRegion, parseEndpoint, parseS3Address } from "./address.ts";
+import { credentialSource } from "./credentials.ts";
+import { createListing, type Listing } from "./listing.ts";
+import { createRequests, maxFileSize, type S3Answer } from "./requests.ts";
+import { textOf } from "./xml.ts";
+
+export { isS3Address } from "./address.ts";
+
+export interface BucketOptions {
+  /** `s3://BUCKET` or `s3://BUCKET/FOLDER` */
+  readonly url: string;
+  /** Default: `AWS_ENDPOINT_URL_S3`, `AWS_ENDPOINT_URL`, or Amazon's. */
+  readonly endpoint?: string | undefined;
+  /** Default: `AWS_REGION`, `AWS_DEFAULT_REGION`, or us-east-1. */
+  readonly region?: string | undefined;
+  /** In the format of `~/.aws/credentials`. Default: the credentials that the environment names. */
+  readonly credentialsFile?: string | undefined;
+  /** Default: the process's. */
+  readonly env?: Environment | undefined;
+  /** For how many milliseconds a request is tried. Default: a minute. */
+  readonly patience?: number | undefined;
+}
+
+export interface PutOptions {
+  /** Only if no file has the name. */
+  readonly ifNoneMatch?: boolean | undefined;
+  /** Only if the file has this `etag`. */
+  readonly ifMatch?: string | undefined;
+  readonly contentType?: string | undefined;
+  readonly cacheControl?: string | undefined;
+}
+
+export interface Stored {
+  readonly etag: string;
+  /** Undefined in a bucket without versioning. */
+  readonly versionId: string | undefined;
+}
+
+/** Names are relative to the address's folder. Errors of every call: UNAVAILABLE_STORAGE; USAGE without credentials. */
+export interface Bucket extends Pick<Listing, "versions"> {
+  /**
+   * Atomic, and durable when it resolves. Undefined when the condition does not hold. After a lost answer the request
+   * is repeated, so the file in the way may be the caller's own.
+   */
+  put(name: string, bytes: Uint8Array, options?: PutOptions): Promise<Stored | undefined>;
+  /** The current version, or the given one. Undefined when there is none. */
+  get(name: string, versionId?: string): Promise<(Stored & { readonly bytes: Uint8Array }) | undefined>;
+  /** The names of the current files that begin with the prefix, in order. */
+  list(prefix: string): AsyncIterable<string>;
+  /**
+   * Safe to repeat. Without a version, a bucket with versioning only hides the file.
+   * @throws POLICY_RETAINED when Object Lock protects the version
+   */
+  remove(name: string, versionId?: string): Promise<void>;
+  hasObjectLock(): Promise<boolean>;
+}
+
+/** Sends nothing yet, and never creates the bucket. @throws USAGE for a wrong address, endpoint or region */
+export function openBucket(options: BucketOptions): Bucket {
+  const { env = process.env, patience = 60_000 } = options;
+  const { bucket, prefix } = parseS3Address(options.url);
+  const region = options.region ?? (env["AWS_REGION"] || env["AWS_DEFAULT_REGION"] || "us-east-1");
+  if (!isRegion(region)) throw new AttestryError("USAGE", "The region of S3 must be a name such as us-east-1.");
+  const named = options.endpoint ?? (env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"]);
+  const endpoint = named ? parseEndpoint(named) : undefined;
+  const credentials = credentialSource(env, region, options.credentialsFile);
+  const requests = createRequests({ bucket, region, endpoint, credentials, patience });
+  const { send, refusal } = requests;
+  const listing = createListing(requests, prefix);
+
+  /** A lock and a missing permission are both refused with AccessDenied. The message or the version's headers tell which. */
+  async function isLocked(key: string, versionId: string, refused: S3Answer): Promise<boolean> {
+    if (/object lock|WORM/i.test(textOf(refused.xml, "Message") ?? "")) return true;
+    const { headers } = await send({ method: "HEAD", key, query: { versionId } });
+    const until = Date.parse(headers.get("x-amz-object-lock-retain-until-date") ?? "");
+    return until > Date.now() || headers.get("x-amz-object-lock-legal-hold") === "ON";
+  }
+
+  return {
+    versions: listing.versions,
+    async put(name, body, { ifNoneMatch, ifMatch, contentType = "application/octet-stream", cacheControl } = {}) {
+      if (body.length > maxFileSize) throw new AttestryError("USAGE", `${name} is larger than 1 GiB.`);
+      const conditions = { "if-none-match": ifNoneMatch ? "*" : undefined, "if-match": ifMatch };
+      const headers = { ...conditions, "content-type": contentType, "cache-control": cacheControl };
+      const answer = await send({ method: "PUT", key: prefix + name, headers, body });
+      if (answer.isSuccess) return storedOf(answer);
+      if (answer.status === 412 || (ifMatch !== undefined && isMissing(answer))) return undefined;
+      throw refusal(answer);
+    },
+    async get(name, versionId) {
+      const answer = await send({ method: "GET", key: prefix + name, query: { versionId } });
+      if (answer.isSuccess) return { ...storedOf(answer), bytes: answer.bytes };
+      if (isMissing(answer)) return undefined;
+      throw refusal(answer);
+    },
+    async *list(start) {
+      for await (const { name } of listing.current(start)) yield name;
+    },
+    async remove(name, versionId) {
+      const answer = await send({ method: "DELETE", key: prefix + name, query: { versionId } });
+      if (answer.isSuccess || isMissing(answer)) return;
+      const mayBeLocked = versionId !== undefined && [400, 403].includes(answer.status);
+      if (!mayBeLocked || !(await isLocked(prefix + name, versionId, answer))) throw refusal(answer);
+      throw new AttestryError(
+        "POLICY_RETAINED",
+        `Object Lock keeps ${name} in the bucket ${bucket} until its lock ends.`,
+      );
+    },
+    async hasObjectLock() {
+      const answer = await send({ method: "GET", query: { "object-lock": "" } });
+      if (answer.isSuccess) return textOf(answer.xml, "ObjectLockEnabled") === "Enabled";
+      if (answer.status === 501 || (answer.status === 404 && answer.code !== "NoSuchBucket")) return false;
+      throw refusal(answer);
+    },
+  };
+}
+
+function storedOf({ headers }: S3Answer): Stored {
+  return { etag: headers.get("etag") ?? "", versionId: headers.get("x-amz-version-id") ?? undefined };
+}
+
+/** Not any 404: a missing bucket, or a proxy's page, does not show that the file is gone. */
+function isMissing({ code }: S3Answer): boolean {
+  return code === "NoSuchKey" || code === "NoSuchVersion";
+}

@@ -1,0 +1,117 @@
+/**
+ * Finds the keys that sign requests to S3, under the names that Amazon's own tools use ("AWS SDKs and Tools Reference
+ * Guide", standardized credential providers). Unlike those tools it never asks a machine's metadata service.
+ */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { readSecretFile } from "../system/private-file.ts";
+import { systemReason } from "../system/system-reason.ts";
+import { amazonEndpoint, type Environment, parseEndpoint } from "./address.ts";
+import { errorCodeOf, textOf } from "./xml.ts";
+
+export interface Credentials {
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  readonly sessionToken?: string | undefined;
+  /** When to look for them again, in milliseconds of Unix time. */
+  readonly renewAt: number;
+}
+
+export interface CredentialSource {
+  /** @throws USAGE, USAGE_FILE or NOT_FOUND when there are none; UNAVAILABLE_STORAGE when STS gives none */
+  get(): Promise<Credentials>;
+  /** The service has refused them, so the next `get` looks again. */
+  forget(): void;
+}
+
+const fiveMinutes = 300_000;
+
+/** @param file a credentials file, which is then the only source */
+export function credentialSource(env: Environment, region: string, file: string | undefined): CredentialSource {
+  let known: Credentials | undefined;
+  let finding: Promise<Credentials> | undefined;
+  return {
+    async get() {
+      if (known !== undefined && Date.now() < known.renewAt) return known;
+      finding ??= (file === undefined ? find(env, region) : readProfile(file, "default")).finally(() => {
+        finding = undefined;
+      });
+      known = await finding;
+      return known;
+    },
+    forget() {
+      known = undefined;
+    },
+  };
+}
+
+async function find(env: Environment, region: string): Promise<Credentials> {
+  const { AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: secret, AWS_SESSION_TOKEN: token } = env;
+  if (id || secret) return checked("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", id, secret, token);
+  const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: role } = env;
+  if (tokenFile && role) return assumeRole(env, region, tokenFile, role);
+  const { AWS_SHARED_CREDENTIALS_FILE: named, AWS_PROFILE: profile } = env;
+  if (named) return readProfile(named, profile || "default");
+  const home = env["HOME"] || env["USERPROFILE"];
+  try {
+    if (home) return await readProfile(join(home, ".aws", "credentials"), profile || "default");
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  }
+  const message =
+    "S3 needs credentials. Set AWS_SHARED_CREDENTIALS_FILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY (docs/s3.md).";
+  throw new AttestryError("USAGE", message);
+}
+
+/** A character that a header cannot carry would make `fetch` quote the value in its error. */
+function checked(source: string, id = "", secret = "", token = ""): Credentials {
+  const [accessKeyId, secretAccessKey, sessionToken] = [id.trim(), secret.trim(), token.trim()];
+  if (!/^[!-~]+$/.test(accessKeyId) || secretAccessKey === "" || !/^[!-~]*$/.test(sessionToken))
+    throw new AttestryError("USAGE", `${source} must have both an access key's id and its secret (docs/s3.md).`);
+  return { accessKeyId, secretAccessKey, sessionToken: sessionToken || undefined, renewAt: Date.now() + fiveMinutes };
+}
+
+async function readProfile(path: string, profile: string): Promise<Credentials> {
+  const values = new Map<string, string>();
+  let section: string | undefined;
+  for (const line of (await readSecretFile(path)).split("\n")) {
+    section = /^\s*\[([^\]]*)\]/.exec(line)?.[1]?.trim() ?? section;
+    const [, name, value = ""] = /^\s*(\w+)\s*=\s*(\S+)/.exec(line) ?? [];
+    if (section === profile && name !== undefined) values.set(name.toLowerCase(), value);
+  }
+  const parts = ["aws_access_key_id", "aws_secret_access_key", "aws_session_token"].map((name) => values.get(name));
+  return checked(`The section [${profile}] of ${path}`, ...parts);
+}
+
+/** STS's AssumeRoleWithWebIdentity, as on Kubernetes. The token's file changes, so it is read each time. */
+async function assumeRole(env: Environment, region: string, tokenFile: string, role: string): Promise<Credentials> {
+  const token = await readFile(tokenFile, "utf8").catch((cause: unknown) => {
+    throw new AttestryError("USAGE_FILE", `${tokenFile} cannot be read: ${systemReason(cause)}.`, { cause });
+  });
+  const named = env["AWS_ENDPOINT_URL_STS"] || env["AWS_ENDPOINT_URL"];
+  const url = named ? parseEndpoint(named) : amazonEndpoint("sts", region);
+  const body = new URLSearchParams({
+    Action: "AssumeRoleWithWebIdentity",
+    Version: "2011-06-15",
+    RoleArn: role,
+    RoleSessionName: env["AWS_ROLE_SESSION_NAME"] || "attestry",
+    WebIdentityToken: token.trim(),
+  });
+  const xml = await fetch(url, { method: "POST", body, redirect: "error", signal: AbortSignal.timeout(20_000) })
+    .then((response) => response.text())
+    .catch(() => undefined);
+  const part = (name: string): string | undefined => textOf(xml ?? "", name);
+  const expires = Date.parse(part("Expiration") ?? "");
+  if (Number.isNaN(expires)) {
+    const reason = xml === undefined ? "it cannot be reached" : (errorCodeOf(xml) ?? "its answer is not valid");
+    throw new AttestryError("UNAVAILABLE_STORAGE", `${url.host} gave no credentials for ${role}: ${reason}.`);
+  }
+  const found = checked(
+    `The answer of ${url.host}`,
+    part("AccessKeyId"),
+    part("SecretAccessKey"),
+    part("SessionToken"),
+  );
+  return { ...found, renewAt: expires - fiveMinutes };
+}

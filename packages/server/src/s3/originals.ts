@@ -1,0 +1,97 @@
+/**
+ * The files of a bucket as they were first written. Object Lock protects versions, not names: whoever may write can put
+ * a new version or a delete marker on top of a locked file ("Object Lock considerations"). So a file here is the oldest
+ * version of its name, and is read by that version's id. Replacing a file deletes its earlier versions, which a lock
+ * refuses.
+ */
+import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
+import type { Bucket } from "./bucket.ts";
+import type { Listed, ListOptions } from "./listing.ts";
+
+/** All that a bucket has under one name. */
+export interface History {
+  readonly name: string;
+  /** With the delete markers; the newest first. */
+  readonly versions: readonly Listed[];
+  /** The version that is read. Undefined if there are only delete markers. */
+  readonly original: Listed | undefined;
+}
+
+/** Errors of every call: as `Bucket`. */
+export interface Originals {
+  /** In the order of their names. */
+  histories(prefix: string, options?: ListOptions): AsyncGenerator<History>;
+  history(name: string): Promise<History | undefined>;
+  /** @param find lists the name's history, if its version is not known yet. Default: `history` */
+  read(name: string, find?: () => Promise<History | undefined>): Promise<Uint8Array | undefined>;
+  /**
+   * Writes or replaces a file. If it is interrupted, the file is the old one or the new one.
+   * @param before the name's history, just listed
+   */
+  write(name: string, bytes: Uint8Array, before: History | undefined): Promise<void>;
+  /** Deletes every version, the original last. @throws POLICY_RETAINED */
+  erase(history: History): Promise<void>;
+}
+
+const maxRemembered = 20_000;
+
+export function originalsIn(bucket: Bucket): Originals {
+  // A version stays the oldest until it is deleted, so a remembered id is either right or not found.
+  const remembered = new Map<string, string | undefined>();
+
+  function remember(name: string, versionId: string | undefined): void {
+    if (remembered.size >= maxRemembered) remembered.clear();
+    remembered.set(name, versionId);
+  }
+
+  function historyOf(name: string, versions: readonly Listed[]): History {
+    const original = versions.findLast(({ kind }) => kind === "file");
+    if (original !== undefined) remember(name, original.versionId);
+    return { name, versions, original };
+  }
+
+  async function* histories(prefix: string, options?: ListOptions): AsyncGenerator<History> {
+    let [name, versions]: [string, Listed[]] = ["", []];
+    for await (const version of bucket.versions(prefix, options)) {
+      if (version.name !== name && versions.length > 0) yield historyOf(name, versions);
+      if (version.name !== name) [name, versions] = [version.name, []];
+      versions.push(version);
+    }
+    if (versions.length > 0) yield historyOf(name, versions);
+  }
+
+  async function history(name: string): Promise<History | undefined> {
+    for await (const found of histories(name)) if (found.name === name) return found;
+    return undefined;
+  }
+
+  async function erase({ name, versions }: History): Promise<void> {
+    remembered.delete(name);
+    for (const { versionId } of versions) await bucket.remove(name, versionId);
+  }
+
+  return {
+    histories,
+    history,
+    erase,
+    async read(name, find = () => history(name)) {
+      const known = remembered.has(name) ? await bucket.get(name, remembered.get(name)) : undefined;
+      if (known !== undefined) return known.bytes;
+      remembered.delete(name);
+      const original = (await find())?.original;
+      return original && (await bucket.get(name, original.versionId))?.bytes;
+    },
+    async write(name, bytes, before) {
+      const old = before?.original && (await bucket.get(name, before.original.versionId));
+      if (old !== undefined && equalBytes(old.bytes, bytes)) return;
+      const { versionId = "null" } = (await bucket.put(name, bytes)) ?? {};
+      // Without versioning, the new file has taken the old one's place.
+      const earlier = (before?.versions ?? []).filter((one) => (one.versionId ?? "null") !== versionId);
+      await erase({ name, versions: earlier, original: undefined }).catch((cause: unknown) => {
+        if (!isAttestryError(cause) || cause.code !== "POLICY_RETAINED") throw cause;
+        throw new AttestryError("UNAVAILABLE_STORAGE", `${name} cannot be replaced. ${cause.message}`, { cause });
+      });
+      if (versionId !== "null") remember(name, versionId);
+    },
+  };
+}

@@ -1,0 +1,197 @@
+/**
+ * Signed requests to one bucket (Signature Version 4), with the retries of Amazon's SDKs: for throttling and transient
+ * errors, a clock that is off, credentials that have expired, and a bucket in another region.
+ */
+import { createHash } from "node:crypto";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { backOff, pause } from "@attestry/core/retry";
+import { AwsV4Signer } from "aws4fetch";
+import { bucketUrl, encodeKey, isRegion } from "./address.ts";
+import type { CredentialSource } from "./credentials.ts";
+import { elementsOf, errorCodeOf, textOf } from "./xml.ts";
+
+/** The largest file that is written or read. One request may put 5 GiB, so no upload needs parts. */
+export const maxFileSize: number = 2 ** 30;
+
+export interface S3Request {
+  readonly method: "GET" | "HEAD" | "PUT" | "DELETE";
+  /** The object's whole key. Without one, the request is for the bucket. */
+  readonly key?: string;
+  readonly query?: Readonly<Record<string, string | undefined>>;
+  readonly headers?: Readonly<Record<string, string | undefined>>;
+  readonly body?: Uint8Array;
+  /** The element that a successful answer must have, whole. */
+  readonly root?: string;
+}
+
+export interface S3Answer {
+  readonly status: number;
+  readonly isSuccess: boolean;
+  /** S3's code of an error, such as NoSuchKey. */
+  readonly code: string | undefined;
+  readonly headers: Headers;
+  readonly bytes: Uint8Array;
+  /** The body as text, unless it is an object's content. */
+  readonly xml: string;
+}
+
+export interface Requests {
+  /** The answer once retries can no longer help: a success or not. @throws UNAVAILABLE_STORAGE, and as the credentials */
+  send(request: S3Request): Promise<S3Answer>;
+  /** The error for an answer that the caller cannot use: UNAVAILABLE_STORAGE, with the cure. */
+  refusal(answer: S3Answer): AttestryError;
+}
+
+export interface RequestOptions {
+  readonly bucket: string;
+  readonly region: string;
+  readonly endpoint: URL | undefined;
+  readonly credentials: CredentialSource;
+  /** For how many milliseconds one request is tried. */
+  readonly patience: number;
+}
+
+const busyStatuses = [429, 500, 502, 503, 504];
+// PutObject: "On a 409 failure you should retry the upload."
+const busyCodes = ["SlowDown", "InternalError", "RequestTimeout", "ConditionalRequestConflict", "OperationAborted"];
+const keyCodes = [
+  "ExpiredToken",
+  "InvalidToken",
+  "TokenRefreshRequired",
+  "InvalidAccessKeyId",
+  "SignatureDoesNotMatch",
+];
+/** A server that does not answer at all is reported soon, so that the notary's clients are not kept waiting. */
+const maxLostConnections = 3;
+
+export function createRequests(options: RequestOptions): Requests {
+  const { bucket, endpoint, credentials, patience } = options;
+  let { region } = options;
+  /** How far the service's clock is ahead, in milliseconds. It only dates signatures. */
+  let skew = 0;
+  const signingKeys = new Map<string, ArrayBuffer>();
+  const where = (): string => `The bucket ${bucket} at ${new URL(bucketUrl(bucket, region, endpoint)).host}`;
+
+  async function attempt(request: S3Request, signal: AbortSignal): Promise<S3Answer> {
+    const { method, key = "", body } = request;
+    const query = defined(request.query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+    const url = `${bucketUrl(bucket, region, endpoint)}/${encodeKey(key)}${query.length > 0 ? "?" : ""}${query.join("&")}`;
+    const { accessKeyId, secretAccessKey, sessionToken } = await credentials.get();
+    if (signingKeys.size > 10) signingKeys.clear();
+    const { headers } = await new AwsV4Signer({
+      ...{ method, url, region, accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) },
+      service: "s3",
+      headers: [...defined(request.headers), ...checksums(body)],
+      datetime: new Date(Date.now() + skew).toISOString().replace(/[:-]|\.\d+/g, ""),
+      cache: signingKeys,
+    }).sign();
+    // A redirect's address is never followed: it would get the token and the content.
+    const response = await fetch(url, {
+      method,
+      headers,
+      body: (body ?? null) as BodyInit,
+      redirect: "manual",
+      signal,
+    });
+    return readAnswer(request, response);
+  }
+
+  /** Learns from a refusal what the request lacked. True if another attempt may now succeed. */
+  function adjust({ code, headers, xml, status }: S3Answer, tried: Set<string>): boolean {
+    const isFirst = (cure: string): boolean => !tried.has(cure) && Boolean(tried.add(cure));
+    const named = headers.get("x-amz-bucket-region") ?? textOf(xml, "Region") ?? "";
+    if ([301, 302, 307, 400].includes(status) && isRegion(named) && isFirst("region")) {
+      region = named;
+      return true;
+    }
+    const ahead = Date.parse(headers.get("date") ?? "") - Date.now();
+    // The answer to HEAD has no code.
+    const isSkewed = code === "RequestTimeTooSkewed" || (status === 403 && Math.abs(ahead - skew) > 240_000);
+    if (isSkewed && !Number.isNaN(ahead) && isFirst("clock")) {
+      skew = ahead;
+      return true;
+    }
+    if (!keyCodes.includes(code ?? "") || !isFirst("keys")) return false;
+    credentials.forget();
+    return true;
+  }
+
+  return {
+    async send(request) {
+      const deadline = Date.now() + patience;
+      const tried = new Set<string>();
+      for (let failures = 1, lost = 0; ; failures++) {
+        const wait = backOff(failures, 100, 5000) * Math.random();
+        try {
+          // One stalled connection must leave time for another.
+          const answer = await attempt(request, AbortSignal.timeout(Math.ceil(patience / 2)));
+          if (answer.isSuccess) return answer;
+          if (adjust(answer, tried)) continue;
+          if (!isBusy(answer) || Date.now() + wait > deadline) return answer;
+        } catch (cause) {
+          if (isAttestryError(cause)) throw cause;
+          if (++lost >= maxLostConnections || Date.now() + wait > deadline)
+            throw new AttestryError("UNAVAILABLE_STORAGE", `${where()} cannot be reached: ${reasonOf(cause)}.`);
+        }
+        await pause(wait);
+      }
+    },
+    refusal(answer) {
+      const message = `${where()} answered ${[answer.status, answer.code].join(" ").trim()}. ${cureOf(answer)}`;
+      return new AttestryError("UNAVAILABLE_STORAGE", message);
+    },
+  };
+}
+
+function defined(values: S3Request["query"] = {}): [string, string][] {
+  return Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined);
+}
+
+/** The signature covers the content. Object Lock needs a checksum too; MD5, the other choice, is not there in FIPS mode. */
+function checksums(body: Uint8Array | undefined): [string, string][] {
+  const digest = createHash("sha256")
+    .update(body ?? "")
+    .digest();
+  const signed: [string, string] = ["x-amz-content-sha256", digest.toString("hex")];
+  if (body === undefined) return [signed];
+  return [signed, ["x-amz-sdk-checksum-algorithm", "SHA256"], ["x-amz-checksum-sha256", digest.toString("base64")]];
+}
+
+async function readAnswer({ method, key, root }: S3Request, response: Response): Promise<S3Answer> {
+  const { status, headers } = response;
+  const isContent = status === 200 && method === "GET" && key !== undefined;
+  const chunks: Uint8Array[] = [];
+  let left = isContent ? maxFileSize : 2 ** 24;
+  for await (const chunk of response.body ?? []) {
+    left -= chunk.length;
+    if (left < 0) throw new AttestryError("UNAVAILABLE_STORAGE", "S3 answered with more than any stored file has.");
+    chunks.push(chunk);
+  }
+  const bytes = Buffer.concat(chunks);
+  const xml = isContent ? "" : bytes.toString();
+  // The status is sent before the work is done, so "200 OK" may be followed by an error, or by half a document.
+  const isBroken = response.ok && root !== undefined && elementsOf(xml, root).length === 0;
+  const code = errorCodeOf(xml) ?? (isBroken ? "InternalError" : undefined);
+  const isSuccess = response.ok && code === undefined;
+  return { status, isSuccess, code, headers, xml, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
+}
+
+function isBusy({ status, code = "" }: S3Answer): boolean {
+  return busyStatuses.includes(status) || busyCodes.includes(code);
+}
+
+/** Only codes are shown: the messages of `fetch` may quote a header. */
+function reasonOf(error: unknown): string {
+  const { name, cause } = error as { name?: string; cause?: { code?: string } };
+  return name === "TimeoutError" ? "it did not answer in time" : (cause?.code ?? "the connection failed");
+}
+
+function cureOf(answer: S3Answer): string {
+  const { status, code = "" } = answer;
+  if (code === "NoSuchBucket") return "Create the bucket, or correct its name.";
+  if (keyCodes.includes(code)) return "Check the credentials.";
+  if (code === "RequestTimeTooSkewed") return "Set this machine's clock.";
+  if (code === "InvalidObjectState") return "The file was moved to an archive class. Restore it there first.";
+  if (status === 403) return "Give the credentials the permissions that docs/s3.md lists.";
+  return isBusy(answer) ? "Try again later." : "Check the endpoint and the region (docs/s3.md).";
+}

@@ -1,0 +1,39 @@
+/** Reads the XML that S3 and STS answer with. It has only elements and text, and no element inside one of its own name. */
+
+export interface XmlElement {
+  readonly name: string;
+  /** The XML inside it. */
+  readonly content: string;
+}
+
+/** The elements with one of these names, in the document's order. */
+export function elementsOf(xml: string, ...names: readonly string[]): XmlElement[] {
+  const found: XmlElement[] = [];
+  const opening = new RegExp(`<(${names.join("|")})(?:\\s[^<>]*)?(?<!/)>`, "g");
+  for (let match = opening.exec(xml); match !== null; match = opening.exec(xml)) {
+    const name = match[1] ?? "";
+    const end = xml.indexOf(`</${name}>`, opening.lastIndex);
+    if (end < 0) break;
+    found.push({ name, content: xml.slice(opening.lastIndex, end) });
+    opening.lastIndex = end;
+  }
+  return found;
+}
+
+const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+
+/** The text of the first element of that name. Undefined if there is none, or it is empty. */
+export function textOf(xml: string, name: string): string | undefined {
+  const text = elementsOf(xml, name)[0]?.content.replace(
+    /&(#x[0-9a-f]{1,5}|#\d{1,6}|[a-z]+);/gi,
+    (all, entity: string) =>
+      entity.startsWith("#") ? String.fromCodePoint(Number(`0${entity.slice(1)}`)) : (entities[entity] ?? all),
+  );
+  return text || undefined;
+}
+
+/** The code of an error document. Its other parts may quote the request with its token, so they are never shown. */
+export function errorCodeOf(xml: string): string | undefined {
+  const code = textOf(elementsOf(xml, "Error")[0]?.content ?? "", "Code");
+  return code !== undefined && /^[\w.]{1,80}$/.test(code) ? code : undefined;
+}

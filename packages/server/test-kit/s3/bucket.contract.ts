@@ -1,0 +1,63 @@
+/** What holds on every S3 server. The checks of locks need a bucket whose Object Lock has a default retention. */
+import assert from "node:assert/strict";
+import { openS3Backup } from "../../src/app/backup/repository/s3-store.ts";
+import { type BucketOptions, openBucket } from "../../src/s3/bucket.ts";
+import { newObjectId } from "../../src/vault/objects/object-store.ts";
+import { openS3Store } from "../../src/vault/objects/s3-store.ts";
+import { assertSegments, listAll, randomSegment, storeObject } from "../vault/segments.ts";
+
+/** Returns the id of an object that is locked. */
+export async function checkLockedVault(options: BucketOptions): Promise<string> {
+  const bucket = openBucket(options);
+  const writer = await openS3Store(bucket);
+  const [id, first] = [newObjectId(), randomSegment(50)];
+  await writer.writeSegment(id, 0, first);
+  await writer.writeSegment(id, 0, first); // as after a lost answer
+  await assert.rejects(writer.writeSegment(id, 0, randomSegment(50)), { message: /cannot be replaced. Object Lock/ });
+  const segments = [first, randomSegment(9)];
+  await storeObject(writer, id, segments);
+
+  // A lock allows both: a new version, and a delete marker.
+  await bucket.put(`${id}/00000000`, randomSegment(50));
+  await bucket.remove(`${id}/00000001`);
+  await bucket.remove(`${id}/whole.2`);
+  assert.equal(await bucket.get(`${id}/00000001`), undefined);
+  for (const store of [writer, await openS3Store(bucket)]) {
+    await assertSegments(store, id, segments);
+    assert.deepEqual([await listAll(store), await store.check()], [[id], []]);
+    await assert.rejects(store.remove(id), { code: "POLICY_RETAINED" });
+    assert.deepEqual(await store.stat(id), { sealed: 2, written: 2 });
+    assert.equal(await store.hasRetention?.(), true);
+  }
+  return id;
+}
+
+export async function checkLockedBackup(options: BucketOptions): Promise<void> {
+  const bucket = openBucket(options);
+  for (const name of ["chunks/1", "chunks/2"]) await openS3Backup(options).put(name, Uint8Array.of(7));
+  await bucket.put("chunks/1", Uint8Array.of(8));
+  await bucket.remove("chunks/2");
+  const store = openS3Backup(options);
+  for (const name of ["chunks/1", "chunks/2"]) {
+    assert.deepEqual(await store.get(name), Uint8Array.of(7));
+    await assert.rejects(store.remove(name), { code: "POLICY_RETAINED" });
+  }
+  assert.deepEqual(await store.list("chunks"), ["chunks/1", "chunks/2"]);
+}
+
+/** Conditions, and names that need encoding. */
+export async function checkBucket(options: BucketOptions): Promise<void> {
+  const bucket = openBucket(options);
+  const [name, one, two] = ["tile/a b+&'é(%41)", Uint8Array.of(1), Uint8Array.of(2)];
+  assert.equal(await bucket.put(name, one, { ifMatch: '"0"' }), undefined);
+  const first = await bucket.put(name, one, { ifNoneMatch: true, contentType: "text/plain", cacheControl: "no-cache" });
+  assert.equal(await bucket.put(name, two, { ifNoneMatch: true }), undefined);
+  assert.deepEqual(await bucket.get(name), { ...first, bytes: one });
+  assert.ok(await bucket.put(name, two, { ifMatch: first?.etag }));
+  assert.equal(await bucket.put(name, one, { ifMatch: first?.etag }), undefined);
+  assert.deepEqual((await bucket.get(name))?.bytes, two);
+  for (const other of ["tile/z", "tile/0", "tiles"]) await bucket.put(other, one);
+  assert.deepEqual(await Array.fromAsync(bucket.list("tile/")), ["tile/0", name, "tile/z"]);
+  await bucket.remove(name);
+  assert.deepEqual([await bucket.get(name), await Array.fromAsync(bucket.list("tile/a"))], [undefined, []]);
+}
