@@ -23,13 +23,13 @@ const eventPrefix = "application/vnd.attestry.";
 /**
  * Every entry that changes the map contains one of these strings. Most entries contain none, and need not be parsed.
  */
-const marks = [eventPrefix, handOverKind.contentType, label.relation, label.extract].map(encodeUtf8);
+const marks = [eventPrefix, handOverKind.contentType, label.relation, label.extract].map(searchFor);
 
 type Writable = Pick<StateMap, "get" | "set">;
 
 /** Adds the log's next entry to the map. An entry that is no statement adds nothing. */
 export function addEntry(map: Writable, index: number, entry: Uint8Array): void {
-  if (!marks.some((mark) => contains(entry, mark))) return;
+  if (!marks.some((isIn) => isIn(entry))) return;
   const statement = parseIfStatement(entry);
   if (statement === undefined) return;
   const { key, contentType, subject, relation, issuer, toBeSigned, facts = [], also = [] } = statement;
@@ -71,12 +71,18 @@ export function parseIfStatement(entry: Uint8Array): Statement | undefined {
   }
 }
 
-export function contains(bytes: Uint8Array, part: Uint8Array): boolean {
-  const first = part[0] as number;
-  for (let at = bytes.indexOf(first); at >= 0; at = bytes.indexOf(first, at + 1)) {
-    let same = 1;
-    while (same < part.length && bytes[at + same] === part[same]) same += 1;
-    if (same === part.length) return true;
-  }
-  return false;
+/** Returns a test for whether bytes contain a text of up to 255 bytes, by Horspool's algorithm. */
+export function searchFor(text: string): (bytes: Uint8Array) => boolean {
+  const part = encodeUtf8(text);
+  const last = part.length - 1;
+  const skips = new Uint8Array(256).fill(part.length);
+  for (let at = 0; at < last; at++) skips[part[at] as number] = last - at;
+  return (bytes) => {
+    for (let end = last; end < bytes.length; end += skips[bytes[end] as number] as number) {
+      let same = 0;
+      while (same <= last && bytes[end - same] === part[last - same]) same += 1;
+      if (same > last) return true;
+    }
+    return false;
+  };
 }

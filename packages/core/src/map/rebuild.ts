@@ -1,6 +1,6 @@
 /** Builds a log's map again from its entries, and compares it with each root that the log has stated. */
-import { encodeUtf8, equalBytes } from "../bytes.ts";
-import { addEntry, contains, parseIfStatement } from "./derive.ts";
+import { equalBytes } from "../bytes.ts";
+import { addEntry, parseIfStatement, searchFor } from "./derive.ts";
 import { mapRootKind, readStatedRoot, type StatedRoot } from "./root-statement.ts";
 import type { StateMap } from "./state-map.ts";
 
@@ -12,7 +12,7 @@ export interface ComparedRoot {
   readonly isSame: boolean;
 }
 
-const mark = encodeUtf8(mapRootKind.contentType);
+const mayStateRoot = searchFor(mapRootKind.contentType);
 
 /**
  * Adds the log's next entries to the map.
@@ -27,7 +27,7 @@ export function addAndCompare(
   const compared: ComparedRoot[] = [];
   for (const [at, entry] of entries.entries()) {
     const index = from + at;
-    const statement = contains(entry, mark) ? parseIfStatement(entry) : undefined;
+    const statement = mayStateRoot(entry) ? parseIfStatement(entry) : undefined;
     const stated = statement && readStatedRoot(statement, index, logKeys);
     if (stated !== undefined) {
       const derived = map.root();

@@ -126,6 +126,8 @@ function encodeWith(parts: SharedParts, inclusion: Uint8Array): Uint8Array {
 /** Makes the receipts of one head. */
 export interface ReceiptEncoder {
   encode(index: number, path: readonly Uint8Array[]): Uint8Array;
+  /** One receipt for each index and its path. They are views of one buffer, which costs less than a buffer for each. */
+  encodeAll(indexes: readonly number[], paths: readonly (readonly Uint8Array[])[]): Uint8Array[];
   /** Writes the receipt as a byte string. */
   write(writer: CborWriter, index: number, path: readonly Uint8Array[]): void;
 }
@@ -155,12 +157,20 @@ export function receiptEncoder(parts: SharedParts): ReceiptEncoder {
     writer.encoded(after);
   }
 
+  const encodeAll: ReceiptEncoder["encodeAll"] = (indexes, paths) => {
+    const pathAt = (at: number): readonly Uint8Array[] => paths[at] as readonly Uint8Array[];
+    const length = indexes.reduce((sum, index, at) => sum + receiptLength(proofLength(index, pathAt(at))), 0);
+    const writer = new CborWriter(length);
+    return indexes.map((index, at) => {
+      const start = writer.length;
+      write(writer, index, pathAt(at));
+      return writer.bytes.subarray(start, writer.length);
+    });
+  };
+
   return {
-    encode(index, path) {
-      const writer = new CborWriter(receiptLength(proofLength(index, path)));
-      write(writer, index, path);
-      return writer.written();
-    },
+    encode: (index, path) => encodeAll([index], [path])[0] as Uint8Array,
+    encodeAll,
     write(writer, index, path) {
       writer.head(2, receiptLength(proofLength(index, path)));
       write(writer, index, path);

@@ -42,7 +42,7 @@ export function takeBytes(app: FastifyInstance, contentTypes: readonly string[],
   app.decorateRequest("heldBytes", 0);
   app.addHook("onRequest", (request, reply, done) => {
     // Reserved until the answer is sent or the client is gone, since the body is in use until then.
-    reply.raw.once("close", () => {
+    reply.raw.on("close", () => {
       intake.release(request.heldBytes);
       request.heldBytes = 0;
     });
@@ -74,8 +74,8 @@ function readBytes(request: FastifyRequest, payload: NodeJS.ReadableStream, inta
       }
     };
     payload.on("data", onData);
-    payload.once("end", () => resolve(Buffer.concat(parts, request.heldBytes)));
-    payload.once("error", (error) =>
+    payload.on("end", () => resolve(parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts)));
+    payload.on("error", (error) =>
       reject(isAttestryError(error) ? error : new AttestryError("MALFORMED_REQUEST", "The body is truncated.")),
     );
   });

@@ -62,8 +62,9 @@ export function createHttp(options: HttpOptions, hooks: HttpHooks): Http {
   app.addHook("onClose", async () => slow.close());
   app.addHook("onRequest", (request, _reply, done) => {
     if (stopping) throw new AttestryError("UNAVAILABLE_STOPPING");
-    if (request.routeOptions.config.unlimited !== true) reading?.take(request.ip, 1);
-    if (request.routeOptions.config.longBody !== true) slow.watch(request.raw);
+    const { config } = request.routeOptions;
+    if (config.unlimited !== true) reading?.take(request.ip, 1);
+    if (config.longBody !== true) slow.watch(request.raw);
     done();
   });
   app.addHook("onResponse", (request, reply, done) => {

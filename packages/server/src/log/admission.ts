@@ -39,6 +39,8 @@ export interface Origin {
    * checked, so never set it for bytes from a request or a database.
    */
   readonly isSignedHere?: boolean;
+  /** The number of requests that the statements came in. Default 1. */
+  readonly requests?: number;
 }
 
 export interface Admission {

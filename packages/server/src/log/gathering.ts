@@ -9,8 +9,8 @@ const enoughRequests = 32;
 export interface Gathering {
   /** Announces entries that are still being checked, so that the queued requests wait for them too. */
   expect<T>(coming: Promise<T>): Promise<T>;
-  /** Called when a request starts to wait for the next batch. */
-  add(): void;
+  /** Called when requests start to wait for the next batch. */
+  add(count: number): void;
   /** Resolves when the next batch should start, with all waiting requests. */
   gathered(): Promise<void>;
 }
@@ -36,9 +36,9 @@ export function createGathering(longest: number): Gathering {
         if (expected === 0) setImmediate(() => wake()); // entries that were just checked are about to join the queue
       }
     },
-    add(): void {
+    add(count): void {
       if (waiting === 0) since = performance.now();
-      waiting += 1;
+      waiting += count;
       if (isEnough()) wake();
     },
     async gathered(): Promise<void> {

@@ -47,6 +47,8 @@ export interface Prover {
   receipt(index: number): Promise<Uint8Array>;
   /** As `receipt`, for a given head that was just signed and need not be checked again. */
   receiptOf(index: number, head: CurrentHead): Promise<Uint8Array>;
+  /** As `receiptOf`, for several entries. The receipts are views of one buffer. */
+  wholeReceipts(indexes: readonly number[], head: CurrentHead): Promise<Uint8Array[]>;
   /**
    * An entry's proof file, with later statements about it, and a reason if these may be incomplete.
    * @throws NOT_FOUND, FATAL_CORRUPT instead of returning an invalid one
@@ -110,11 +112,11 @@ export function createProver(options: ProverOptions): Prover {
   /** Cached, since the separate requests in one batch all need receipts for the same head. */
   const encoders = new WeakMap<CurrentHead, ReceiptEncoder>();
 
-  async function receiptOf(index: number, head: CurrentHead): Promise<Uint8Array> {
-    const path = await inclusionPath(index, head.size);
+  async function wholeReceipts(indexes: readonly number[], head: CurrentHead): Promise<Uint8Array[]> {
+    const paths = await reader.inclusionPaths(indexes, head.size);
     const encoder = encoders.get(head) ?? receiptEncoder({ ...wholeOf(head), keyChanges });
     encoders.set(head, encoder);
-    return encoder.encode(index, path);
+    return encoder.encodeAll(indexes, paths);
   }
 
   /**
@@ -244,7 +246,8 @@ export function createProver(options: ProverOptions): Prover {
 
   return {
     receipts,
-    receiptOf,
+    wholeReceipts,
+    receiptOf: async (index, head) => (await wholeReceipts([index], head))[0] as Uint8Array,
     entryStates: (indexes) => readEntryStates(options, indexes),
     receipt: async (index) =>
       checkedReceipt(await entries.read(index), await headFor(index), undefined, { keyChanges }),

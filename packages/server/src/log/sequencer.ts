@@ -34,10 +34,14 @@ export interface Sequencer {
    * Resolves, in the order of the entries, once all of them are durable. Entries that are still being checked are
    * passed as a promise: other requests wait for them briefly, to share a head. When it rejects, some entries may have
    * been registered; submitting them again is safe and returns their index.
+   * @param requestCount the number of requests that wait for these entries; default 1
    * @throws PUSHBACK when the queue is full; UNAVAILABLE_STOPPING after `close`; UNAVAILABLE_STORAGE, CONFLICT_SIZE and
    *   FATAL_INTERNAL (all of them: try again); FATAL_CLOCK; FATAL_CORRUPT; the reason for a stop
    */
-  submit(entries: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>): Promise<Sequenced[]>;
+  submit(
+    entries: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>,
+    requestCount?: number,
+  ): Promise<Sequenced[]>;
   /** Registers an entry that `make` derives from all before it; other entries wait meanwhile. @throws as `submit` */
   submitNext(make: () => Promise<AdmittedEntry>): Promise<Sequenced>;
   /** Resolves when a batch could be written now. @throws as `submit` */
@@ -101,7 +105,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
       if (refusal !== undefined) return refusal;
       return failed !== undefined && performance.now() - failed.at < 10_000 ? failed.error : undefined;
     },
-    async submit(coming: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>): Promise<Sequenced[]> {
+    async submit(coming, requestCount = 1): Promise<Sequenced[]> {
       const entries = coming instanceof Promise ? await requests.expect(coming) : coming;
       if (closed) throw new AttestryError("UNAVAILABLE_STOPPING");
       if (entries.length === 0) return [];
@@ -115,7 +119,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
           queue.push({ entry, submission, at });
           count(entry, 1);
         });
-        requests.add();
+        requests.add(requestCount);
         draining ??= drain();
       });
     },

@@ -225,7 +225,8 @@ async function compose(
       await anchoring.awaitAsked();
       const started = performance.now();
       const registered = await register(statements, origin);
-      latency.observe(performance.now() - started);
+      const milliseconds = performance.now() - started;
+      for (let left = origin?.requests ?? 1; left > 0; left--) latency.observe(milliseconds);
       return registered;
     },
     awaitAsked: anchoring.awaitAsked,

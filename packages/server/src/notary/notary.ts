@@ -88,7 +88,7 @@ export interface NotaryStatus {
 }
 
 export interface Notary
-  extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "proofFile" | "entryStates">,
+  extends Pick<Prover, "receipts" | "receipt" | "receiptOf" | "wholeReceipts" | "proofFile" | "entryStates">,
     StatusProofs {
   /** The log's ES256 key, for the signatures that a ledger checks. */
   readonly signForLedger: Signer;

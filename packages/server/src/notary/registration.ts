@@ -60,8 +60,9 @@ export function createRegistration(
 
   return async (statements, origin) => {
     const start = performance.now();
+    const requests = origin?.requests ?? 1;
     const admitting = admission.admit(statements, origin);
-    const sequenced = await sequencer.submit(admitting.then(entriesOf));
+    const sequenced = await sequencer.submit(admitting.then(entriesOf), requests);
     const admitted = await admitting;
     countRefusals(admitted);
     let next = 0;
@@ -72,7 +73,8 @@ export function createRegistration(
     });
     countRegistrations(sequenced);
     const head = await headOver(sequenced);
-    metrics.registrationSeconds.observe((performance.now() - start) / 1000);
+    const seconds = (performance.now() - start) / 1000;
+    for (let request = 0; request < requests; request++) metrics.registrationSeconds.observe(seconds);
     return { outcomes, head };
   };
 }

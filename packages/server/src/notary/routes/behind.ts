@@ -7,8 +7,9 @@ import type { Notary } from "../notary.ts";
 const searches: ReadonlySet<string | undefined> = new Set(["/v1/entries", "/v1/search"]);
 
 export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "behind" | "checkBehind">): void {
-  app.addHook("onRequest", ({ method, url, headers, routeOptions }, reply, done) => {
-    if (method !== "GET" && method !== "HEAD") return done();
+  app.addHook("onRequest", (request, reply, done) => {
+    if (request.method !== "GET" && request.method !== "HEAD") return done();
+    const { method, url, headers, routeOptions } = request;
     // Older verifiers ask for the list of issuers without credentials. If that request fails, they report the revocations
     // that they received and say that others were not checked. So failing it is the only way to make them warn.
     const isOlderVerifier = url === "/v1/issuers" && method === "GET" && headers.authorization === undefined;

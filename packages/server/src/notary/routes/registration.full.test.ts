@@ -27,6 +27,7 @@ import {
   startTestServer,
   trustIn,
 } from "../../../test-kit/notary.ts";
+import { groupStatements } from "../single-statements.ts";
 
 test("a batch is answered in order, and a bad statement does not affect the others", async (t) => {
   const server = await startTestServer(t);
@@ -111,6 +112,24 @@ test("SCRAPI: a statement gets 201, its receipt with a checkpoint, and its addre
   });
   const report = await verify({ proof: withReceipt, digest: parsed.digest, trust: trustIn(server.notary) });
   assert.equal(report.verdict, "verified");
+});
+
+test("single statements that arrive together each get their own receipt or refusal, and each is timed", async (t) => {
+  const server = await startTestServer(t);
+  const statements: Uint8Array[] = await Promise.all(Array.from({ length: 70 }, () => server.issuer.statement()));
+  statements[3] = Uint8Array.of(1);
+  statements[66] = statements[5]!;
+  const answers = await Promise.allSettled(statements.map(groupStatements(server.notary)));
+  for (const [at, answer] of answers.entries()) {
+    assert.equal(answer.status, at === 3 ? "rejected" : "fulfilled");
+    if (answer.status === "rejected") continue;
+    const { index, size, path, evidence } = parseReceipt(answer.value.receipt);
+    const { rootHash } = parseCheckpoint(parseNote(evidence.checkpoint as Uint8Array).text);
+    checkInclusion({ index, size, path, leafHash: leafHash(parseStatement(statements[at]!).entry), root: rootHash });
+    assert.equal(answer.value.index, index);
+  }
+  assert.equal(server.notary.status.head.size, 68);
+  assert.match(await server.notary.metrics.registry.metrics(), /^attestry_registration_seconds_count 70$/m);
 });
 
 test("SCRAPI: refusals are concise problem documents in CBOR (RFC 9290)", async (t) => {

@@ -9,6 +9,7 @@ import { toRefusal } from "../../http/problem.ts";
 import { failures } from "../../http/schemas.ts";
 import { logRefusals } from "../../http/security-hook.ts";
 import type { Registered } from "../registration.ts";
+import { groupStatements } from "../single-statements.ts";
 import type { NotaryRouteContext } from "./context.ts";
 
 /**
@@ -45,6 +46,7 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
 /** `POST /entries`: one signed statement, answered with its receipt (draft-ietf-scitt-scrapi-11 §2.1.2). */
 export async function statementRoutes(app: FastifyInstance, context: NotaryRouteContext): Promise<void> {
   takeBytes(app, statementTypes, context.intake);
+  const register = groupStatements(context.notary);
   app.post("/entries", {
     config: { unlimited: true },
     schema: {
@@ -60,11 +62,9 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
       context.registering?.take(request.ip, 1);
       if (!(request.body instanceof Uint8Array))
         throw new AttestryError("MALFORMED_REQUEST", "The body has no statement.");
-      const { outcomes, head } = await context.notary.register([request.body]);
-      const outcome = outcomes[0];
-      if (outcome === undefined || "error" in outcome) throw outcome?.error;
-      reply.code(201).type("application/cose").header("location", `/entries/${outcome.index}`);
-      return context.notary.receiptOf(outcome.index, head);
+      const { index, receipt } = await register(request.body);
+      reply.code(201).type("application/cose").header("location", `/entries/${index}`);
+      return receipt;
     },
   });
 }

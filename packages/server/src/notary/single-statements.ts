@@ -1,0 +1,67 @@
+/**
+ * Statements that arrive one by one. Those of one turn of the event loop are registered together, since most of what a
+ * registration costs the main thread does not depend on the number of its statements.
+ */
+import { isAttestryError } from "@attestry/core";
+import type { Notary } from "./notary.ts";
+
+export interface Receipted {
+  readonly index: number;
+  /** With the checkpoint and the log's keys. */
+  readonly receipt: Uint8Array;
+}
+
+interface Request {
+  readonly statement: Uint8Array;
+  resolve(receipted: Receipted): void;
+  reject(error: unknown): void;
+}
+
+/** The receipts of a group share a buffer, which stays in memory until its slowest client has read the answer. */
+const maxGroup = 64;
+
+/** The returned function rejects with the statement's refusal, or as `Notary.register`. */
+export function groupStatements(
+  notary: Pick<Notary, "register" | "wholeReceipts">,
+): (statement: Uint8Array) => Promise<Receipted> {
+  const waiting: Request[] = [];
+
+  async function answer(group: readonly Request[]): Promise<void> {
+    const statements = group.map(({ statement }) => statement);
+    const { outcomes, head } = await notary.register(statements, { requests: group.length });
+    const accepted: Request[] = [];
+    const indexes: number[] = [];
+    for (const [at, outcome] of outcomes.entries()) {
+      const request = group[at] as Request;
+      if ("error" in outcome) request.reject(outcome.error);
+      else {
+        accepted.push(request);
+        indexes.push(outcome.index);
+      }
+    }
+    if (accepted.length === 0) return;
+    const receipts = await notary.wholeReceipts(indexes, head);
+    for (const [at, { resolve }] of accepted.entries())
+      resolve({ index: indexes[at] as number, receipt: receipts[at] as Uint8Array });
+  }
+
+  function start(group: readonly Request[]): void {
+    answer(group).catch((error: unknown) => {
+      // The damage may concern only one of the statements, and must not refuse other clients' statements.
+      const mayConcernOne = group.length > 1 && isAttestryError(error) && error.code === "FATAL_CORRUPT";
+      for (const request of group) {
+        if (mayConcernOne) start([request]);
+        else request.reject(error);
+      }
+    });
+  }
+
+  function startWaiting(): void {
+    while (waiting.length > 0) start(waiting.splice(0, maxGroup));
+  }
+
+  return (statement) =>
+    new Promise((resolve, reject) => {
+      if (waiting.push({ statement, resolve, reject }) === 1) setImmediate(startWaiting);
+    });
+}
