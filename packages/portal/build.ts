@@ -135,6 +135,8 @@ async function bundle(outDir: string): Promise<void> {
       },
     },
     plugins: [styleSheets()],
+    // Scripts and styles find each other by relative addresses, so that a mirror can serve them below any path.
+    experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== "index.html" && !/^import-|^remux-|^sql-wasm/.test(entry.name))

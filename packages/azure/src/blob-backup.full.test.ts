@@ -2,11 +2,16 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { reachNotary } from "@attestry/core/client";
 import { backUp, restore } from "@attestry/server/backup";
+import { fetchFrom, mirrorUrl } from "../../cli/test-kit/mirror.ts";
 import { runJson } from "../../cli/test-kit/program.ts";
 import { findingsOf } from "../../server/test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
+import { startTestServer } from "../../server/test-kit/notary.ts";
 import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
+import { openBlobBackup } from "./blob-backup.ts";
+import { connect } from "./blob-store.ts";
 
 test("a notary with its records in Blob Storage is backed up to another container", {
   skip: missing ?? false,
@@ -27,6 +32,19 @@ test("a notary with its records in Blob Storage is backed up to another containe
   await assert.rejects(backUp({ ...where, data, passphrase: undefined }), { code: "USAGE_PASSPHRASE" });
   await assert.rejects(backUp({ ...where, data, location: location.replace("account1", "account2") }), {
     code: "USAGE",
+  });
+  await t.test("a container also takes a mirror, with the headers for serving it", async () => {
+    const notary = await startTestServer(t);
+    const { entries } = await notary.batch([await notary.issuer.statement()]);
+    const url = location.replace("backups/notary", "mirrors/county");
+    const env = { AZURE_STORAGE_CONNECTION_STRING: connectionString };
+    const { code, values } = await runJson(["mirror", notary.url, "--to", url], { home, env });
+    assert.deepEqual([code, values[0].size], [0, entries.length + 1]);
+    const mirror = await reachNotary({ url: mirrorUrl, fetch: fetchFrom(openBlobBackup({ url, connectionString })) });
+    assert.ok("notary" in mirror && (await mirror.notary.statusProof(0)).length > 0);
+    const blob = connect({ connectionString, container: "mirrors" }).getBlobClient("county/log/checkpoint");
+    const { contentType, cacheControl } = await blob.getProperties();
+    assert.deepEqual([contentType, cacheControl], ["text/plain; charset=utf-8", "no-cache"]);
   });
   await backUp({ ...where, data });
   assert.equal((await backUp({ ...where, data, keep: 1 })).bytesWritten, 0);

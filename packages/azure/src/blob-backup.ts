@@ -6,8 +6,15 @@ import { createRequests } from "./blob-container.ts";
 import { connect, openContainer, whereThereIs } from "./blob-store.ts";
 import { createGuard } from "./guard.ts";
 
-/** The container is created with the first file. @throws USAGE for a wrong address, or when the library is not installed */
-export function openBlobBackup({ url, connectionString }: BlobLocation): BackupStore {
+/**
+ * The container is created with the first file.
+ * @param headersOf for files that are served on the web, as a mirror's are
+ * @throws USAGE for a wrong address, or when the library is not installed
+ */
+export function openBlobBackup(
+  { url, connectionString }: BlobLocation,
+  headersOf?: (file: string) => { readonly contentType: string; readonly cacheControl: string },
+): BackupStore {
   const { endpoint, name, prefix } = parsePosition(url);
   const container = open(endpoint, name, connectionString);
   const { ask, blobs, remove } = createRequests(container, createGuard("Azure Blob Storage"));
@@ -15,9 +22,16 @@ export function openBlobBackup({ url, connectionString }: BlobLocation): BackupS
   let opening: Promise<void> | undefined;
   return {
     async put(file, bytes) {
-      opening ??= ask(({ abortSignal }) => openContainer(container, abortSignal));
+      opening ??= ask(({ abortSignal }) => openContainer(container, abortSignal)).catch((error: unknown) => {
+        opening = undefined; // a failure is not remembered
+        throw error;
+      });
       await opening;
-      await ask((options) => blob(file).upload(bytes, bytes.length, options));
+      const web = headersOf?.(file);
+      const headers = web && {
+        blobHTTPHeaders: { blobContentType: web.contentType, blobCacheControl: web.cacheControl },
+      };
+      await ask((options) => blob(file).upload(bytes, bytes.length, { ...options, ...headers }));
     },
     get: (file) => ask((options) => whereThereIs(blob(file).downloadToBuffer(0, undefined, options))),
     async list(folder) {

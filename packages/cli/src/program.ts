@@ -68,6 +68,7 @@ export const commands: readonly Entry[] = [
   { name: "audit", summary: "check everything that a notary stores", load: () => import("./commands/audit.ts") },
   { name: "repair", summary: "mend stored data from the log and a backup", load: () => import("./commands/repair.ts") },
   { name: "monitor", summary: "check a notary's log from outside", load: () => import("./commands/monitor.ts") },
+  { name: "mirror", summary: "copy a log as static files that answer", load: () => import("./commands/mirror.ts") },
   {
     name: "install",
     summary: "add drivers (Azure, PostgreSQL, HSMs) or ledger nodes",

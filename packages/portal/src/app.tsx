@@ -1,8 +1,10 @@
 /** The frame: header, the open page, footer. Links within the portal change the page without reloading the document. */
+
 import type { VNode } from "preact";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { siteName } from "./agency.ts";
 import { chooseLanguage, currentLanguage, type Language } from "./language.ts";
+import { isMirror } from "./mirror.ts";
 import { findPage, missingPage, type OpenPage } from "./pages.ts";
 import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
@@ -95,7 +97,7 @@ export function App(): VNode | null {
 
 async function open(language: Language): Promise<Shown> {
   const url = new URL(location.href);
-  const found = findPage(url) ?? {
+  const found = findPage(isMirror ? new URL(`/${url.search}`, url) : url) ?? {
     page: missingPage,
     route: { path: url.pathname, query: url.searchParams, parts: {} },
   };
@@ -113,5 +115,5 @@ function linkOf(event: MouseEvent): string | undefined {
   if (link === null || special || event.altKey || link.target !== "" || link.hasAttribute("download")) return undefined;
   const url = new URL(link.href);
   const isHere = url.pathname === location.pathname && url.search === location.search && url.hash !== "";
-  return url.origin === location.origin && !isHere && findPage(url) !== undefined ? link.href : undefined;
+  return url.origin === location.origin && !isMirror && !isHere && findPage(url) !== undefined ? link.href : undefined;
 }

@@ -1,6 +1,8 @@
 /** Starts the portal: the frame with the page at the current address, and the service worker for offline use. */
+
 import { render } from "preact";
 import { App } from "./app.tsx";
+import { isMirror } from "./mirror.ts";
 import { scriptUrl } from "./trusted-url.ts";
 import "./style/main.scss";
 
@@ -9,5 +11,6 @@ if (root !== null) render(<App />, root);
 
 // After the first page is shown: caching must not delay it.
 addEventListener("load", () => {
+  if (isMirror) return;
   navigator.serviceWorker?.register(scriptUrl("/sw.js")).catch(() => {}); // without it the portal works, but only online
 });

@@ -20,6 +20,7 @@ import {
   findProof,
   type NotaryClient,
   pinnedLog,
+  reachNotary,
   withinRate,
 } from "@attestry/core/client";
 import { type Command, Option } from "commander";
@@ -37,6 +38,7 @@ import { dataFolder, serverUrl, wholeNumber } from "../settings/settings.ts";
 import { plain, printError } from "../terminal/output.ts";
 import { type AbsenceOptions, proveAbsence } from "../verify/absence.ts";
 import { addStatus, type WithStatus } from "../verify/add-status.ts";
+import { describeMirror } from "../verify/mirror-age.ts";
 import { iso, when } from "../verify/report-text.ts";
 import { asTlogProof, type CheckOptions, checkProof, type ExportOptions, exportProof } from "../verify/tlog-proof.ts";
 
@@ -144,7 +146,10 @@ async function proofsAt(path: string, onProblem: (path: string, error: AttestryE
 }
 
 async function refreshAll({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
-  const notary = createNotaryClient({ url: serverUrl(options.server) });
+  const url = serverUrl(options.server);
+  const reached = await reachNotary({ url });
+  // If it cannot be reached, each proof gets its own error.
+  const { notary, mirror } = "error" in reached ? { notary: createNotaryClient({ url }), mirror: undefined } : reached;
   const maxAge = options.status ? wholeNumber(options.maxAge, "--max-age", 10, 31_536_000) : undefined;
   const exits: ExitCode[] = [0];
   const fail = (path: string, error: AttestryError): void => {
@@ -162,7 +167,8 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
       }
       const { changed, anchors, timeStamps, asOf, why, ended } = await refreshOne(path, notary, options, maxAge);
       const currentAsOf = asOf === undefined ? undefined : iso(asOf);
-      output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, noStatus: why, ended });
+      const mirrorAsOf = mirror && iso(mirror.asOf);
+      output.value({ proof: path, changed, anchors, timeStamps, currentAsOf, mirrorAsOf, noStatus: why, ended });
       const status = asOf === undefined ? "" : `, current as of ${when(asOf)}`;
       const holds = `${plural(anchors, "ledger anchor")}, ${plural(timeStamps, "time stamp")}`;
       output.line(
@@ -174,6 +180,7 @@ async function refreshAll({ output }: Context, options: Options, paths: readonly
       fail(path, asAttestryError(thrown));
     }
   }
+  if (mirror !== undefined) output.line(describeMirror(mirror.asOf));
   return exits.reduce((worst, exit) => (exit > worst ? exit : worst));
 }
 

@@ -11,6 +11,7 @@ import packageJson from "../../package.json" with { type: "json" };
 import { covered } from "../../test-kit/anchors.ts";
 import { serve } from "../../test-kit/http.ts";
 import { enrol } from "../../test-kit/issuers.ts";
+import { serveFolder } from "../../test-kit/mirror.ts";
 import { type Json, run, runJson, start, startSuite } from "../../test-kit/program.ts";
 
 const { home, notary } = await startSuite(["--anchor-every", "1"]);
@@ -72,6 +73,12 @@ test("an alarm exits with 1 and is remembered; a check that cannot be made exits
   assert.ok(alarm.report.endsWith(open.lastAlarm));
   const away = await monitor("--state c.json", await serve(t, () => new Response("", { status: 502 })));
   assert.deepEqual([away.code, away.verdict, away.origin], [3, "incomplete", notary.origin]);
+});
+
+test("a mirror is monitored like its notary, and the report says how old it is", async (t) => {
+  const [copied] = (await runJson(["mirror", notary.url, "--to", "site"], { home })).values;
+  const report = await monitor("--state m.json", await serveFolder(t, join(home, "site")));
+  assert.deepEqual([report.code, report.size, report.mirrorAsOf], [0, copied.size, copied.asOf]);
 });
 
 test("a service posts each entry under a watched name, also after the webhook failed and the monitor was killed", async (t) => {

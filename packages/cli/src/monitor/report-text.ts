@@ -33,6 +33,7 @@ function factsOf(report: MonitorReport, path: string): Record<string, readonly s
   return {
     "checked at": [`${shownTime(report.time)}, by attestry ${report.version}`],
     log: size === undefined ? [] : [`size ${count(size)}${grown}`],
+    "mirror as of": report.mirrorAsOf === undefined ? [] : [shownTime(report.mirrorAsOf)],
     "new entries":
       read === undefined ? [] : [`${count(read.to - read.from)} read, ${count(read.signatures)} with a good signature`],
     "current state": report.map?.roots

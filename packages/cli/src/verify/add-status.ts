@@ -1,5 +1,13 @@
 /** Puts the notary's status proof into a proof file. */
-import { equalBytes, isAttestryError, type ProofFile, type Trust, verify, withStatusProof } from "@attestry/core";
+import {
+  equalBytes,
+  isAttestryError,
+  type ProofFile,
+  parseProofFile,
+  type Trust,
+  verify,
+  withStatusProof,
+} from "@attestry/core";
 import { type NotaryClient, withinRate } from "@attestry/core/client";
 
 export interface WithStatus {
@@ -18,7 +26,7 @@ export interface StatusSource {
   readonly maxAge: number;
 }
 
-/** An earlier status proof stays if there is no new one. @param fresh the notary's own proof of the entry */
+/** The status proof that it has stays unless there is a newer one. @param fresh the notary's own proof of the entry */
 export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: StatusSource): Promise<WithStatus> {
   const { notary, trust, maxAge } = source;
   if (fresh.evidence.laterUnknown !== undefined) return { proof, why: fresh.evidence.laterUnknown };
@@ -33,5 +41,9 @@ export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: Sta
   const added = equalBytes(withNew, proof) ? proof : withNew;
   const { checks, currentAsOf } = await verify({ proof: added, trust });
   const failed = checks.find((check) => check.name === "status" && check.status === "fail");
-  return failed === undefined ? { proof: added, asOf: currentAsOf } : { proof, why: "The notary's is not valid." };
+  if (failed !== undefined) return { proof, why: "The notary's is not valid." };
+  // A mirror's may be older than the one that the proof has.
+  const hasOther = added !== proof && currentAsOf !== undefined && parseProofFile(proof).evidence.status !== undefined;
+  const before = hasOther ? (await verify({ proof, trust })).currentAsOf : undefined;
+  return (before ?? 0) > (currentAsOf ?? 0) ? { proof, asOf: before } : { proof: added, asOf: currentAsOf };
 }

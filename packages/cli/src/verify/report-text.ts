@@ -124,6 +124,7 @@ export function reportJson(file: string, report: FileReport): object {
     unanswered: report.unanswered,
     vouchedBy,
     currentAsOf: report.currentAsOf === undefined ? undefined : iso(report.currentAsOf),
+    mirrorAsOf: report.mirrorAsOf === undefined ? undefined : iso(report.mirrorAsOf),
     ended,
     ownEntry,
     ownProof,

@@ -1,6 +1,7 @@
 /** The last lines about many files. They are what gets copied into a case file, so they repeat the caveats. */
 import type { ExitCode } from "../command.ts";
 import { count } from "../terminal/progress.ts";
+import { describeMirror } from "./mirror-age.ts";
 import { notChecked, when } from "./report-text.ts";
 import type { FileReport } from "./verification.ts";
 
@@ -20,10 +21,12 @@ export function createSummary(hasTrustFile: boolean): Summary {
   const tally: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();
   let unanswered = 0;
+  let mirrorAsOf: number | undefined;
   const files = (): number => Object.values(tally).reduce((sum, number) => sum + number);
   return {
     add(exit, report) {
       tally[exit]++;
+      mirrorAsOf ??= report?.mirrorAsOf;
       if (report?.verdict !== "verified") return;
       if (report.unanswered) unanswered++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
@@ -37,6 +40,7 @@ export function createSummary(hasTrustFile: boolean): Summary {
       );
       return [
         ...(files() > tally[2] ? [`Checked at ${when(Math.floor(Date.now() / 1000))}.`] : []),
+        ...(mirrorAsOf !== undefined && files() > 1 ? [describeMirror(mirrorAsOf)] : []),
         ...[...caveats].map(([caveat, number]) => `For ${count(number)} of the verified files, ${caveat}`),
         ...(files() > 1 ? [`${count(files())} files: ${parts.join(", ")}.`] : []),
       ];

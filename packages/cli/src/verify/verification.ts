@@ -22,6 +22,7 @@ import type { ManifestReport } from "@attestry/core/manifest";
 import type { ReadRowProof } from "@attestry/core/row";
 import type { ExitCode } from "../command.ts";
 import { changedKeysWarning, type NotedLogs } from "../settings/pins.ts";
+import { describeMirror } from "./mirror-age.ts";
 import { describeExtent, describeRedacted, describeSegments } from "./segments.ts";
 
 export interface VerifyContext {
@@ -73,6 +74,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly ownProof?: string | undefined;
   /** Verified, but the notary that was to be asked did not say whether it was revoked or replaced. */
   readonly unanswered?: true | undefined;
+  /** If a mirror answered: the time of its copy, in whole seconds since 1970. */
+  readonly mirrorAsOf?: number | undefined;
   /** Shown to the user whatever the verdict. */
   readonly warnings: readonly string[];
 }
@@ -109,16 +112,35 @@ export async function verifyByLookUp(digest: Uint8Array, context: VerifyContext,
   return reportOn({ digest }, context, { sought });
 }
 
-async function reportOn(
-  question: Question,
-  context: VerifyContext,
-  { source, sought }: { source?: string; sought?: string | undefined },
-): Promise<FileReport> {
+/** The path of the given proof, or where one was expected. */
+interface Where {
+  readonly source?: string;
+  readonly sought?: string | undefined;
+}
+
+async function reportOn(question: Question, context: VerifyContext, where: Where): Promise<FileReport> {
   const reached = await context.reach?.();
   // `takesKeysOfProofs` is set because the user may have been given a proof from a log that is not known here yet.
   const { readPdf = async () => undefined } = context;
   const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
-  const who = `the notary at ${reached?.url}`;
+  const report = describeAnswer(answer, question, context, reached, where);
+  const mirrorAsOf = reached !== undefined && "status" in reached ? reached.mirror?.asOf : undefined;
+  if (mirrorAsOf === undefined) return report;
+  return {
+    ...report,
+    mirrorAsOf,
+    summary: `${report.summary.replace(/[^.!?]$/, "$&.")} ${describeMirror(mirrorAsOf)}`,
+  };
+}
+
+function describeAnswer(
+  answer: PdfAnswer,
+  question: Question,
+  context: VerifyContext,
+  reached: Reached | undefined,
+  { source, sought }: Where,
+): FileReport {
+  const who = `the ${reached !== undefined && "status" in reached && reached.mirror ? "mirror" : "notary"} at ${reached?.url}`;
   const warnings = [...answer.warnings.map((one) => warningText(one, context.pins)), ...besideWarnings(answer)];
   const { report, ended, ownEntry, revisionLength } = answer;
   if (report === undefined) {

@@ -23,12 +23,14 @@ import {
   showsPin,
 } from "./known-logs.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
-import type { NotaryStatus } from "./resources.ts";
+import type { MirrorCopy, NotaryStatus } from "./resources.ts";
 
 export interface ReachedNotary {
   readonly url: string;
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
+  /** Set if the address is a mirror's. `notary` then answers from its files. */
+  readonly mirror?: MirrorCopy | undefined;
   /**
    * The enrolled issuers. They are fetched once, however many files are verified.
    * @throws as `NotaryClient.listIssuers`
@@ -45,19 +47,33 @@ export type Reached = ReachedNotary | { readonly url: string; readonly error: At
 export async function reachNotary(options: NotaryClientOptions): Promise<Reached> {
   const { url } = options;
   try {
-    const notary = createNotaryClient(options);
-    const status = await notary.status();
+    const client = createNotaryClient(options);
+    const opened = await openIfMirror(client, await client.status(), options);
+    const { notary } = opened;
     let issuers: Promise<readonly EnrolledIssuer[]> | undefined;
     const listIssuers = (): Promise<readonly EnrolledIssuer[]> =>
       notary.listIssuers().catch((error: unknown) => {
         issuers = undefined; // a failure is not remembered
         throw error;
       });
-    return { url, notary, status, issuers: () => (issuers ??= listIssuers()) };
+    return { url, ...opened, issuers: () => (issuers ??= listIssuers()) };
   } catch (error) {
     if (isAttestryError(error)) return { url, error };
     throw error;
   }
+}
+
+/**
+ * The client and its status; for a mirror, a client that reads its files.
+ * @throws UNAVAILABLE_SERVER for a damaged mirror
+ */
+export async function openIfMirror(
+  notary: NotaryClient,
+  status: NotaryStatus,
+  options: NotaryClientOptions,
+): Promise<Pick<ReachedNotary, "notary" | "status" | "mirror">> {
+  if (status.mirror === undefined) return { notary, status };
+  return (await import("./mirror-client.ts")).openMirror(status, options);
 }
 
 /** Shown to the user whatever the verdict. */

@@ -21,6 +21,7 @@ import {
   findChangedKeys,
   pinKeys,
   type Reached,
+  type ReachedNotary,
   trustProofKeys,
   type Warning,
 } from "./check-notary.ts";
@@ -94,6 +95,8 @@ export interface Answer {
   /** The same issuer's other records of the content, which were withdrawn while this one is valid. */
   readonly withdrawn: readonly Report[];
   readonly warnings: readonly Warning[];
+  /** If a mirror answered: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
+  readonly mirrorAsOf?: number | undefined;
 }
 
 const nothingBeside = { others: [], withdrawn: [], warnings: [] };
@@ -105,7 +108,8 @@ export async function judge(question: Question, context: JudgeContext): Promise<
     question.proof === undefined
       ? await judgeRecord(question, context, notary)
       : await judgeProof(question.proof, "file", question, context, notary);
-  return { ...answer, warnings: [...notary.warnings, ...answer.warnings] };
+  const mirror = notary.reached !== undefined && "status" in notary.reached ? notary.reached.mirror : undefined;
+  return { ...answer, warnings: [...notary.warnings, ...answer.warnings], ...(mirror && { mirrorAsOf: mirror.asOf }) };
 }
 
 /** Verifies by the notary's proof, when none is given. */
@@ -116,7 +120,7 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
   if ("error" in reached) return unreachable(reached.error.message);
   const judgeFound = (proof: Uint8Array): Promise<Answer> => judgeProof(proof, "notary", question, context, notary);
   // "Not found" counts only from a notary whose keys are trusted.
-  const { behind } = reached.status;
+  const behind = reached.status.behind ?? whyTooOld(reached, notary.trust);
   const absent: Answer = !isTrusted
     ? obstructed("other_keys", "other_keys")
     : behind !== undefined
@@ -136,6 +140,12 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
     if (!isAttestryError(error)) throw error;
     return typeof record === "number" && error.code === "NOT_FOUND" ? absent : unreachable(error.message);
   }
+}
+
+/** A trust file's greatest age also holds for a mirror's answer that it has no such entry. */
+function whyTooOld({ mirror }: ReachedNotary, { maxStatusAge = Number.POSITIVE_INFINITY }: Trust): string | undefined {
+  const isTooOld = mirror !== undefined && Date.now() / 1000 - mirror.asOf > maxStatusAge;
+  return isTooOld ? `The mirror is older than the ${maxStatusAge} seconds that the trust file allows.` : undefined;
 }
 
 function obstructed(obstacle: Obstacle, contact: NotaryContact, why?: string): Answer {

@@ -42,6 +42,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       find: (query) => enqueue(() => notary.find(query)),
     },
     async isUnchanged({ index, leafHash }) {
+      if (reached.mirror !== undefined) return false; // only a mirror's status proof counts
       const state = await stateOf(index);
       return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
     },

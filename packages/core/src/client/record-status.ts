@@ -46,7 +46,8 @@ export async function askRecordStatus(
 ): Promise<RecordStatus> {
   if (reached === undefined) return { contact: "not_asked" };
   if ("error" in reached) return { contact: "unreachable", why: reached.error.message };
-  const who = `The notary at ${reached.url}`;
+  const kind = reached.mirror === undefined ? "notary" : "mirror";
+  const who = `The ${kind} at ${reached.url}`;
   const otherKeys = {
     contact: "other_keys",
     why: `${who} shows other keys than the ones trusted for this log.`,
@@ -67,10 +68,12 @@ export async function askRecordStatus(
       const gap = news.gap ?? enrolment.gap;
       const contact = gap?.code === "UNAVAILABLE_LOG" ? "behind" : "unreachable";
       if (gap !== undefined) return { contact, why: gap.message, proof, later: { later }, ended };
-      const askedForLater = `the notary at ${reached.url}, at tree size ${status.treeSize}`;
+      const askedForLater = `the ${kind} at ${reached.url}, at tree size ${status.treeSize}`;
       const { maxStatusAge } = verified.trust;
-      const isWanted = proof !== undefined && maxStatusAge !== undefined;
-      const { why, ...proved } = isWanted ? await askStatus(reached, proof, maxStatusAge) : {};
+      const isWanted = proof !== undefined && (maxStatusAge !== undefined || kind === "mirror");
+      const { why, ...proved } = isWanted ? await askStatus(reached, proof, maxStatusAge ?? 0) : {};
+      // Anybody can run a mirror, so its word that there is nothing later counts only with the log's proof.
+      if (kind === "mirror" && why !== undefined) return { contact: "behind", why, proof, later: { later }, ended };
       return { contact: "reached", why, proof, later: { later, askedForLater, ...proved }, ended };
     }
     case "absent":
@@ -83,8 +86,10 @@ export async function askRecordStatus(
       };
     case "other_keys":
       return otherKeys;
-    default:
-      return { contact: "unreachable", why: news.error.message, ended };
+    default: {
+      const isStale = kind === "mirror" && news.error.code === "UNAVAILABLE_LOG";
+      return { contact: isStale ? "behind" : "unreachable", why: news.error.message, ended };
+    }
   }
 }
 

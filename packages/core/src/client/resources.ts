@@ -13,6 +13,16 @@ export interface NotaryStatus
   readonly keyChanges?: StatusAnswer["keyChanges"] | undefined;
   /** Not sent: the client derives it from `keyChanges`, whose signatures it checks. */
   readonly earlierKeys?: readonly Generation[] | undefined;
+  /** Only a mirror sends it: where its files are (docs/format/mirror.md). `reachNotary` reads it. */
+  readonly mirror?: unknown;
+}
+
+/** The state of the log that a mirror has, as the log signed it. */
+export interface MirrorCopy {
+  /** The time up to which it has all entries, in whole seconds since 1970. */
+  readonly asOf: number;
+  /** A signed note. */
+  readonly checkpoint: string;
 }
 
 export type HistorySpan = StatusHistory["span"];

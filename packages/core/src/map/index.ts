@@ -17,6 +17,7 @@ export {
   parseLoggedFact,
 } from "./keys.ts";
 export { addAndCompare, type ComparedRoot } from "./rebuild.ts";
+export { hashRevokedIssuers, type RevokedIssuer } from "./revoked-issuers.ts";
 export { mapRootKind, precedesLoss, readStatedRoot, type StatedRoot } from "./root-statement.ts";
 export { type BucketStore, createStateMap, type MapReader, type MapSnapshot, type StateMap } from "./state-map.ts";
 export {

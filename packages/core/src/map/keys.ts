@@ -91,13 +91,13 @@ export function parseLoggedFact(bytes: Uint8Array): LoggedFact {
   return { index: parseIndex(bytes), value: bytes.slice(indexLength) };
 }
 
-function encodeIndex(index: number): Uint8Array {
+export function encodeIndex(index: number): Uint8Array {
   const bytes = new Uint8Array(indexLength);
   for (let at = indexLength - 1, rest = index; rest > 0; at--, rest = Math.floor(rest / 256)) bytes[at] = rest % 256;
   return bytes;
 }
 
-function parseIndex(bytes: Uint8Array): number {
+export function parseIndex(bytes: Uint8Array): number {
   return bytes.subarray(0, indexLength).reduce((index, byte) => index * 256 + byte, 0);
 }
 

@@ -7,6 +7,8 @@ export interface MapRootClaim {
   /** The registers of which every step names its records in the log. */
   readonly registers: readonly string[];
   readonly loss?: Loss | undefined;
+  /** From `hashRevokedIssuers`. Earlier versions state none. It has a header of its own, which they ignore. */
+  readonly revokedIssuers?: Uint8Array | undefined;
 }
 
 /** The newest entry at which this log succeeded another log whose last entries were lost. */
@@ -24,13 +26,14 @@ export function encodeMapRootClaim({ ownKeys, registers, loss }: MapRootClaim): 
  * Undefined for a malformed claim. It does not throw, because logs used to accept any value under an unknown header,
  * and those entries must stay readable.
  */
-export function parseMapRootClaim(value: CborValue | undefined): MapRootClaim | undefined {
+export function parseMapRootClaim(value: CborValue | undefined, revoked?: CborValue): MapRootClaim | undefined {
   if (!Array.isArray(value) || value.length !== 3) return undefined;
   const [ownKeys, registers, loss] = value;
   const isKey = (key: unknown): key is Uint8Array => key instanceof Uint8Array && key.length === 32;
   if (!Array.isArray(ownKeys) || !ownKeys.every(isKey)) return undefined;
   if (!Array.isArray(registers) || !registers.every((name) => typeof name === "string")) return undefined;
-  if (loss === null) return { ownKeys, registers };
+  const claim = { ownKeys, registers, ...(isKey(revoked) && { revokedIssuers: revoked }) };
+  if (loss === null) return claim;
   if (!Array.isArray(loss) || loss.length !== 2 || !loss.every(Number.isSafeInteger)) return undefined;
-  return { ownKeys, registers, loss: { index: loss[0] as number, time: loss[1] as number } };
+  return { ...claim, loss: { index: loss[0] as number, time: loss[1] as number } };
 }

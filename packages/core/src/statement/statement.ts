@@ -90,6 +90,7 @@ export async function signStatement(
   if (claims.facts !== undefined) header.set(label.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(label.also, [...claims.also]);
   if (claims.mapRoot !== undefined) header.set(label.mapRoot, encodeMapRootClaim(claims.mapRoot));
+  if (claims.mapRoot?.revokedIssuers) header.set(label.revokedIssuers, claims.mapRoot.revokedIssuers);
   const protectedBytes = encodeCbor(header);
   const signature = await signer.sign(sigStructure(protectedBytes, claims.digest));
   const evidence: Evidence = options.chain === undefined ? { coseKey: signer.publicKey } : { chain: options.chain };
@@ -136,7 +137,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const [frames, redaction] = [header.get(label.frames), header.get(label.redaction)];
   const facts = parseFacts(header.get(label.facts));
   const also = parseFurtherSubjects(header.get(label.also));
-  const mapRoot = parseMapRootClaim(header.get(label.mapRoot));
+  const mapRoot = parseMapRootClaim(header.get(label.mapRoot), header.get(label.revokedIssuers));
   const issuedAt = parseIssuedAt(cwt.get(claim.iat));
   if (issuedAt === undefined && (relation ?? extract ?? recording) !== undefined)
     throw new AttestryError(code, "A replacement, revocation, extract or recording needs a time (iat).");

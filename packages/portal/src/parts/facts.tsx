@@ -1,6 +1,8 @@
 /** The facts of a verification: who signed, when it existed and who confirms that, where it is registered. */
+
 import { type Check, encodeHex, type Report } from "@attestry/core";
 import type { VNode } from "preact";
+import { isMirror } from "../mirror.ts";
 import { Hash } from "./hash.tsx";
 import { Time } from "./time.tsx";
 import type { VerdictWords } from "./verdict.tsx";
@@ -98,13 +100,12 @@ function When({ words, report: { statement, notAfter, notBefore } }: FactsProps)
 
 function Where({ words, report: { entry, checks } }: FactsProps): VNode {
   const anchors = checks.filter(({ name }) => name === "anchors" || name === "time_stamps");
+  const name = entry && words.entry(String(entry.index), entry.origin);
   return (
     <div class="facts__group">
       <dt>{words.where}</dt>
       {entry !== undefined && (
-        <dd class="facts__main">
-          <a href={`/entry/${entry.index}`}>{words.entry(String(entry.index), entry.origin)}</a>
-        </dd>
+        <dd class="facts__main">{isMirror ? name : <a href={`/entry/${entry.index}`}>{name}</a>}</dd>
       )}
       {anchors.map((check, at) => (
         <Anchor key={`${at}-${check.name}`} words={words} check={check} />

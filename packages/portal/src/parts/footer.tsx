@@ -1,5 +1,7 @@
 /** The footer of every page: what this notary is, help, and links for programs and experts. */
+
 import type { VNode } from "preact";
+import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import { Contact } from "./contact.tsx";
 
@@ -18,7 +20,7 @@ export function Footer(): VNode {
     <footer class="site-footer">
       <div class="sheet site-footer__row">
         <ul>
-          {links.map(([name, href]) => (
+          {(isMirror ? ([["checkpoint", "log/checkpoint"]] as const) : links).map(([name, href]) => (
             <li key={name}>
               <a href={href}>{words.footer[name]}</a>
             </li>

@@ -1,8 +1,10 @@
 /** The header of every page: the agency, navigation, the signed-in user, the language. */
+
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { agency, siteName } from "../agency.ts";
 import { languages } from "../language.ts";
+import { isMirror } from "../mirror.ts";
 import { useRemote } from "../remote.ts";
 import { fetchSession, type Session } from "../session.ts";
 import { type CommonWords, useShell } from "../shell.ts";
@@ -20,8 +22,10 @@ interface Link {
   readonly needs?: readonly string[];
 }
 
+const home = isMirror ? location.pathname : "/";
+
 const links: readonly Link[] = [
-  { name: "verify", href: "/" },
+  { name: "verify", href: home },
   { name: "search", href: "/search" },
   { name: "registers", href: "/registers" },
   { name: "status", href: "/status" },
@@ -42,13 +46,14 @@ const links: readonly Link[] = [
  */
 const pagesOfRecords = ["search", "registers", "vault", "admin"];
 
-function isFor({ needs }: Link, session: Session | undefined): boolean {
+function isFor({ needs, href }: Link, session: Session | undefined): boolean {
+  if (isMirror) return href === home;
   return needs === undefined || needs.some((permission) => session?.permissions.includes(permission));
 }
 
 export function Header(): VNode {
   const { words, page, language, speak } = useShell();
-  const { value: session } = useRemote(fetchSession, "session"); // errors are left for the page to report
+  const { value: session } = useRemote(async () => (isMirror ? undefined : fetchSession()), "session"); // errors are left for the page to report
   const [isOpen, setOpen] = useState(false); // whether the menu for small screens is open
   useEffect(() => setOpen(false), [page]);
   return (
@@ -59,7 +64,7 @@ export function Header(): VNode {
         </div>
       </div>
       <div class="sheet site-header__row">
-        <a class="site-header__name" href="/">
+        <a class="site-header__name" href={home}>
           {agency?.seal ? <img src={agency.seal} alt="" height={48} /> : <Icon name="seal" size={32} />}
           {siteName}
         </a>

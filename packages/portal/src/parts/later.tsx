@@ -1,6 +1,8 @@
 /** By whom, when and why a record was superseded or revoked. */
+
 import type { LaterStatement } from "@attestry/core";
 import type { VNode } from "preact";
+import { isMirror } from "../mirror.ts";
 import { Time } from "./time.tsx";
 import type { VerdictWords } from "./verdict.tsx";
 
@@ -17,7 +19,7 @@ export function Later({ words, later: { kind, issuer, issuedAt, reason, index },
       {facts.later[kind]} {issuer === signer ? facts.later.self : issuer}, <Time at={issuedAt} />. {facts.reason}:{" "}
       <strong>{reason}</strong>
       <br />
-      <a href={`/entry/${index}`}>{facts.later.show}</a>
+      {!isMirror && <a href={`/entry/${index}`}>{facts.later.show}</a>}
     </p>
   );
 }

@@ -1,6 +1,8 @@
 /** What a citizen needs beside the verdict: signer, record and date, the file that was judged, and the downloads. */
+
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
+import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import type { Answer, Outcome } from "../verify/question.ts";
 import { isKeyName } from "./facts.tsx";
@@ -39,7 +41,7 @@ export function Summary({ words, answer, file, proofName }: SummaryProps): VNode
   const caption = captions[outcome];
   const extract = extractOf(report);
   // The certificate is fetched by entry index, and in another log or a rewritten one that index is another record.
-  const isHere = caption === undefined && contact === "reached" && warnings.length === 0;
+  const isHere = caption === undefined && contact === "reached" && warnings.length === 0 && !isMirror;
   return (
     <>
       <div class="summary">

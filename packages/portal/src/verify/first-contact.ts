@@ -1,4 +1,5 @@
 /** First contact: the page pins the notary's keys as soon as it reaches it, so that a later impostor is detected. */
+import { serverUrl } from "../mirror.ts";
 import { notePin } from "./trust-store.ts";
 
 /**
@@ -7,7 +8,7 @@ import { notePin } from "./trust-store.ts";
  */
 export async function meetNotary(): Promise<void> {
   try {
-    const response = await fetch("/v1/status");
+    const response = await fetch(`${serverUrl}/v1/status`);
     // `notePin` ignores malformed keys. `earlierKeys` is left out, because their signatures are not checked here.
     if (response.ok) notePin({ ...(await response.json()), earlierKeys: undefined });
   } catch {

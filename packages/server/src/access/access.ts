@@ -115,12 +115,14 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     sessions: { sessions, cookie: sessionCookie },
   });
   const opened = opening.move();
+  const enrollment = createEnrollment(guardParts, actions);
+  notary.nameIssuers(enrollment.list);
   return {
     identify,
     credentials,
     sessions,
     invitations: createInvitations(store, reader, ownIssuer),
-    enrollment: createEnrollment(guardParts, actions),
+    enrollment,
     loggedClasses: new Map([...(known?.expected.classes ?? [])].map(([name, { retention }]) => [name, retention])),
     sessionCookie,
     signIn,

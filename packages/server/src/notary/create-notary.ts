@@ -30,7 +30,7 @@ import { createReadiness } from "../log/readiness.ts";
 import { findEntries } from "../log/search.ts";
 import { createSequencer } from "../log/sequencer.ts";
 import { createCheckPool } from "../log/signatures/pool.ts";
-import { createRoots } from "../log/status/roots.ts";
+import { createRoots, type RootsOptions } from "../log/status/roots.ts";
 import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import { createHistory } from "../metrics/history.ts";
@@ -150,7 +150,9 @@ async function compose(
     (await witnesses?.client.awaitCosigned(head.size, witnessWait)) ?? head;
   let listRegisters = async (): Promise<readonly string[]> => [];
   const registers = (): Promise<readonly string[]> => listRegisters();
-  const roots = createRoots({ signer, sequencer, state, currency, registers, cosigned, now, logger });
+  let listIssuers: RootsOptions["issuers"] = async () => issuers.list();
+  const named = { registers, issuers: () => listIssuers() };
+  const roots = createRoots({ signer, sequencer, state, currency, ...named, cosigned, now, logger });
   opening.defer(() => roots.close());
   const prover = createProver({
     store,
@@ -197,6 +199,9 @@ async function compose(
     ...createStatusProofs({ roots, entries, state, reader, currency, signer, issuers }),
     nameRegisters(list) {
       listRegisters = list;
+    },
+    nameIssuers(list) {
+      listIssuers = list;
     },
     askLedgers: currency.askLedgers,
     registerRoot: roots.registerIfChanged,

@@ -17,6 +17,7 @@ import type { Issuers } from "../log/issuers/issuers.ts";
 import type { LogState } from "../log/map/log-state.ts";
 import type { Prover } from "../log/proofs.ts";
 import type { EntryQuery, FoundEntry, FoundPage } from "../log/search.ts";
+import type { RootsOptions } from "../log/status/roots.ts";
 import type { StatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { StatusHistory } from "../metrics/history.ts";
@@ -115,6 +116,8 @@ export interface Notary
    * register the map's root include that list. Default: none.
    */
   nameRegisters(list: () => Promise<readonly string[]>): void;
+  /** Sets the list of issuers from which statements of the map's root take those that are revoked. */
+  nameIssuers(list: RootsOptions["issuers"]): void;
   /** Sets the ledger checks that run before an extract or a record is reported as current. Default: none. */
   askLedgers(doubts: LedgerDoubts): void;
   /** Registers the map's root if it has changed, as the notary does every ten minutes. */

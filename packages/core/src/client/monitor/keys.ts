@@ -8,14 +8,20 @@ import { followPin, keysToPin, type LogKeys, sameKeys, showsPin } from "../known
 import { headOf } from "./log.ts";
 import { Alarm, type MonitorState, type Observed } from "./result.ts";
 
+type Seen = Pick<MonitorState, "keys" | "checkpoint">;
+
 interface Known {
-  readonly state?: MonitorState | undefined;
+  readonly state?: Seen | undefined;
   readonly trust?: Trust | undefined;
   readonly policy?: Policy | undefined;
 }
 
 /** Checks the keys that the notary shows, and returns those to store in the monitor's state. @throws Alarm */
-export function checkKeys(shown: LogKeys, { state, trust, policy }: Known, observed: Observed): LogKeys {
+export function checkKeys(
+  shown: LogKeys,
+  { state, trust, policy }: Known,
+  observed: Pick<Observed, "findings" | "notCovered">,
+): LogKeys {
   const { origin } = shown;
   if (state !== undefined) checkChange(state, shown, trust);
   if (trust !== undefined && !names(followKeys(trust, shown), shown))
@@ -48,7 +54,7 @@ export function checkKeys(shown: LogKeys, { state, trust, policy }: Known, obser
   return keysToPin(shown);
 }
 
-function checkChange({ keys, checkpoint }: MonitorState, shown: LogKeys, trust: Trust | undefined): void {
+function checkChange({ keys, checkpoint }: Seen, shown: LogKeys, trust: Trust | undefined): void {
   const { origin } = keys;
   const lastSize = shown.earlierKeys?.find((one) => sameKeys(keys, { ...one, origin }))?.lastSize;
   const { size } = headOf(checkpoint);

@@ -10,18 +10,21 @@ import { parseVerifierKey } from "../../note/vkey.ts";
 import { maxNoteLength } from "../../statement/evidence.ts";
 import { type ProofFile, parseProofFile } from "../../statement/proof-file.ts";
 import { readCheckpoint } from "../answer.ts";
+import { openIfMirror } from "../check-notary.ts";
 import { createSend, type HttpOptions, type Send } from "../http.ts";
 import { type LogKeys, sameKeys } from "../known-logs.ts";
 import { withinRate } from "../many.ts";
 import { createNotaryClient, type NotaryClient } from "../notary-client.ts";
-import type { NotaryStatus } from "../resources.ts";
+import type { MirrorCopy, NotaryStatus } from "../resources.ts";
+import { openTree, type Tree } from "../tile-tree.ts";
 import { Alarm, reasonOf } from "./result.ts";
-import { openTree, type Tree } from "./tree.ts";
 
 export interface Source {
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
   readonly send: Send;
+  /** Set if the address is a mirror's. */
+  readonly mirror?: MirrorCopy | undefined;
   proofOf(index: number): Promise<ProofFile>;
 }
 
@@ -38,14 +41,16 @@ export interface ServedLog extends Source {
 const catchUp = 1;
 
 export async function openSource(options: HttpOptions): Promise<Source> {
-  const notary = createNotaryClient(options);
+  const client = createNotaryClient(options);
   const send = createSend(options);
-  const status = await withinRate(() => notary.status()).catch((error: AttestryError) => {
+  const shown = await withinRate(() => client.status()).catch((error: AttestryError) => {
     throw error.code === "VERIFY_UNTRUSTED" ? new Alarm("keys", error.message) : error;
   });
+  const { notary, status, mirror } = await openIfMirror(client, shown, options);
   return {
     notary,
     status,
+    mirror,
     send: (exchange) => withinRate(() => send(exchange)),
     proofOf: async (index) => parseProofFile(await withinRate(() => notary.proofFile(index))),
   };
@@ -56,7 +61,8 @@ export async function openSource(options: HttpOptions): Promise<Source> {
  * more after a pause
  */
 export async function fetchHead(source: Source, expected = 0): Promise<SignedHead> {
-  const { send, notary, status } = source;
+  const { send, notary, status, mirror } = source;
+  if (mirror !== undefined) return headOf(mirror.checkpoint); // its signatures were checked when it was opened
   const bytes = await send({ path: "/log/checkpoint", limit: maxNoteLength, headers: { "cache-control": "no-cache" } });
   const head = headOf(decodeUtf8(bytes, "MALFORMED_NOTE"));
   const problem = await readCheckpoint(bytes, status).then(() => undefined, reasonOf);
@@ -71,7 +77,7 @@ export async function fetchHead(source: Source, expected = 0): Promise<SignedHea
 }
 
 export async function openLog(source: Source, head: SignedHead): Promise<ServedLog> {
-  return { ...source, head, tree: await openTree(source.send, head) };
+  return { ...source, head, tree: await openTree(source.send, head, (message) => new Alarm("tile", message)) };
 }
 
 /** Checks no signature. @throws MALFORMED_NOTE, MALFORMED_CHECKPOINT */

@@ -3,6 +3,7 @@
 import { AttestryError } from "../../errors.ts";
 import type { Policy } from "../../tlog/policy.ts";
 import { emptyTrust, type Trust } from "../../trust.ts";
+import { isoTime } from "../../verify/step.ts";
 import type { HttpOptions } from "../http.ts";
 import { followPin } from "../known-logs.ts";
 import type { LedgerNode } from "../ledger-nodes.ts";
@@ -57,6 +58,11 @@ export interface MonitorPass {
 /** The most entries that one pass reads, so that a run that is killed loses at most a few minutes of work. */
 const mostRead = 1_000_000;
 
+const mirrorFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
+  rollback: "The mirror is older than a checkpoint that this monitor knows. Try again later, or ask the notary.",
+  tile: "The mirror's tiles do not fit its checkpoint. Ask the notary, or another mirror.",
+};
+
 /** Whatever a notary answers is a finding, never an exception. @throws USAGE for a wrong address or `from` */
 export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> {
   let { state } = options;
@@ -80,7 +86,7 @@ export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> 
         message: "The monitor was stopped. The next run continues.",
       });
   } catch (error) {
-    observed.findings.push(findingOf(error));
+    observed.findings.push(findingOf(error, observed));
     observed.notCovered.unshift("Everything that this report does not list as checked: the pass ended early.");
   }
   if (state !== undefined) observed.notCovered.push(...gapsOf(state, observed.size ?? 0, mapOf(options, state)));
@@ -98,6 +104,10 @@ async function* examineLog(options: MonitorOptions, observed: Observed): AsyncGe
   const { status } = source;
   observed.origin ??= status.origin;
   observed.notaryVersion = String(status.version).slice(0, 64);
+  if (source.mirror !== undefined) {
+    observed.mirrorAsOf = isoTime(source.mirror.asOf);
+    observed.notCovered.push(`What was registered after ${observed.mirrorAsOf}: this is a mirror, copied then.`);
+  }
   if (before !== undefined) {
     if (before.keys.origin !== status.origin) throw await explainOtherLog(source, before);
     const followed = followPin(before.keys, status);
@@ -167,8 +177,13 @@ async function readStart(note: string | undefined, { status }: Source): Promise<
   }
 }
 
-function findingOf(error: unknown): MonitorFinding {
-  if (error instanceof Alarm) return error.finding;
+function findingOf(error: unknown, { mirrorAsOf }: Observed): MonitorFinding {
+  if (error instanceof Alarm) {
+    // A mirror that is old or damaged says nothing against the log. Two signed histories do, wherever they are found.
+    const { kind } = error.finding;
+    const fault = mirrorAsOf === undefined ? undefined : mirrorFaults[kind];
+    return fault === undefined ? error.finding : { level: "unknown", kind, message: fault };
+  }
   if (error instanceof AttestryError && error.code === "USAGE" && error.data["status"] === undefined) throw error;
   // Even an unexpected error from a malformed answer becomes a finding: a notary must not be able to crash its monitor.
   const message = error instanceof AttestryError ? error.message : `The notary's answer cannot be read (${error}).`;

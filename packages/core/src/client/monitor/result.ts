@@ -77,6 +77,8 @@ export interface Observed {
   origin?: string | undefined;
   /** As the notary states it. */
   notaryVersion?: string | undefined;
+  /** If the address is a mirror's: the time of its copy, in ISO 8601. */
+  mirrorAsOf?: string;
   /** The checkpoint that the results are about, and its size. */
   checkpoint?: string | undefined;
   size?: number | undefined;

@@ -34,7 +34,10 @@ export async function gatherCosigned(
     if (url === undefined) continue;
     try {
       const note = decodeUtf8(await createSend({ url, timeout: 10_000 })({ path, limit: maxNoteLength }));
-      seen.push({ ...(await readSignedHead(note, status)), whose: `The checkpoint at the witness ${name}` });
+      const head = await readSignedHead(note, status);
+      if (source.mirror !== undefined && head.size > status.treeSize)
+        observed.notCovered.push(`What the witness ${name} has seen: its checkpoint is newer than the mirror.`);
+      else seen.push({ ...head, whose: `The checkpoint at the witness ${name}` });
     } catch (error) {
       if (!isAttestryError(error)) throw error;
       observed.notCovered.push(

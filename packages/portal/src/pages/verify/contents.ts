@@ -1,4 +1,5 @@
 /** Verifies the documents in a dropped folder, mail or ZIP archive. It is loaded only for those. */
+
 import { belowManifest, isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
 import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";
 import {
@@ -11,6 +12,7 @@ import {
   type PresentFile,
 } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
+import { serverUrl } from "../../mirror.ts";
 import { pathOf, skippedBeside } from "../../parts/dropped.ts";
 import { isLitter } from "../../parts/kinds-of-files.ts";
 import type { Answer } from "../../verify/question.ts";
@@ -126,7 +128,7 @@ async function judgeOne(
   const hash = await hashFile(file, { onBytes: (done) => onBytes?.(name, done, file.size), signal });
   // Only the start is read: a longer file cannot be a proof, even in base64, and the verdict says so.
   const proof = saved && new Uint8Array(await saved.slice(0, 2 * maxProofLength).arrayBuffer());
-  const question = { notary: location.origin, trust: trustInput(), file, hash, ...(proof && { proof }) };
+  const question = { notary: serverUrl, trust: trustInput(), file, hash, ...(proof && { proof }) };
   const answer = await ask(question, { signal });
   if (answer.firstContact) notePin(answer.firstContact);
   return { name, hash, answer, files: [file, ...(saved ? [new File([saved], `${short}.proof`)] : [])] };

@@ -6,8 +6,10 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { prepareHashing } from "../../hash/hash-file.ts";
+import { isMirror } from "../../mirror.ts";
 import type { PageProps } from "../../page.ts";
 import { FileDrop } from "../../parts/file-drop.tsx";
+import { MirrorNotice } from "../../parts/mirror-notice.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatBytes } from "../../parts/size.ts";
@@ -43,6 +45,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   return (
     <div class="verify">
       <h1>{words.title}</h1>
+      {isMirror && answer === undefined && <MirrorNotice />}
       {stage.kind === "idle" && <p class="intro">{words.intro}</p>}
       {link === "bad" && <Alert tone="error" text={words.problems.link} />}
       {typeof link === "object" && stage.kind !== "done" && <LinkNotice words={words} />}
@@ -69,7 +72,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       )}
       {stage.kind === "idle" ? (
         <>
-          <Tasks words={words.tasks} />
+          {!isMirror && <Tasks words={words.tasks} />}
           <Points words={words} />
           {trust}
         </>

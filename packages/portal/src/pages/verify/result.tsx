@@ -1,12 +1,15 @@
 /** The result of a verification: the verdict, who, when and where, every check, and the next steps. */
+
 import { encodeHex } from "@attestry/core";
 import type { ShownCredential } from "@attestry/core/credential";
 import { Fragment, type Ref, type VNode } from "preact";
+import { isMirror } from "../../mirror.ts";
 import { Checks } from "../../parts/checks.tsx";
 import { Facts } from "../../parts/facts.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { Hash } from "../../parts/hash.tsx";
 import { Later } from "../../parts/later.tsx";
+import { MirrorAge } from "../../parts/mirror-notice.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { formatBytes } from "../../parts/size.ts";
 import { Summary } from "../../parts/summary.tsx";
@@ -157,7 +160,7 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
       {withdrawn.map(({ entry, later }) => (
         <p key={entry?.index}>{words.withdrawn(entry?.index ?? 0, later[0]?.reason ?? "")}</p>
       ))}
-      {ownEntry !== undefined && (
+      {ownEntry !== undefined && !isMirror && (
         <p>
           <a href={`/entry/${ownEntry}`}>{words.ownEntry}</a>
         </p>
@@ -165,6 +168,7 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
       {isTold && isOpen && contact !== "reached" && contact !== "not_asked" && (
         <p class="verdict__caution">{words.cautions[contact]}</p>
       )}
+      {answer.mirrorAsOf !== undefined && <MirrorAge at={answer.mirrorAsOf} />}
     </>
   );
 }

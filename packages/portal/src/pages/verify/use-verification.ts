@@ -1,8 +1,10 @@
 /** The state of a verification: the dropped files, the progress, the result. */
+
 import { AttestryError, isAttestryError, isContainerName } from "@attestry/core";
 import type { ContainerRefusal } from "@attestry/core/container";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
+import { serverUrl } from "../../mirror.ts";
 import type { Answer, Link } from "../../verify/question.ts";
 import { notePin, trustInput } from "../../verify/trust-store.ts";
 import { ask } from "../../verify/verifier.ts";
@@ -78,7 +80,7 @@ export function useVerification(link: Link | undefined): Verification {
     setStage({ kind: "checking" });
     const { file, proof, link: named } = next;
     const question = {
-      notary: location.origin,
+      notary: serverUrl,
       trust: trustInput(),
       ...(file && { hash: file.hash, file: file.content }),
       ...(proof && { proof: proof.bytes }),

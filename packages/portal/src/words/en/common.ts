@@ -45,6 +45,7 @@ export const words = {
     heading: "What you see here may be out of date.",
     text: "This notary lacks its newest registrations. Ask the register before you rely on a record, an application or a search.",
   },
+  mirror: "This is a mirror of the notary. It knows of no registration or revocation after",
   guardAlarm: "A guard has raised an alarm.",
   repair: {
     heading: "Stored data needs repair.",

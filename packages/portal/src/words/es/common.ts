@@ -45,6 +45,7 @@ export const words: typeof en = {
     heading: "Lo que ve aquí puede estar desactualizado.",
     text: "A este servicio le faltan sus asientos más recientes. Pregunte al registro antes de confiar en una inscripción, una solicitud o una búsqueda.",
   },
+  mirror: "Esta es una réplica del servicio. No conoce ningún asiento ni revocación posterior al",
   guardAlarm: "Un vigilante ha dado la alarma.",
   repair: {
     heading: "Hay datos guardados que necesitan reparación.",

@@ -5,10 +5,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { equalBytes, parseStatement, type Statement, signStatement, thumbprintUri } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
-import { emptyMapRoot, type MapSnapshot, mapRootKind } from "@attestry/core/map";
+import { emptyMapRoot, hashRevokedIssuers, type MapSnapshot, mapRootKind } from "@attestry/core/map";
 import type { Logger } from "pino";
 import type { Currency } from "../currency.ts";
 import type { HeadSigner } from "../heads.ts";
+import type { Issuer } from "../issuers/issuer-store.ts";
 import type { LogState } from "../map/log-state.ts";
 import type { Sequencer } from "../sequencer.ts";
 import { checkStatement, createKnownKeys } from "../signatures/check.ts";
@@ -49,6 +50,8 @@ export interface RootsOptions {
   readonly currency: Currency;
   /** The public registers, which the root's statement lists (`MapRootClaim.registers`). */
   registers(): Promise<readonly string[]>;
+  /** The issuers as verifiers are shown them. The root's statement has the hash of those that are revoked. */
+  issuers(): Promise<readonly Pick<Issuer, "id" | "revoked">[]>;
   /** The head with its cosignatures, if they come in time. */
   cosigned(head: CurrentHead): Promise<CurrentHead>;
   /** Whole seconds of Unix time. */
@@ -80,6 +83,19 @@ export function createRoots(options: RootsOptions): Roots {
     newest = undefined;
   }
 
+  /** Damage to the record of administrative actions must not stop status proofs. */
+  async function hashRevoked(): Promise<Uint8Array | undefined> {
+    try {
+      const all = await options.issuers();
+      return hashRevokedIssuers(
+        all.flatMap(({ id, revoked }) => (revoked ? [{ thumbprint: id, at: revoked.at }] : [])),
+      );
+    } catch (err) {
+      logger.warn({ err }, "the map's root does not name the revoked issuers");
+      return undefined;
+    }
+  }
+
   async function register(): Promise<RegisteredRoot> {
     const wait = registeredAt + leastPause - performance.now();
     if (wait > 0) await pause(wait);
@@ -89,6 +105,7 @@ export function createRoots(options: RootsOptions): Roots {
       ownKeys: await currency.ownKeys(),
       registers: await options.registers(),
       loss: await currency.loss(),
+      revokedIssuers: await hashRevoked(),
     };
     const made: Pick<RegisteredRoot, "map" | "statement">[] = []; // more than one if another notary writes first
     try {

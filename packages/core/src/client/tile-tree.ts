@@ -2,9 +2,9 @@
  * The tree behind a checkpoint, read from its tiles (C2SP tlog-tiles). Nothing is returned before it is checked: the
  * right edge against the root hash, each full tile against the one above it, and each entry against its tile.
  */
-import { equalBytes } from "../../bytes.ts";
-import { AttestryError } from "../../errors.ts";
-import { hashLength, leafHash } from "../../merkle/hash.ts";
+import { equalBytes } from "../bytes.ts";
+import { AttestryError } from "../errors.ts";
+import { hashLength, leafHash } from "../merkle/hash.ts";
 import {
   type ExpandedTile,
   entriesPath,
@@ -14,15 +14,14 @@ import {
   parseEntryBundle,
   tilePath,
   tileWidth,
-} from "../../merkle/tile.ts";
-import { treeRoot } from "../../merkle/tree.ts";
-import type { QuotedCheckpoint } from "../../note/quoted.ts";
-import type { Send } from "../http.ts";
-import { Alarm } from "./result.ts";
+} from "../merkle/tile.ts";
+import { proveInclusion, treeRoot } from "../merkle/tree.ts";
+import type { QuotedCheckpoint } from "../note/quoted.ts";
+import type { Send } from "./http.ts";
 
 type Head = Pick<QuotedCheckpoint, "size" | "rootHash">;
 
-/** Methods throw an `Alarm` for data that the checkpoint does not cover, and the errors of `Send`. */
+/** Methods throw the error of `refuse` for data that the checkpoint does not cover, and the errors of `Send`. */
 export interface Tree {
   readonly size: number;
   /** Whether that tree is a prefix of this one. */
@@ -31,12 +30,20 @@ export interface Tree {
   rootAt(size: number): Promise<Uint8Array>;
   /** The entries from `index` to the end of its bundle. */
   entriesFrom(index: number): Promise<Uint8Array[]>;
+  /** The hashes of a tile, full or partial. */
+  tile(level: number, index: number): Promise<Uint8Array>;
+  /** An entry's inclusion path in the tree of the first `size` entries. */
+  inclusionPath(index: number, size: number): Promise<Uint8Array[]>;
 }
 
 const tileHeight = 8;
 const tileCacheSize = 64;
 
-export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tree> {
+export async function openTree(
+  send: Send,
+  { size, rootHash }: Head,
+  refuse: (message: string) => Error,
+): Promise<Tree> {
   async function fetchTile(level: number, index: number): Promise<ExpandedTile> {
     const width = tileWidth(level, index, size);
     const path = `/log/${tilePath(level, index, width)}`;
@@ -48,7 +55,7 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
 
   const edge = await readEdge(size, fetchTile);
   if (!equalBytes(rootOf(size, edge), rootHash))
-    throw new Alarm("tile", `The tiles that the notary serves do not lead to its checkpoint of size ${size}.`);
+    throw refuse(`The tiles that the notary serves do not lead to its checkpoint of size ${size}.`);
   const cache = new Map<string, ExpandedTile>();
 
   async function tileAt(level: number, index: number): Promise<ExpandedTile> {
@@ -60,7 +67,7 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
       tileAt(level + 1, Math.floor(index / fullWidth)),
     ]);
     if (!equalBytes(tile.rows[tileHeight] as Uint8Array, nodeFromTile(above, 0, index)))
-      throw new Alarm("tile", `The notary serves a ${name} that its checkpoint of size ${size} does not cover.`);
+      throw refuse(`The notary serves a ${name} that its checkpoint of size ${size} does not cover.`);
     if (cache.size >= tileCacheSize) cache.clear();
     cache.set(name, tile);
     return tile;
@@ -72,8 +79,7 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
     const entries = parseEntryBundle(bytes, width);
     const wrong = entries.findIndex((entry, at) => !equalBytes(leafHash(entry), nodeFromTile(tile, 0, at)));
     if (wrong < 0) return entries;
-    throw new Alarm(
-      "tile",
+    throw refuse(
       `The notary serves another entry ${bundle * fullWidth + wrong} than the one that its checkpoint covers.`,
     );
   }
@@ -83,6 +89,8 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
   return {
     size,
     rootAt,
+    tile: async (level, index) => (await tileAt(level, index)).rows[0] as Uint8Array,
+    inclusionPath: (index, part) => readPath(index, part, tileAt),
     startsWith: async (head) => head.size <= size && equalBytes(await rootAt(head.size), head.rootHash),
     async entriesFrom(index) {
       const bundle = Math.floor(index / fullWidth);
@@ -90,6 +98,25 @@ export async function openTree(send: Send, { size, rootHash }: Head): Promise<Tr
       return last.entries.slice(index % fullWidth);
     },
   };
+}
+
+/** The path is computed twice: first with blank nodes, to learn which tiles it needs. */
+async function readPath(
+  index: number,
+  size: number,
+  read: (level: number, index: number) => Promise<ExpandedTile>,
+): Promise<Uint8Array[]> {
+  const wanted: [level: number, index: number][] = [];
+  proveInclusion(index, size, (level, at) => {
+    wanted.push([level, at]);
+    return new Uint8Array(hashLength);
+  });
+  const nodes: Uint8Array[] = [];
+  for (const [level, at] of wanted) {
+    const tile = await read(Math.floor(level / tileHeight), Math.floor(at / 2 ** (tileHeight - (level % tileHeight))));
+    nodes.push(nodeFromTile(tile, level, at));
+  }
+  return proveInclusion(index, size, () => nodes.shift() as Uint8Array);
 }
 
 /** For each level, the partial tile at the right edge of a tree of that size; undefined if the last tile is full. */

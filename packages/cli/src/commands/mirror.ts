@@ -1,0 +1,100 @@
+/** `attestry mirror`: copies a log into static files that answer without the notary. */
+import { fileURLToPath } from "node:url";
+import { AttestryError } from "@attestry/core";
+import { type MirrorOptions, mirrorLog } from "@attestry/core/mirror";
+import { pause } from "@attestry/core/retry";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { asAttestryError } from "../errors.ts";
+import { examples } from "../help.ts";
+import { copyPage } from "../mirror/page.ts";
+import { openMirrorStore } from "../mirror/store.ts";
+import { serverUrl, wholeNumber } from "../settings/settings.ts";
+import { type Output, plain, printError } from "../terminal/output.ts";
+import { count } from "../terminal/progress.ts";
+import { readTrust } from "../trust/read.ts";
+import { iso, when } from "../verify/report-text.ts";
+
+interface Options {
+  readonly server?: string;
+  readonly to?: string;
+  readonly every?: string;
+  readonly keep: string;
+  readonly trust?: string;
+}
+
+const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
+const progressEvery = 10_000;
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Copies a notary's log as static files, and checks what it copies. Behind any web server they answer attestry verify, " +
+        "proof refresh and monitor, and have a page that verifies. Run it again to copy what is new. Anybody can run it: it needs no account.",
+    )
+    .usage("<url> --to <location> [options]")
+    .argument("[url]", "the notary's address, or another mirror's")
+    .option("--server <url>", "the same as <url> (default: $ATTESTRY_SERVER)")
+    .option("--data <dir>", "taken as by other commands; nothing is read there")
+    .option("--to <location>", "a folder, s3://BUCKET/FOLDER, or the address of a container in Blob Storage")
+    .option("--every <seconds>", "run as a service, with this pause between passes")
+    .option("--keep <seconds>", "how long replaced files stay, for readers and caches", "3600")
+    .option("--trust <file>", "trust file with the log's keys (default: follow those of the first pass)")
+    .option("--json", "print each pass as one JSON object on its own line")
+    .addHelpText(
+      "after",
+      `${examples(
+        ["attestry mirror https://notary.example.gov --to /var/www/mirror", "one pass"],
+        ["attestry mirror https://notary.example.gov --to s3://county-mirror --every 60", "as a service"],
+        ["attestry verify deed.pdf --server https://mirror.example.org", "asks the mirror, and says how old it is"],
+      )}\nExit codes: 0 copied · 1 the log failed a check · 2 wrong usage · 3 try again later\n`,
+    );
+  action<Options>(command, (context, options, url) =>
+    mirror(context, options, (url as string | undefined) ?? options.server ?? process.env["ATTESTRY_SERVER"]),
+  );
+}
+
+async function mirror({ output, untilInterrupted }: Context, options: Options, address?: string): Promise<ExitCode> {
+  const { to } = options;
+  if (!address || !to)
+    throw new AttestryError("USAGE", "Name the notary, and where the copy goes: attestry mirror URL --to FOLDER");
+  const url = serverUrl(address);
+  const every = options.every === undefined ? undefined : wholeNumber(options.every, "--every", 1, 604_800);
+  const keep = wholeNumber(options.keep, "--keep", 0, 31_536_000);
+  const trust = options.trust === undefined ? undefined : readTrust(options.trust);
+  const store = await openMirrorStore(to);
+  const stop = new AbortController();
+  const { signal } = stop;
+  void untilInterrupted().then(() => stop.abort());
+  const pass = (): Promise<void> => copy({ url, store, keep, trust, signal }, to, output);
+  if (every === undefined) await pass();
+  while (every !== undefined && !signal.aborted) {
+    await pass().catch((thrown: unknown) => {
+      // A service outlasts a notary that is down and a disk that is full, but not a log that fails a check.
+      const error = asAttestryError(thrown);
+      if (error.code.startsWith("VERIFY_") || error.code.startsWith("USAGE")) throw error;
+      if (!signal.aborted) printError(error, output);
+    });
+    await pause(every * 1000, { signal });
+  }
+  return 0;
+}
+
+async function copy(options: MirrorOptions, location: string, output: Output): Promise<void> {
+  let [hasPage, noted] = [false, performance.now()];
+  const { origin, size, asOf, entries, files } = await mirrorLog({
+    ...options,
+    async beforePublishing() {
+      hasPage = await copyPage(portal, options.store);
+    },
+    onProgress(done, all) {
+      if (performance.now() - noted < progressEvery) return;
+      noted = performance.now();
+      output.note(`At entry ${count(done)} of ${count(all)}.`);
+    },
+  });
+  output.value({ origin, location, size, asOf: iso(asOf), entries, files, page: hasPage });
+  const copied = `${count(size)} entries (${count(entries)} new), as of ${when(asOf)}`;
+  output.line(plain(`✓ ${location} mirrors ${origin}: ${copied}`));
+  if (!hasPage) output.note("It has no page, since the portal is not built. Run: npm run portal");
+}

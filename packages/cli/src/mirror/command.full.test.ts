@@ -1,0 +1,74 @@
+/** `attestry mirror`, and the commands that read a mirror with the notary gone. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { monitorLog } from "@attestry/core/monitor";
+import { openBucket } from "@attestry/server/s3";
+import { startMockS3 } from "../../../server/test-kit/s3/mock.ts";
+import { covered, readStatus } from "../../test-kit/anchors.ts";
+import { fetchFrom, mirrorUrl, serveFolder } from "../../test-kit/mirror.ts";
+import { type Json, nextLine, run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+test("with the notary gone, verify, proof refresh and monitor get full answers from a folder on a web server", async (t) => {
+  const home = temporaryHome(t);
+  const notary = await startNotary(t, home, ["--anchor-every", "1"]);
+  const own = `--server ${notary.url} --data ${notary.data}`;
+  async function json(line: string): Promise<Json> {
+    const { code, values } = await runJson(line.split(" "), { home });
+    return { code, ...values[0] };
+  }
+  for (const name of ["a", "b", "secret-label"]) writeFileSync(join(home, name), `secret content ${name}`);
+  assert.equal((await json(`notarize a b ${own}`)).code, 0);
+  assert.equal((await json(`notarize secret-label --store --purpose secret-purpose ${own}`)).code, 0);
+  const service = start(["mirror", notary.url, "--to", "site", "--every", "1", "--json"], { home });
+  t.after(() => void service.kill("SIGKILL"));
+  assert.equal(JSON.parse(await nextLine(service)).origin, notary.origin);
+  copyFileSync(join(home, "b.proof"), join(home, "kept"));
+  assert.equal((await json(`revoke b --reason error ${own}`)).code, 0);
+  copyFileSync(join(home, "kept"), join(home, "b.proof"));
+  await nextLine(service);
+  service.kill("SIGKILL");
+  await once(service, "exit");
+  await covered(notary.url, (await readStatus(notary.url)).treeSize);
+  const { asOf, code } = await json(`mirror ${notary.url} --to site`);
+  assert.deepEqual([code, (await json(`mirror ${notary.url} --to a`)).code], [0, 2]);
+  await t.test("a bucket takes the same files, with the headers for serving them", async (t) => {
+    const headers = new Map<string, unknown[]>();
+    const s3 = await startMockS3(t, {
+      intercept: ({ method, key, headers: sent }) =>
+        void (method === "PUT" && headers.set(key, [sent["content-type"], sent["cache-control"]])),
+    });
+    const url = `${s3.url}/county`;
+    assert.equal((await run(["mirror", notary.url, "--to", url], { home, env: s3.env })).code, 0);
+    assert.deepEqual([...headers].at(-1), ["county/log/checkpoint", ["text/plain; charset=utf-8", "no-cache"]]);
+    assert.match(String([...headers].find(([key]) => key.endsWith(".map"))), /immutable/);
+    const bucket = openBucket({ url, env: s3.env });
+    const fetch = fetchFrom({ get: async (name) => (await bucket.get(name))?.bytes });
+    assert.equal((await monitorLog({ url: mirrorUrl, fetch })).verdict, "consistent");
+  });
+  await notary.stop();
+  assert.equal((await json(`mirror ${notary.url} --to site`)).code, 3);
+
+  const missing: string[] = [];
+  const url = await serveFolder(t, join(home, "site"), (path) => missing.push(path));
+  const [a, b] = (await runJson(["verify", "a", "b", "--server", url], { home })).values;
+  assert.deepEqual(
+    [a.verdict, a.currentAsOf, a.unanswered, b.verdict, b.mirrorAsOf],
+    ["verified", asOf, undefined, "revoked", asOf],
+  );
+  copyFileSync(join(home, "a"), join(home, "alone"));
+  const { stdout } = await run(["verify", "alone", "--server", url], { home });
+  assert.match(stdout, /verified, current as of .*The mirror is \d+ \w+ old.*proof from +the mirror at.*anchors/s);
+  const refreshed = await json(`proof refresh a.proof b.proof --server ${url}`);
+  assert.deepEqual([refreshed.code, refreshed.currentAsOf, refreshed.anchors > 0], [0, asOf, true]);
+  assert.equal((await json("verify b --offline")).verdict, "revoked");
+  const report = await json(`monitor ${url} --state m.json`);
+  assert.deepEqual([report.verdict, report.mirrorAsOf, report.anchors.length > 0], ["consistent", asOf, true]);
+  assert.deepEqual(missing, []);
+  for (const file of globSync("site/{data,log,v1}/**", { cwd: home, withFileTypes: true }).filter((one) =>
+    one.isFile(),
+  ))
+    assert.doesNotMatch(readFileSync(join(file.parentPath, file.name), "latin1"), /secret.(content|label|purpose)/);
+});

@@ -1,0 +1,52 @@
+/** The verifying page of a mirror. It comes from this program's own portal, never from the notary. */
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { join, sep } from "node:path";
+import { encodeUtf8, equalBytes } from "@attestry/core";
+import type { MirrorStore } from "@attestry/core/mirror";
+
+/** The notary sends its policy as a header. A mirror's web server may send none, so the document carries it. */
+const policy = [
+  "default-src 'none'",
+  "script-src 'self' 'wasm-unsafe-eval'",
+  "style-src 'self'",
+  "img-src 'self' data: blob:",
+  "media-src 'self' blob:",
+  "frame-src blob:",
+  "connect-src 'self'",
+  "font-src 'self'",
+  "worker-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "require-trusted-types-for 'script'",
+  "trusted-types attestry",
+].join("; ");
+
+/** Compressed variants, and the large readers of register imports. */
+const unused = /\.(br|gz)$|^assets\/(import-|sql-wasm)/;
+
+/**
+ * Writes the page unless the mirror has this build already. Earlier builds' assets stay, for pages that are open.
+ * @param portal the folder of the built portal
+ * @returns false if there is no built portal
+ */
+export async function copyPage(portal: string, store: MirrorStore): Promise<boolean> {
+  if (!existsSync(join(portal, "index.html"))) return false;
+  const document = encodeUtf8(forMirror(readFileSync(join(portal, "index.html"), "utf8")));
+  if (equalBytes((await store.get("index.html")) ?? new Uint8Array(), document)) return true;
+  const names = globSync(["assets/*", "icon*"], { cwd: portal })
+    .map((name) => name.replaceAll(sep, "/"))
+    .filter((name) => !unused.test(name));
+  while (names.length > 0)
+    await Promise.all(names.splice(0, 16).map((name) => store.put(name, readFileSync(join(portal, name)))));
+  await store.put("index.html", document);
+  return true;
+}
+
+/** Its addresses become relative, so that the mirror may be below any path. */
+function forMirror(document: string): string {
+  const marks = `<meta name="mirror"><meta http-equiv="content-security-policy" content="${policy}">`;
+  return document
+    .replace(/<link rel="manifest"[^>]*>/, "")
+    .replaceAll(/ (href|src)="\//g, ' $1="./')
+    .replace("<title>", () => `${marks}<title>`);
+}

@@ -1,0 +1,85 @@
+/** The locations of a mirror: a folder, a bucket of S3, or a container of Blob Storage. */
+import { readdir, readFile, rm, rmdir } from "node:fs/promises";
+import { dirname, extname, join, relative, resolve, sep } from "node:path";
+import type { MirrorStore } from "@attestry/core/mirror";
+import { writeAtomically } from "@attestry/files";
+import { fileError } from "../errors.ts";
+
+/** What an object store is to send with a file. A web server in front of a folder has its own settings. */
+export interface WebHeaders {
+  readonly contentType: string;
+  readonly cacheControl: string;
+}
+
+const types: Readonly<Record<string, string>> = {
+  ".css": "text/css; charset=utf-8",
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript; charset=utf-8",
+  ".json": "application/json",
+  ".png": "image/png",
+  ".svg": "image/svg+xml",
+  ".woff2": "font/woff2",
+  "log/checkpoint": "text/plain; charset=utf-8",
+  "v1/status": "application/json",
+};
+
+function headersOf(name: string): WebHeaders {
+  const neverChanges = /^(assets|data|log\/tile)\//.test(name);
+  return {
+    contentType: types[extname(name) || name] ?? "application/octet-stream",
+    cacheControl: neverChanges ? "public, max-age=31536000, immutable" : "no-cache",
+  };
+}
+
+/** Creates nothing. @throws USAGE for an address that cannot be used */
+export async function openMirrorStore(location: string): Promise<MirrorStore> {
+  if (!/^[a-z][a-z0-9+.-]+:\/\//i.test(location)) return folderStore(resolve(location));
+  return /^s3:/i.test(location) ? bucketStore(location) : blobStore(location);
+}
+
+async function bucketStore(url: string): Promise<MirrorStore> {
+  const bucket = (await import("@attestry/server/s3")).openBucket({ url });
+  return {
+    put: async (name, bytes) => void (await bucket.put(name, bytes, headersOf(name))),
+    get: async (name) => (await bucket.get(name))?.bytes,
+    list: (folder) => Array.fromAsync(bucket.list(`${folder}/`)),
+    remove: (name) => bucket.remove(name),
+  };
+}
+
+async function blobStore(url: string): Promise<MirrorStore> {
+  // Resolved at run time, so that the type checker does not need the package.
+  const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
+    openBlobBackup(location: object, headersOf: (name: string) => WebHeaders): MirrorStore;
+  };
+  const connectionString = process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined;
+  return azure.openBlobBackup({ url, connectionString }, headersOf);
+}
+
+function folderStore(root: string): MirrorStore {
+  const refuse =
+    (name: string, action: string) =>
+    (error: unknown): never => {
+      throw fileError(error, join(root, name), action);
+    };
+  const unlessMissing = (name: string) => (error: NodeJS.ErrnoException) =>
+    error.code === "ENOENT" ? undefined : refuse(name, "read")(error);
+  return {
+    put: (name, bytes) =>
+      writeAtomically(join(root, name), bytes, { folderMode: 0o777, sync: "content-and-name" }).catch(
+        refuse(name, "written"),
+      ),
+    get: (name) => readFile(join(root, name)).catch(unlessMissing(name)),
+    async list(folder) {
+      const found = await readdir(join(root, folder), { recursive: true, withFileTypes: true }).catch(
+        unlessMissing(folder),
+      );
+      const files = (found ?? []).filter((one) => one.isFile());
+      return files.map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll(sep, "/"));
+    },
+    async remove(name) {
+      await rm(join(root, name), { force: true }).catch(refuse(name, "deleted"));
+      await rmdir(dirname(join(root, name))).catch(() => {}); // it stays unless that was its last file
+    },
+  };
+}

@@ -1,0 +1,50 @@
+/** What the tests of mirrors share: a location in memory, and web servers that only hand out files. */
+import { readFile } from "node:fs/promises";
+import { extname, join } from "node:path";
+import type { MirrorStore } from "@attestry/core/mirror";
+import { serve } from "./http.ts";
+import type { Scope } from "./program.ts";
+
+export interface MemoryStore extends MirrorStore {
+  readonly files: Map<string, Uint8Array>;
+}
+
+export function memoryStore(from: Iterable<[string, Uint8Array]> = []): MemoryStore {
+  const files = new Map(from);
+  return {
+    files,
+    put: async (name, bytes) => void files.set(name, bytes),
+    get: async (name) => files.get(name),
+    list: async (folder) => [...files.keys()].filter((name) => name.startsWith(`${folder}/`)),
+    remove: async (name) => void files.delete(name),
+  };
+}
+
+const subPath = "/below/a/path/";
+const notFound = (): Response => new Response("<h1>Not Found</h1>", { status: 404 });
+
+/** The address for `fetchFrom`. Nothing is ever sent there. */
+export const mirrorUrl: string = `https://mirror.invalid${subPath}`;
+
+/** Answers with a location's files, without a network. */
+export function fetchFrom(store: Pick<MirrorStore, "get">): typeof fetch {
+  return async (url) => {
+    const bytes = await store.get(String(url).replace(mirrorUrl, ""));
+    return bytes === undefined ? notFound() : new Response(bytes as BodyInit);
+  };
+}
+
+/** Only what browsers insist on. */
+const types: Readonly<Record<string, string>> = { ".css": "text/css", ".html": "text/html", ".js": "text/javascript" };
+
+/** Serves a folder below a path, and returns that address. */
+export async function serveFolder(t: Scope, folder: string, onMissing?: (path: string) => void): Promise<string> {
+  const origin = await serve(t, async (path) => {
+    const name = path.replace(/\/(\?.*)?$/, "/index.html").slice(subPath.length);
+    const bytes = path.startsWith(subPath) && (await readFile(join(folder, name)).catch(() => undefined));
+    if (bytes) return new Response(bytes, { headers: { "content-type": types[extname(name)] ?? "text/plain" } });
+    onMissing?.(path);
+    return notFound();
+  });
+  return origin + subPath;
+}

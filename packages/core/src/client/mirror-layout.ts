@@ -1,0 +1,158 @@
+/** What the writer and the readers of a mirror share: its files' names, its keys and values (docs/format/mirror.md). */
+import { concatBytes, decodeUtf8, encodeUtf8, equalBytes } from "../bytes.ts";
+import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { trustedLog } from "../log-keys/follow.ts";
+import type { KeyHistory } from "../log-keys/history.ts";
+import { encodeIndex, parseIndex } from "../map/keys.ts";
+import { type Fork, type Leaf, type Link, nameOf, parsePage } from "../map/paged-tree.ts";
+import { hashRevokedIssuers } from "../map/revoked-issuers.ts";
+import { readStatedRoot, type StatedRoot } from "../map/root-statement.ts";
+import { keyLength } from "../map/tree.ts";
+import { leafHash } from "../merkle/hash.ts";
+import { parseProofFile } from "../statement/proof-file.ts";
+import { type Receipt, receiptRoot } from "../statement/receipt.ts";
+import type { Statement } from "../statement/statement.ts";
+import { emptyTrust } from "../trust.ts";
+import { examineSignature } from "../verify/issuer.ts";
+import { examineTree } from "../verify/tree.ts";
+import type { EnrolledIssuer } from "./api-types.ts";
+import type { MirrorCopy } from "./resources.ts";
+
+export const mirrorFormat = 1;
+
+export const treeNames = ["map", "index", "heads"] as const;
+export type TreeName = (typeof treeNames)[number];
+
+/** For each tree that is not empty, the name of its root's file. */
+export type Roots = { readonly [tree in TreeName]?: string | undefined };
+
+/** The member `mirror` of the file `v1/status`. */
+export interface Manifest extends Roots {
+  readonly format: number;
+  /** The newest generation of files that it may use. */
+  readonly generation: number;
+  /** The proof file of the map's root statement, in base64. */
+  readonly root: string;
+}
+
+export function pagePath(tree: TreeName, link: Link): string {
+  return `data/${nameOf(link)}.${tree}`;
+}
+
+/** Reads and checks a tree's files, and keeps the last ones. */
+export function pageLoader(
+  tree: TreeName,
+  read: (path: string) => Promise<Uint8Array>,
+): (link: Link) => Promise<Leaf | Fork> {
+  const cached = createCache<Leaf | Fork>();
+  return (link) => cached(nameOf(link), async () => parsePage(await read(pagePath(tree, link)), link));
+}
+
+const cacheSize = 64;
+
+/** Remembers the results that were used last. A failure is not remembered. */
+export function createCache<Value>(): (name: string, load: () => Promise<Value>) => Promise<Value> {
+  const cache = new Map<string, Promise<Value>>();
+  return (name, load) => {
+    const known = cache.get(name);
+    const value = known ?? load();
+    if (known === undefined) value.catch(() => cache.delete(name));
+    cache.delete(name);
+    cache.set(name, value);
+    if (cache.size > cacheSize) cache.delete(cache.keys().next().value as string);
+    return value;
+  };
+}
+
+const named = (kind: string, part: Uint8Array = new Uint8Array()): Uint8Array =>
+  sha256(concatBytes(encodeUtf8(`${kind}\n`), part));
+
+/** The keys of the tree `index`. */
+export const indexKey = {
+  /** The indexes of the entries with that hash. */
+  file: (digest: Uint8Array): Uint8Array => named("file", digest),
+  /** The key or the certificates that a statement names. */
+  signer: ({ kind, thumbprint }: Statement["key"]): Uint8Array => named(kind, thumbprint),
+  list: (name: "issuers" | "anchors"): Uint8Array => named(name),
+};
+
+/** These keys are not hashed, so that a pass changes only the last few files of the tree. */
+function numbered(kind: number, number: number): Uint8Array {
+  const key = new Uint8Array(keyLength);
+  key.set([kind, ...encodeIndex(number)]);
+  return key;
+}
+
+/** The keys of the tree `heads`. */
+export const headsKey = {
+  /** A receipt of the tree of that size, without an inclusion path or the log's keys. */
+  head: (size: number): Uint8Array => numbered(0, size),
+  /** Pairs of numbers for an entry bundle: the first entry whose proof has a head, and the head's size. */
+  spans: (bundle: number): Uint8Array => numbered(1, bundle),
+};
+
+const numberLength = 6;
+
+export function encodeNumbers(numbers: readonly number[]): Uint8Array {
+  const bytes = new Uint8Array(numbers.length * numberLength);
+  for (const [at, number] of numbers.entries()) bytes.set(encodeIndex(number), at * numberLength);
+  return bytes;
+}
+
+export function parseNumbers(bytes: Uint8Array = new Uint8Array()): number[] {
+  const length = Math.floor(bytes.length / numberLength);
+  return Array.from({ length }, (_, at) => parseIndex(bytes.subarray(at * numberLength)));
+}
+
+export type Span = readonly [from: number, size: number];
+
+export function parseSpans(bytes: Uint8Array | undefined): Span[] {
+  const numbers = parseNumbers(bytes);
+  return numbers.flatMap((from, at) => (at % 2 === 0 ? [[from, numbers[at + 1] ?? 0] as const] : []));
+}
+
+/** A root statement that the log's current keys signed, with the tree of its receipt. That tree is the mirror's. */
+export interface SignedRoot extends MirrorCopy {
+  /** Its proof file. */
+  readonly proof: Uint8Array;
+  readonly stated: StatedRoot;
+  readonly receipt: Receipt;
+  readonly size: number;
+  readonly rootHash: Uint8Array;
+}
+
+/** @throws VERIFY_UNTRUSTED, MALFORMED_* */
+export async function readSignedRoot(bytes: Uint8Array, keys: KeyHistory): Promise<SignedRoot> {
+  const proof = parseProofFile(bytes);
+  const [receipt] = proof.receipts;
+  const { receiptKey: coseKey, checkpoint } = receipt?.evidence ?? {};
+  const stated = receipt && coseKey && readStatedRoot(proof.statement, receipt.index, [keyThumbprint(coseKey)]);
+  const hash = leafHash(proof.statement.entry);
+  if (receipt && coseKey && checkpoint && stated?.covered.origin === keys.origin) {
+    const { signature } = await examineSignature({ ...proof, evidence: { coseKey } });
+    if (signature.status === "pass" && (await isSignedBy(keys, receipt, hash))) {
+      const asOf = Math.min(stated.time, receipt.claims.iat ?? stated.time);
+      const tree = { size: receipt.size, rootHash: receiptRoot(receipt, hash), checkpoint: decodeUtf8(checkpoint) };
+      return { proof: bytes, stated, receipt, asOf, ...tree };
+    }
+  }
+  throw new AttestryError("VERIFY_UNTRUSTED", "The log's current keys did not sign the root of its map.");
+}
+
+/** Whether these are all the revoked issuers, as far as the root's statement tells. */
+export function hasAllRevoked(issuers: readonly EnrolledIssuer[], { stated }: SignedRoot): boolean {
+  const revoked = issuers.map(({ thumbprint, revokedAt = "" }) => ({ thumbprint, at: Date.parse(revokedAt) / 1000 }));
+  return stated.revokedIssuers === undefined || equalBytes(hashRevokedIssuers(revoked), stated.revokedIssuers);
+}
+
+/** Whether the log's current keys signed the receipt of the entry with that leaf hash, and its checkpoint. */
+export async function isSignedBy(keys: KeyHistory, receipt: Receipt, hash: Uint8Array): Promise<boolean> {
+  const { origin, verifierKeys, receiptKey } = keys;
+  const { anchors, timeStamps, ...evidence } = receipt.evidence;
+  if (evidence.receiptKey === undefined || thumbprintUri(keyThumbprint(evidence.receiptKey)) !== receiptKey)
+    return false;
+  const logs = [trustedLog({ origin, verifierKeys, receiptKey }, "the log's status")];
+  return (await examineTree({ ...receipt, evidence }, hash, { ...emptyTrust, logs })).included;
+}

@@ -1,0 +1,222 @@
+/** Builds from a mirror's files what a notary would answer: proof files, status proofs and lists of entries. */
+import { decodeBase64, decodeUtf8, encodeBase64Url, encodeHex, equalBytes } from "../bytes.ts";
+import { asMap, decodeCbor } from "../cose/cbor.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { issuerId, laterEntriesKey, laterIssuersKey, parseEntryList, parseIssuerList } from "../map/keys.ts";
+import { type Found, parseName, search } from "../map/paged-tree.ts";
+import { precedesLoss } from "../map/root-statement.ts";
+import { encodeStatusProof, keysOfEntry, keysOfRecord, type RecordName } from "../map/status-proof.ts";
+import { emptyMapRoot } from "../map/tree.ts";
+import { leafHash } from "../merkle/hash.ts";
+import { fullWidth } from "../merkle/tile.ts";
+import { parseNote } from "../note/note.ts";
+import { type Evidence, parseEvidence } from "../statement/evidence.ts";
+import { encodeProofFile } from "../statement/proof-file.ts";
+import { encodeReceipt, parseReceipt, type Receipt } from "../statement/receipt.ts";
+import { parseStatement, type Statement } from "../statement/statement.ts";
+import { entryHashes } from "../statement/twin.ts";
+import { isoTime } from "../verify/step.ts";
+import type { AnchorSummary, EnrolledIssuer, EntrySummary } from "./api-types.ts";
+import type { Send } from "./http.ts";
+import {
+  createCache,
+  hasAllRevoked,
+  headsKey,
+  indexKey,
+  type Manifest,
+  pageLoader,
+  parseNumbers,
+  parseSpans,
+  type SignedRoot,
+  type TreeName,
+} from "./mirror-layout.ts";
+import type { NotaryStatus } from "./resources.ts";
+import { openTree, type Tree } from "./tile-tree.ts";
+
+/** Its methods throw anything for a missing or damaged file. An index must be in the mirror's tree. */
+export interface MirrorReader {
+  entry(index: number): Promise<EntrySummary>;
+  proofFile(index: number): Promise<Uint8Array>;
+  /** Undefined where a notary gives none either: the entry is from after the revocation of its issuer. */
+  statusProof(index: number): Promise<Uint8Array | undefined>;
+  recordStatusProof(name: RecordName): Promise<Uint8Array>;
+  /** The entries with that hash, newest first. */
+  withDigest(digest: Uint8Array): Promise<number[]>;
+  /** The entries that supersede or revoke one of the targets, by one issuer or by any; newest first. */
+  about(targets: readonly Uint8Array[], issuer?: string): Promise<number[]>;
+  revokedIssuers(): Promise<readonly EnrolledIssuer[]>;
+  anchors(): Promise<readonly AnchorSummary[]>;
+}
+
+/** The most receipts, and the most later statements, in a proof file. */
+const room = 16;
+
+const lost = "The log succeeds one whose last entries were lost, and a revocation may have been among them.";
+const uncovered = "The entry is newer than the mirror's map of current state.";
+
+/** @throws MALFORMED_TILE if the manifest's map is not the one that the log signed */
+export function createMirrorReader(
+  send: Send,
+  status: NotaryStatus,
+  manifest: Manifest,
+  root: SignedRoot,
+): MirrorReader {
+  const { stated } = root;
+  if (!equalBytes(manifest.map === undefined ? emptyMapRoot : parseName(manifest.map).hash, stated.root))
+    throw refuse("Its map is not the one that the log signed.");
+  const [map, index, heads] = [searchIn("map"), searchIn("index"), searchIn("heads")];
+  const [trees, bundles] = [createCache<Tree>(), createCache<Uint8Array[]>()];
+  const tree = (): Promise<Tree> => trees("", () => openTree(send, root, refuse));
+
+  function searchIn(name: TreeName): (key: Uint8Array) => Promise<Found> {
+    const top = manifest[name] === undefined ? undefined : parseName(manifest[name]);
+    const load = pageLoader(name, (path) => send({ path }));
+    return (key) => search(top, key, load);
+  }
+
+  async function statementAt(at: number): Promise<Statement> {
+    const first = at - (at % fullWidth);
+    const entries = await bundles(String(first), async () => (await tree()).entriesFrom(first));
+    return parseStatement(entries[at - first] as Uint8Array);
+  }
+
+  async function headOfSize(size: number): Promise<Receipt | undefined> {
+    const { value } = await heads(headsKey.head(size));
+    return value && parseReceipt(value);
+  }
+
+  /** The heads of an entry's proof, the smallest first. There is at least one. */
+  async function headsOf(at: number): Promise<Receipt[]> {
+    const spans = parseSpans((await heads(headsKey.spans(Math.floor(at / fullWidth)))).value);
+    const sizes = spans.flatMap(([from, size]) => (from <= at && at < size && size <= root.size ? [size] : []));
+    const found = await Promise.all(
+      sizes
+        .sort((a, b) => a - b)
+        .slice(0, room)
+        .map(headOfSize),
+    );
+    if (found.length === 0 || found.includes(undefined)) throw refuse(`It has no receipt of entry ${at}.`);
+    return found as Receipt[];
+  }
+
+  async function receiptsOf(at: number): Promise<Uint8Array[]> {
+    const signatures = ({ evidence }: Receipt): number => parseNote(evidence.checkpoint ?? "").signatures.length;
+    const { receiptKey } = root.receipt.evidence;
+    const keys = { ...(receiptKey && { receiptKey }), verifierKeys: status.verifierKeys };
+    const inOrder = (await headsOf(at)).sort((a, b) => signatures(b) - signatures(a));
+    return Promise.all(
+      inOrder.map(async (head, position) => {
+        const keyChanges = position === 0 ? status.keyChanges?.map((change) => decodeBase64(change)) : undefined;
+        const path = await (await tree()).inclusionPath(at, head.size);
+        return encodeReceipt({ ...head, ...head.evidence, ...keys, keyChanges, index: at, path });
+      }),
+    );
+  }
+
+  async function signerOf({ key }: Statement): Promise<Evidence> {
+    const { value } = await index(indexKey.signer(key));
+    return value === undefined ? {} : parseEvidence(asMap(decodeCbor(value), "A signer", "MALFORMED_TILE"));
+  }
+
+  async function quotedBy({ after }: Statement): Promise<Evidence> {
+    if (after?.origin !== status.origin || after.size > root.size) return {};
+    const checkpointAfter = (await headOfSize(after.size))?.evidence.checkpoint;
+    return checkpointAfter && (await (await tree()).startsWith(after)) ? { checkpointAfter } : {};
+  }
+
+  async function assemble(at: number, later: readonly Uint8Array[] = [], laterUnknown?: string): Promise<Uint8Array> {
+    const statement = await statementAt(at);
+    const [signer, quoted, receipts] = await Promise.all([signerOf(statement), quotedBy(statement), receiptsOf(at)]);
+    return encodeProofFile({ statement, evidence: { ...signer, ...quoted, laterUnknown }, receipts, later });
+  }
+
+  async function about(targets: readonly Uint8Array[], issuer?: string): Promise<number[]> {
+    const found: number[][] = [];
+    for (const target of targets) {
+      const ids =
+        issuer === undefined ? parseIssuerList((await map(laterIssuersKey(target))).value) : [issuerId(issuer)];
+      for (const id of ids) found.push(parseEntryList((await map(laterEntriesKey(target, id))).value));
+    }
+    return found.flat().sort((a, b) => b - a);
+  }
+
+  async function readList<Item>(name: "issuers" | "anchors"): Promise<readonly Item[]> {
+    const list: unknown = JSON.parse(decodeUtf8((await index(indexKey.list(name))).value ?? new Uint8Array()));
+    if (!Array.isArray(list) || list.includes(null)) throw refuse(`Its list of ${name} is not valid.`);
+    return list;
+  }
+
+  async function revokedIssuers(): Promise<readonly EnrolledIssuer[]> {
+    const list = await readList<EnrolledIssuer>("issuers");
+    if (!hasAllRevoked(list, root)) throw refuse("Its list of revoked issuers is not the one that the log signed.");
+    return list;
+  }
+
+  async function timeOf(at: number): Promise<number> {
+    return Math.min(...(await headsOf(at)).map(({ claims }) => claims.iat ?? root.asOf));
+  }
+
+  async function isAfterRevocation(at: number, statement: Statement): Promise<boolean> {
+    const revoked = await revokedIssuers();
+    if (revoked.length === 0) return false;
+    const chain = statement.signedChain ?? (await signerOf(statement)).chain ?? [];
+    const own = [statement.key.thumbprint, ...chain.map(sha256)].map(encodeBase64Url);
+    const time = (await timeOf(at)) * 1000;
+    return revoked.some(({ thumbprint, revokedAt }) => own.includes(thumbprint) && time > Date.parse(revokedAt ?? ""));
+  }
+
+  return {
+    about,
+    entry: async (at) => summaryOf(at, await statementAt(at), await timeOf(at)),
+    async proofFile(at) {
+      const statement = await statementAt(at);
+      const targets = entryHashes(statement);
+      // The issuer's own statements come first, so that other issuers cannot displace them.
+      const indexes = new Set([...(await about(targets, statement.issuer)), ...(await about(targets))]);
+      const later = await Promise.all([...indexes].slice(0, room).map((one) => assemble(one)));
+      const isLost = precedesLoss(stated.loss, at, statement);
+      return assemble(at, later, isLost ? lost : at >= stated.covered.size ? uncovered : undefined);
+    },
+    async statusProof(at) {
+      const statement = await statementAt(at);
+      if (await isAfterRevocation(at, statement)) return undefined;
+      const entry = { index: at, path: await (await tree()).inclusionPath(at, root.size) };
+      return encodeStatusProof({
+        root: root.proof,
+        entry,
+        answers: await Promise.all(keysOfEntry(statement).map(map)),
+      });
+    },
+    async recordStatusProof(name) {
+      const answers = await Promise.all(keysOfRecord(stated.ownKeys, name).map(map));
+      return encodeStatusProof({ root: root.proof, entry: undefined, answers });
+    },
+    async withDigest(digest) {
+      await revokedIssuers(); // every index has this list, so an emptied one cannot pass for "no such file"
+      return parseNumbers((await index(indexKey.file(digest))).value).reverse();
+    },
+    revokedIssuers,
+    anchors: () => readList("anchors"),
+  };
+}
+
+function refuse(message: string): AttestryError {
+  return new AttestryError("MALFORMED_TILE", message);
+}
+
+function summaryOf(index: number, statement: Statement, time: number): EntrySummary {
+  const { issuer, subject, issuedAt, contentType, relation, after } = statement;
+  return {
+    index,
+    leafHash: encodeHex(leafHash(statement.entry)),
+    hash: encodeHex(statement.digest),
+    issuer,
+    subject,
+    registeredAt: isoTime(time),
+    ...(issuedAt !== undefined && { issuedAt: isoTime(issuedAt) }),
+    ...(contentType !== undefined && { contentType }),
+    ...(relation && { relation: { ...relation, target: encodeHex(relation.target) } }),
+    ...(after && { after: { ...after, rootHash: encodeHex(after.rootHash) } }),
+  };
+}

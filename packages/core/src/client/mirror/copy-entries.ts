@@ -1,0 +1,148 @@
+/** Copies a log's new entries: their tiles, the index of files and signers, and the map of current state. */
+import { concatBytes, decodeHex, encodeHex } from "../../bytes.ts";
+import { encodeCbor } from "../../cose/cbor.ts";
+import { addEntry, parseIfStatement } from "../../map/derive.ts";
+import { encodeEntryBundle, entriesPath, fullWidth, tilePath, tileWidth } from "../../merkle/tile.ts";
+import { encodeEvidence } from "../../statement/evidence.ts";
+import type { Statement } from "../../statement/statement.ts";
+import { examineSignature } from "../../verify/issuer.ts";
+import { encodeNumbers, indexKey } from "../mirror-layout.ts";
+import type { ServedLog } from "../monitor/log.ts";
+import type { Changes, MirrorWriter } from "./writer.ts";
+
+export interface Pace {
+  /** The most entries in one step. It bounds the memory, and the work that is lost with a killed process. */
+  readonly stepLength: number;
+  /** Called between requests. @throws to end the pass */
+  advance(done: number): void;
+}
+
+/** What one step has gathered. */
+interface Step {
+  /** By key in hexadecimal: the entries of a file, and the evidence of a signer. */
+  readonly files: Map<string, number[]>;
+  readonly signers: Changes;
+  readonly knownSigners: Set<string>;
+  /** The entries that concern the map, and the keys that they read. */
+  readonly events: [index: number, entry: Uint8Array][];
+  readonly mapKeys: Set<string>;
+  eventBytes: number;
+}
+
+const mostEventBytes = 16 * 2 ** 20;
+
+/** @param covered the number of entries that the map is to cover */
+export async function copyEntries(log: ServedLog, covered: number, writer: MirrorWriter, pace: Pace): Promise<void> {
+  const { size } = log.head;
+  while (writer.progress.copied < size || writer.progress.mapped < covered) {
+    const { copied, mapped } = writer.progress;
+    const step = newStep();
+    const from = mapped < covered ? Math.min(copied, mapped) : copied;
+    let next = from;
+    while (next < size && next - from < pace.stepLength && step.eventBytes < mostEventBytes) {
+      pace.advance(next);
+      const first = next - (next % fullWidth);
+      const entries = await log.tree.entriesFrom(first);
+      for (const [at, entry] of entries.entries()) {
+        const index = first + at;
+        if (index >= mapped && index < covered) noteEvent(step, index, entry);
+        if (index >= copied) await noteStatement(step, index, parseIfStatement(entry), log, writer);
+      }
+      next = first + entries.length;
+      if (next > copied) await copyTiles(log, first / fullWidth, entries, writer);
+    }
+    const changes = { index: indexChanges(step), map: await mapChanges(step, writer) };
+    await writer.commit(changes, { copied: Math.max(copied, next), mapped: Math.max(mapped, Math.min(next, covered)) });
+  }
+}
+
+function newStep(): Step {
+  return {
+    files: new Map(),
+    signers: new Map(),
+    knownSigners: new Set(),
+    events: [],
+    mapKeys: new Set(),
+    eventBytes: 0,
+  };
+}
+
+/** Writes a bundle, the tiles that it completes, and after the last bundle the partial tiles of all levels. */
+async function copyTiles(
+  { tree }: ServedLog,
+  bundle: number,
+  entries: readonly Uint8Array[],
+  writer: MirrorWriter,
+): Promise<void> {
+  const end = bundle * fullWidth + entries.length;
+  async function write(path: string, bytes: Uint8Array, level: number, index: number): Promise<void> {
+    await writer.put(`log/${path}`, bytes);
+    const hadPartial = tileWidth(level, index, writer.progress.copied) > 0;
+    if (hadPartial && !path.includes(".p/")) await writer.retire(`log/${path}.p`);
+  }
+  await write(entriesPath(bundle, entries.length), encodeEntryBundle(entries), 0, bundle);
+  for (let level = 0; fullWidth ** level <= end; level++) {
+    const index = Math.floor((Math.floor(end / fullWidth ** level) - 1) / fullWidth);
+    const width = tileWidth(level, index, end);
+    const isDue = width === fullWidth || end === tree.size;
+    const isNew = width > tileWidth(level, index, width === fullWidth ? bundle * fullWidth : 0);
+    if (isDue && isNew) await write(tilePath(level, index, width), await tree.tile(level, index), level, index);
+  }
+}
+
+async function noteStatement(
+  { files, signers, knownSigners }: Step,
+  index: number,
+  statement: Statement | undefined,
+  log: ServedLog,
+  writer: MirrorWriter,
+): Promise<void> {
+  if (statement === undefined) return;
+  const file = encodeHex(indexKey.file(statement.digest));
+  if (files.get(file)?.push(index) === undefined) files.set(file, [index]);
+  const name = statement.key.kind + encodeHex(statement.key.thumbprint);
+  if (knownSigners.has(name)) return;
+  knownSigners.add(name);
+  const key = indexKey.signer(statement.key);
+  if ((await writer.get("index", key)) !== undefined) return;
+  // An entry has only the hash of its signer's key. The key is in the entry's proof.
+  const proof = await log.proofOf(index);
+  if ((await examineSignature({ ...proof, statement })).key === undefined) return;
+  const { coseKey, chain } = proof.evidence;
+  const value = encodeCbor(encodeEvidence({ ...(coseKey && { coseKey }), ...(chain && { chain }) }));
+  signers.set(encodeHex(key), () => value);
+}
+
+function indexChanges({ files, signers }: Step): Changes {
+  const changes = new Map(signers);
+  for (const [key, indexes] of files)
+    changes.set(key, (old = new Uint8Array()) => concatBytes(old, encodeNumbers(indexes)));
+  return changes;
+}
+
+/** `addEntry` cannot wait for files. Added to an empty map, an entry asks for every key that it may need. */
+function noteEvent(step: Step, index: number, entry: Uint8Array): void {
+  let isEvent = false;
+  const get = (key: Uint8Array): undefined => {
+    isEvent = true;
+    step.mapKeys.add(encodeHex(key));
+  };
+  addEntry({ get, set() {} }, index, entry);
+  if (!isEvent) return;
+  step.events.push([index, entry.slice()]);
+  step.eventBytes += entry.length;
+}
+
+async function mapChanges({ events, mapKeys }: Step, writer: MirrorWriter): Promise<Changes> {
+  const values = new Map<string, Uint8Array | undefined>();
+  // In the order of the keys, each file is read once.
+  for (const key of [...mapKeys].sort()) values.set(key, (await writer.get("map", decodeHex(key)))?.slice());
+  const changes: Changes = new Map();
+  const get = (key: Uint8Array): Uint8Array | undefined => values.get(encodeHex(key));
+  const set = (key: Uint8Array, value: Uint8Array): void => {
+    values.set(encodeHex(key), value);
+    changes.set(encodeHex(key), () => value);
+  };
+  for (const [index, entry] of events) addEntry({ get, set }, index, entry);
+  return changes;
+}

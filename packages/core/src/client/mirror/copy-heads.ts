@@ -1,0 +1,136 @@
+/**
+ * Copies the signed heads, with their cosignatures, anchors and time stamps. The entries of one batch have the same
+ * heads in their proofs, so one proof is fetched for each batch.
+ */
+import { encodeHex } from "../../bytes.ts";
+import { AttestryError, isAttestryError } from "../../errors.ts";
+import { leafHash } from "../../merkle/hash.ts";
+import { fullWidth } from "../../merkle/tile.ts";
+import { parseNote } from "../../note/note.ts";
+import { encodeReceipt, type Receipt, receiptRoot } from "../../statement/receipt.ts";
+import { sameKeys } from "../known-logs.ts";
+import { withinRate } from "../many.ts";
+import { encodeNumbers, headsKey, isSignedBy, parseSpans, type SignedRoot, type Span } from "../mirror-layout.ts";
+import type { ServedLog } from "../monitor/log.ts";
+import { Alarm } from "../monitor/result.ts";
+import type { NotaryStatus } from "../resources.ts";
+import type { Pace } from "./copy-entries.ts";
+import type { Changes, MirrorWriter } from "./writer.ts";
+
+/** By size: a head's bytes, and the first entry whose proof has it. */
+type Gathered = Map<number, { readonly from: number; readonly bytes: Uint8Array }>;
+
+const headsInStep = 2000;
+/** After this many heads with the same time, only the last one of that second is copied. It proves the same time. */
+const headsInSecond = 8;
+
+/** @returns the changes that are still to be committed, with their progress */
+export async function copyHeads(
+  log: ServedLog,
+  root: SignedRoot,
+  writer: MirrorWriter,
+  pace: Pace,
+): Promise<Parameters<MirrorWriter["commit"]>> {
+  const gathered: Gathered = new Map();
+  let { proved } = writer.progress;
+  const vouched = { ...writer.progress.vouched };
+
+  /** Gathers the heads in an entry's proof for the entries from `from` on. They are returned smallest first. */
+  async function gather(index: number, from = index): Promise<[Receipt, ...Receipt[]]> {
+    pace.advance(proved);
+    if (gathered.size >= headsInStep) {
+      await writer.commit({ heads: changesOf(gathered) }, { proved });
+      gathered.clear();
+    }
+    const { statement, receipts } = await log.proofOf(index);
+    const usable = receipts.filter(({ size }) => size > index && size <= root.size).sort((a, b) => a.size - b.size);
+    const [own = root.receipt, ...others] = usable;
+    for (const receipt of [own, ...others]) {
+      const [bytes, known] = [encodeHead(receipt), gathered.get(receipt.size)];
+      const isNew = known === undefined || bytes.length > known.bytes.length;
+      if (isNew && receipt !== root.receipt) await checkHead(log, receipt, leafHash(statement.entry));
+      gathered.set(receipt.size, { from: Math.min(from, known?.from ?? from), bytes: isNew ? bytes : known.bytes });
+    }
+    return [own, ...others];
+  }
+
+  // Cosignatures and anchors come later than their entries, so the proofs of earlier passes may have gained some.
+  for (const { name, size, vouches } of vouchersOf(log.status)) {
+    const end = Math.min(size, proved);
+    for (let next = vouched[name] ?? 0; next < end; ) next = (await gather(next)).find(vouches)?.size ?? end;
+    vouched[name] = Math.min(size, root.size);
+  }
+  let second = { time: 0, heads: 0 };
+  while (proved < root.size) {
+    const last = second.heads === headsInSecond ? await lastEntryAt(log, second.time) : 0;
+    const [{ size, claims }] = await gather(Math.min(Math.max(last, proved), root.size - 1), proved);
+    second = { time: claims.iat ?? 0, heads: claims.iat === second.time ? second.heads + 1 : 1 };
+    proved = size;
+  }
+  return [{ heads: changesOf(gathered) }, { proved, vouched }];
+}
+
+interface Voucher {
+  readonly name: string;
+  /** The entries that it had vouched for when the pass began. */
+  readonly size: number;
+  vouches(receipt: Receipt): boolean;
+}
+
+function vouchersOf({ origin, witnesses = [], anchoring }: NotaryStatus): Voucher[] {
+  const isCosigned = ({ evidence }: Receipt): boolean =>
+    parseNote(evidence.checkpoint ?? "").signatures.some(({ name }) => name !== origin);
+  const isAnchored = ({ evidence }: Receipt): boolean => (evidence.anchors ?? evidence.timeStamps) !== undefined;
+  return [
+    ...witnesses.map(({ name, lastSize }) => ({ name: `witness ${name}`, size: lastSize, vouches: isCosigned })),
+    ...(anchoring?.places ?? []).map(({ kind, name, finalSize }) => ({
+      name: `${kind} ${name}`,
+      size: finalSize,
+      vouches: isAnchored,
+    })),
+  ];
+}
+
+/** The newest entry that was registered in that second; 0 if the search does not tell. */
+async function lastEntryAt({ notary }: ServedLog, time: number): Promise<number> {
+  try {
+    const [entry] = (await withinRate(() => notary.find({ to: new Date((time + 1) * 1000), limit: 1 }))).entries;
+    return entry !== undefined && Date.parse(entry.registeredAt) === time * 1000 ? entry.index : 0;
+  } catch (error) {
+    if (isAttestryError(error)) return 0;
+    throw error;
+  }
+}
+
+async function checkHead({ status, notary, tree }: ServedLog, receipt: Receipt, hash: Uint8Array): Promise<void> {
+  const { size } = receipt;
+  if (!(await isSignedBy(status, receipt, hash))) {
+    if (sameKeys(status, await notary.status()))
+      throw new Alarm("checkpoint", `The log's keys did not sign the notary's head of size ${size}.`);
+    throw new AttestryError("UNAVAILABLE_SERVER", "The log's keys changed while it was being read.");
+  }
+  if (!(await tree.startsWith({ size, rootHash: receiptRoot(receipt, hash) })))
+    throw new Alarm("fork", `The notary's head of size ${size} is of another history than its checkpoint.`);
+}
+
+function encodeHead({ protectedBytes, signature, size, evidence }: Receipt): Uint8Array {
+  const { receiptKey, verifierKeys, keyChanges, ...own } = evidence;
+  return encodeReceipt({ protectedBytes, signature, size, index: 0, path: [], ...own });
+}
+
+function changesOf(gathered: Gathered): Changes {
+  const changes: Changes = new Map();
+  const spans = new Map<number, Span[]>();
+  for (const [size, { from, bytes }] of gathered) {
+    // A head only ever gains evidence, so the longer one is kept.
+    changes.set(encodeHex(headsKey.head(size)), (old) => (old && old.length >= bytes.length ? old : bytes));
+    for (let bundle = Math.floor(from / fullWidth); bundle * fullWidth < size; bundle++)
+      spans.set(bundle, [...(spans.get(bundle) ?? []), [from, size]]);
+  }
+  for (const [bundle, added] of spans)
+    changes.set(encodeHex(headsKey.spans(bundle)), (old) => {
+      const bySize = Map.groupBy([...parseSpans(old), ...added], ([, size]) => size);
+      return encodeNumbers([...bySize].flatMap(([size, same]) => [Math.min(...same.map(([from]) => from)), size]));
+    });
+  return changes;
+}

@@ -1,0 +1,142 @@
+/** One pass of a mirror: checks the log against the earlier copy, copies what is new, and publishes it. */
+import { encodeBase64, encodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
+import { AttestryError } from "../../errors.ts";
+import { parseName } from "../../map/paged-tree.ts";
+import { emptyMapRoot } from "../../map/tree.ts";
+import type { Trust } from "../../trust.ts";
+import { isoTime } from "../../verify/step.ts";
+import type { HttpOptions } from "../http.ts";
+import { sameKeys } from "../known-logs.ts";
+import { withinRate } from "../many.ts";
+import { indexKey, type Manifest, mirrorFormat, type SignedRoot } from "../mirror-layout.ts";
+import { checkKeys } from "../monitor/keys.ts";
+import { checkExtends, compareHeads, fetchHead, headOf, openLog, openSource, type Source } from "../monitor/log.ts";
+import { Alarm } from "../monitor/result.ts";
+import type { NotaryStatus } from "../resources.ts";
+import { copyEntries, type Pace } from "./copy-entries.ts";
+import { copyHeads } from "./copy-heads.ts";
+import { fetchNewestRoot } from "./newest-root.ts";
+import { statusPath } from "./progress.ts";
+import type { MirrorStore } from "./store.ts";
+import { type Changes, type MirrorWriter, openWriter } from "./writer.ts";
+
+export interface MirrorOptions extends Omit<HttpOptions, "token"> {
+  readonly store: MirrorStore;
+  /** Names the log's keys. Without it, those of the first pass are followed. */
+  readonly trust?: Trust | undefined;
+  /** Seconds for which replaced files stay, for readers and caches with an earlier status. Default 3,600. */
+  readonly keep?: number | undefined;
+  /** The most entries between two saves of the progress. Default 131,072. */
+  readonly stepLength?: number | undefined;
+  /** Ends the pass with UNAVAILABLE_STOPPING. The next one continues from the last save. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((done: number, size: number) => void) | undefined;
+  /** Writes further files, such as a page. It is called when all checks have passed. */
+  readonly beforePublishing?: (() => Promise<void>) | undefined;
+}
+
+export interface MirrorPass {
+  readonly origin: string;
+  readonly size: number;
+  /** The time up to which the mirror has all entries, in whole seconds since 1970. */
+  readonly asOf: number;
+  /** The entries that this pass copied, and the files that it wrote for them. */
+  readonly entries: number;
+  readonly files: number;
+}
+
+const whose = "The mirror's checkpoint";
+
+/**
+ * After any failure, readers still get the earlier copy, whole.
+ * @throws VERIFY_UNTRUSTED, VERIFY_CONSISTENCY if the log fails a check; UNAVAILABLE_*, CONFLICT_LOCKED, USAGE_FILE
+ */
+export async function mirrorLog(options: MirrorOptions): Promise<MirrorPass> {
+  const writer = await openWriter(options.store);
+  try {
+    return await copyLog(options, writer);
+  } catch (error) {
+    await writer.abandon().catch(() => {}); // a later pass deletes what is left
+    if (!(error instanceof Alarm)) throw error;
+    const { kind, evidence } = error.finding;
+    const code = kind === "keys" || kind === "another_log" ? "VERIFY_UNTRUSTED" : "VERIFY_CONSISTENCY";
+    throw new AttestryError(code, `${error.message} The mirror stays as it was.`, { data: { kind, evidence } });
+  }
+}
+
+async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof openWriter>>): Promise<MirrorPass> {
+  const { store, trust, signal, keep = 3600, stepLength = 131_072 } = options;
+  const { seen, copied } = writer.progress;
+  const source = await openSource(options);
+  const { status } = source;
+  const { origin } = status;
+  if (seen !== undefined && seen.keys.origin !== origin)
+    throw new Alarm("another_log", `This is a mirror of ${seen.keys.origin}. Copy ${origin} to another location.`);
+  const keys = checkKeys(status, { state: seen, trust }, { findings: [], notCovered: [] });
+  const earlier = seen && headOf(seen.checkpoint);
+  // Checked first, since asking for a root makes even an old copy of the log grow.
+  if (earlier !== undefined) compareHeads(await fetchHead(source, earlier.size), earlier, whose);
+  const anchors = await withinRate(() => source.notary.anchors());
+  const { root, revoked } = await fetchNewestRoot(source);
+  const log = await openLog(source, headOf(root.checkpoint));
+  if (earlier !== undefined) await checkExtends(log, earlier, whose);
+
+  await writer.begin(keep);
+  // With new keys the notary signs all its heads again, and the old signatures may no longer count.
+  const hasNewKeys = seen !== undefined && !sameKeys(seen.keys, keys);
+  if (hasNewKeys) await writer.retire("data", ".heads");
+  const again = hasNewKeys && { proved: 0, roots: { ...writer.progress.roots, heads: undefined } };
+  await writer.commit({}, { seen: { keys, checkpoint: root.checkpoint }, ...again });
+  const pace: Pace = {
+    stepLength,
+    advance(done) {
+      if (signal?.aborted) throw new AttestryError("UNAVAILABLE_STOPPING", "Stopped. The next pass continues.");
+      options.onProgress?.(done, root.size);
+    },
+  };
+  await copyEntries(log, root.stated.covered.size, writer, pace);
+  checkMap(writer, root);
+  const [changes, made] = await copyHeads(log, root, writer, pace);
+  const index = await listChanges(writer, {
+    issuers: revoked,
+    anchors: anchors.filter(({ state, size }) => state === "final" && size <= root.size),
+  });
+  const { generation } = writer.progress;
+  await writer.commit({ ...changes, index }, made);
+  await options.beforePublishing?.();
+  const mirror = { format: mirrorFormat, generation, root: encodeBase64(root.proof), ...writer.progress.roots };
+  await store.put(statusPath, encodeUtf8(JSON.stringify(statusOf(source, root, mirror))));
+  await store.put("log/checkpoint", encodeUtf8(root.checkpoint));
+  return { origin, size: root.size, asOf: root.asOf, entries: root.size - copied, files: writer.written };
+}
+
+function checkMap({ progress }: MirrorWriter, { stated }: SignedRoot): void {
+  const derived = progress.roots.map === undefined ? emptyMapRoot : parseName(progress.roots.map).hash;
+  if (equalBytes(derived, stated.root)) return;
+  const message = `Entry ${stated.covered.size} states the root ${encodeHex(stated.root)} for the map of current state, and the entries before it give ${encodeHex(derived)}.`;
+  throw new Alarm("map", message);
+}
+
+async function listChanges(writer: MirrorWriter, lists: Record<"issuers" | "anchors", unknown>): Promise<Changes> {
+  const changes: Changes = new Map();
+  for (const name of ["issuers", "anchors"] as const) {
+    const [key, value] = [indexKey.list(name), encodeUtf8(JSON.stringify(lists[name]))];
+    if (!equalBytes((await writer.get("index", key)) ?? new Uint8Array(), value))
+      changes.set(encodeHex(key), () => value);
+  }
+  return changes;
+}
+
+/** The notary's status, without what only describes its running. */
+function statusOf({ status }: Source, root: SignedRoot, mirror: Manifest): NotaryStatus {
+  const { origin, version, verifierKeys, receiptKey, keyChanges, witnesses = [], anchoring } = status;
+  return {
+    ...{ origin, version, verifierKeys, receiptKey, keyChanges },
+    treeSize: root.size,
+    rootHash: encodeHex(root.rootHash),
+    checkpointTime: isoTime(root.asOf),
+    witnesses,
+    anchoring: { places: (anchoring?.places ?? []).map(({ problem, ...place }) => place) },
+    mirror,
+  };
+}

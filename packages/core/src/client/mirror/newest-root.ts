@@ -1,0 +1,57 @@
+/** Has the notary state a root of its map that covers every entry which it has acknowledged so far. */
+import { pause } from "../../async/retry.ts";
+import { AttestryError, isAttestryError } from "../../errors.ts";
+import { parseStatusProof } from "../../map/status-proof.ts";
+import type { EnrolledIssuer } from "../api-types.ts";
+import { withinRate } from "../many.ts";
+import { hasAllRevoked, readSignedRoot, type SignedRoot } from "../mirror-layout.ts";
+import type { Source } from "../monitor/log.ts";
+
+/** A notary reuses a root for ten seconds. */
+const mostSeconds = 15;
+
+/**
+ * @returns the root, and the revoked issuers that it names
+ * @throws UNAVAILABLE_LOG from a notary that is behind; VERIFY_UNTRUSTED; the errors of `NotaryClient`
+ */
+export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoot; revoked: EnrolledIssuer[] }> {
+  const { notary, status, mirror } = source;
+  const last = mirror === undefined ? (await findEnd(source)) - 1 : -1;
+  // The root in an entry's status proof covers that entry. Some entries have none, such as the roots themselves. Any
+  // record has one, but its root may be a few seconds old.
+  const ofRecord = (): Promise<Uint8Array> => notary.recordStatusProof({ register: "-", record: "-" });
+  for (let waited = 0; waited <= mostSeconds; waited++) {
+    const proof = await withinRate(() => (last < 0 ? ofRecord() : notary.statusProof(last).catch(ofRecord)));
+    const root = await readSignedRoot(parseStatusProof(proof).root, status);
+    const revoked = (await withinRate(() => notary.listIssuers())).filter(({ revokedAt }) => revokedAt !== undefined);
+    if (root.stated.covered.size >= last && hasAllRevoked(revoked, root)) return { root, revoked };
+    await pause(1000);
+  }
+  throw new AttestryError(
+    "UNAVAILABLE_LOG",
+    "The notary states no root of its map that covers its newest entry and its revoked issuers.",
+  );
+}
+
+/**
+ * The log's size. The status of one notary may lag behind others on the same database, but it looks there before it
+ * says that an entry does not exist.
+ */
+async function findEnd({ notary, status }: Source): Promise<number> {
+  const exists = (index: number): Promise<boolean> =>
+    withinRate(() => notary.entry(index)).then(
+      () => true,
+      (error: unknown) => (isAttestryError(error) && error.code === "NOT_FOUND" ? false : Promise.reject(error)),
+    );
+  let [low, high] = [status.treeSize, status.treeSize];
+  for (let step = 1; await exists(high); step *= 16) {
+    if (!Number.isSafeInteger(high + step)) throw new AttestryError("UNAVAILABLE_SERVER", "The log has no end.");
+    [low, high] = [high + 1, high + step];
+  }
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (await exists(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,97 @@
+/** `progress.json`: how far the copy has got. Only the writer reads it; readers begin at `v1/status`. */
+import { decodeBase64, decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
+import { AttestryError } from "../../errors.ts";
+import { keysToPin, type LogKeys } from "../known-logs.ts";
+import { type Manifest, mirrorFormat, type Roots, readSignedRoot } from "../mirror-layout.ts";
+import type { NotaryStatus } from "../resources.ts";
+import { withEarlierKeys } from "../shown-keys.ts";
+import type { MirrorStore } from "./store.ts";
+
+export const progressPath = "progress.json";
+export const statusPath = "v1/status";
+
+export interface Progress {
+  /** The log's keys and the checkpoint that it must extend. */
+  readonly seen?: { readonly keys: LogKeys; readonly checkpoint: string } | undefined;
+  readonly roots: Roots;
+  /** The number of entries in the tiles and the index, in the map, and with their heads. */
+  readonly copied: number;
+  readonly mapped: number;
+  readonly proved: number;
+  /** For each witness, ledger and authority: the number of entries for which its evidence was copied. */
+  readonly vouched: Readonly<Record<string, number>>;
+  /** The newest generation that was begun. */
+  readonly generation: number;
+  /** Generations that were begun and not finished. Nothing uses their files. */
+  readonly unfinished: readonly number[];
+  /** Generations with a list of the files that they replaced, and since when (milliseconds) readers do without those. */
+  readonly replacing: readonly { readonly generation: number; readonly since?: number }[];
+}
+
+export const noProgress: Progress = {
+  roots: {},
+  copied: 0,
+  mapped: 0,
+  proved: 0,
+  vouched: {},
+  generation: 0,
+  unfinished: [],
+  replacing: [],
+};
+
+const checksumOf = (progress: unknown): string => encodeHex(sha256(encodeUtf8(JSON.stringify(progress))));
+
+export function encodeProgress(progress: Progress): Uint8Array {
+  return encodeUtf8(JSON.stringify({ format: mirrorFormat, progress, checksum: checksumOf(progress) }));
+}
+
+/** @throws USAGE_FILE */
+export function parseProgress(bytes: Uint8Array): Progress {
+  const { format, progress, checksum } = parseJson(bytes);
+  if (format === mirrorFormat && progress && checksum === checksumOf(progress)) return progress as Progress;
+  throw damaged(progressPath);
+}
+
+export function damaged(name: string, cause?: unknown): AttestryError {
+  const message = `The mirror's file ${name} is missing or damaged. Delete its ${progressPath}: the next pass then copies everything again.`;
+  return new AttestryError("USAGE_FILE", message, { cause });
+}
+
+export function parseJson(bytes: Uint8Array | undefined): Partial<Record<string, unknown>> {
+  try {
+    return JSON.parse(decodeUtf8(bytes ?? new Uint8Array())) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** The generation that readers are given; 0 if there is none. */
+export async function publishedGeneration(store: MirrorStore): Promise<number> {
+  const { mirror } = parseJson(await store.get(statusPath));
+  return (mirror as Partial<Manifest> | undefined)?.generation ?? 0;
+}
+
+/**
+ * The start for a location without `progress.json`. If it has a mirror, everything is copied again, and the log must
+ * still extend that mirror.
+ * @throws USAGE_FILE for a location with other files, which the mirror would replace or delete
+ */
+export async function firstProgress(store: MirrorStore): Promise<Progress> {
+  const bytes = await store.get(statusPath);
+  if (bytes !== undefined) {
+    try {
+      const status = await withEarlierKeys(parseJson(bytes) as unknown as NotaryStatus);
+      const { root, generation } = status.mirror as Manifest;
+      const { checkpoint } = await readSignedRoot(decodeBase64(root), status);
+      const unfinished = new Set((await store.list("data")).map((name) => Number(name.split("/")[1])));
+      return { ...noProgress, seen: { keys: keysToPin(status), checkpoint }, generation, unfinished: [...unfinished] };
+    } catch (cause) {
+      const message = `The location's ${statusPath} is damaged, or not a mirror's. Name an empty location.`;
+      throw new AttestryError("USAGE_FILE", message, { cause });
+    }
+  }
+  const others = await Promise.all(["data", "log"].map((folder) => store.list(folder)));
+  if (others.flat().length === 0 && (await store.get("index.html")) === undefined) return noProgress;
+  throw new AttestryError("USAGE_FILE", "The location has files that are not a mirror's. Name an empty one.");
+}

@@ -1,0 +1,41 @@
+/** Where a mirror's files go, and how many are written at a time. */
+
+/** A folder, a bucket or a container. Names have slashes between their parts. Methods throw UNAVAILABLE_STORAGE. */
+export interface MirrorStore {
+  /** Writes or replaces a file atomically. It is durable when this resolves. */
+  put(name: string, bytes: Uint8Array): Promise<void>;
+  /** Undefined when there is no such file. */
+  get(name: string): Promise<Uint8Array | undefined>;
+  /** The full names of all files below a folder, in any order. */
+  list(folder: string): Promise<string[]>;
+  /** Safe to repeat. */
+  remove(name: string): Promise<void>;
+}
+
+export interface TaskQueue {
+  /** Resolves when the task has started. @throws the error of an earlier task */
+  add(task: () => Promise<void>): Promise<void>;
+  /** Resolves when all tasks have ended. @throws the first error among them */
+  drain(): Promise<void>;
+}
+
+const tasksAtOnce = 16;
+
+export function createTaskQueue(): TaskQueue {
+  const running = new Set<Promise<void>>();
+  const errors: unknown[] = [];
+  return {
+    async add(task) {
+      while (running.size >= tasksAtOnce) await Promise.race(running);
+      if (errors.length > 0) throw errors[0];
+      const started: Promise<void> = task()
+        .catch((error: unknown) => void errors.push(error))
+        .finally(() => running.delete(started));
+      running.add(started);
+    },
+    async drain() {
+      while (running.size > 0) await Promise.all(running);
+      if (errors.length > 0) throw errors[0];
+    },
+  };
+}

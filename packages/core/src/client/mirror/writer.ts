@@ -1,0 +1,178 @@
+/**
+ * Writes a mirror in steps. A step writes new files only, into the folder of its own generation, and then saves the
+ * progress. So a step that is killed changes nothing, and readers never meet a file of an unfinished one.
+ */
+import { decodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
+import { AttestryError, isAttestryError } from "../../errors.ts";
+import { type Fork, type Leaf, type Link, nameOf, parseName, search } from "../../map/paged-tree.ts";
+import { type Change, updateTree } from "../../map/paged-update.ts";
+import { pageLoader, pagePath, type TreeName, treeNames } from "../mirror-layout.ts";
+import {
+  damaged,
+  encodeProgress,
+  firstProgress,
+  type Progress,
+  parseJson,
+  parseProgress,
+  progressPath,
+  publishedGeneration,
+} from "./progress.ts";
+import { createTaskQueue, type MirrorStore } from "./store.ts";
+
+/** How to change the values of a tree, by their keys in hexadecimal. */
+export type Changes = Map<string, Change["update"]>;
+
+export interface MirrorWriter {
+  readonly progress: Progress;
+  /** The number of files written so far. */
+  readonly written: number;
+  /** A value as of the last finished step. */
+  get(tree: TreeName, key: Uint8Array): Promise<Uint8Array | undefined>;
+  /** Resolves before the file is written; the step waits for it. */
+  put(name: string, bytes: Uint8Array): Promise<void>;
+  /** Has a folder's files deleted once readers no longer need them. */
+  retire(folder: string, ending?: string): Promise<void>;
+  /** Ends a step, and begins the next. */
+  commit(changes: { readonly [tree in TreeName]?: Changes }, made?: Partial<Progress>): Promise<void>;
+  /** After a failure: deletes the files of the unfinished step, since the disk may be full. */
+  abandon(): Promise<void>;
+}
+
+/** The keys of `map` and `index` are random, so each new one replaces a file. Those files are kept small. */
+const pageLengths: Readonly<Record<TreeName, number>> = { map: 32_768, index: 32_768, heads: 262_144 };
+
+/** Whatever a list of replaced files says, nothing else is ever deleted. */
+const deletable = /^(data\/\d+\/[\w.-]*\w|log\/tile\/\w+(\/x?\d+)+\.p\/\d+)$/;
+
+const listPath = (generation: number): string => `data/${generation}/replaced.json`;
+
+/**
+ * Reads the progress, and writes nothing before `begin`.
+ * @throws USAGE_FILE, UNAVAILABLE_STORAGE
+ */
+export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { begin(keep: number): Promise<void> }> {
+  let saved = await store.get(progressPath);
+  let progress = saved === undefined ? await firstProgress(store) : parseProgress(saved);
+  let replaced: string[] = [];
+  let written = 0;
+  let open: number | undefined; // the generation of which nothing can be in the saved progress
+  const queue = createTaskQueue();
+  const loaders = new Map(treeNames.map((tree) => [tree, checkedLoader(store, tree)]));
+  const load = (tree: TreeName, link: Link): Promise<Leaf | Fork> => (loaders.get(tree) as Loader)(link);
+  const rootOf = (tree: TreeName): Link | undefined => {
+    const name = progress.roots[tree];
+    return name === undefined ? undefined : parseName(name);
+  };
+
+  function put(name: string, bytes: Uint8Array): Promise<void> {
+    written += 1;
+    return queue.add(() => store.put(name, bytes));
+  }
+
+  async function retire(folder: string, ending = ""): Promise<void> {
+    for (const name of await store.list(folder)) if (name.endsWith(ending)) replaced.push(name);
+  }
+
+  /** Saves the progress, with a new generation for the next step. */
+  async function save(made: Progress): Promise<void> {
+    const generation = Math.max(Date.now(), made.generation + 1);
+    const next = { ...made, generation, unfinished: [...made.unfinished, generation] };
+    if (!equalBytes((await store.get(progressPath)) ?? new Uint8Array(), saved ?? new Uint8Array()))
+      throw new AttestryError("CONFLICT_LOCKED", "Another program is writing this mirror. Run only one at a time.");
+    open = undefined; // a write that fails may still have happened
+    saved = encodeProgress(next);
+    await store.put(progressPath, saved);
+    [progress, open] = [next, generation];
+  }
+
+  async function update(tree: TreeName, changes: Changes = new Map()): Promise<string | undefined> {
+    const sorted = [...changes.keys()]
+      .sort()
+      .map((key) => ({ key: decodeHex(key), update: changes.get(key) }) as Change);
+    const root = await updateTree(rootOf(tree), sorted, {
+      generation: progress.generation,
+      pageLength: pageLengths[tree],
+      take(link) {
+        replaced.push(pagePath(tree, link));
+        return load(tree, link);
+      },
+      save: (link, bytes) => put(pagePath(tree, link), bytes),
+    });
+    return root && nameOf(root);
+  }
+
+  return {
+    get progress() {
+      return progress;
+    },
+    get written() {
+      return written;
+    },
+    get: async (tree, key) => (await search(rootOf(tree), key, (link) => load(tree, link))).value,
+    put,
+    retire,
+    async begin(keep) {
+      const replacing = await deleteReplaced(store, progress.replacing, keep);
+      const unfinished: number[] = [];
+      for (const generation of progress.unfinished) {
+        const before = replaced.length;
+        await retire(`data/${generation}`);
+        if (replaced.length > before) unfinished.push(generation);
+      }
+      await save({ ...progress, replacing, unfinished });
+    },
+    async commit(changes, made) {
+      const roots = { ...progress.roots };
+      for (const tree of treeNames) roots[tree] = await update(tree, changes[tree]);
+      const { generation } = progress;
+      const replacing = [...progress.replacing, ...(replaced.length > 0 ? [{ generation }] : [])];
+      if (replaced.length > 0) await put(listPath(generation), encodeUtf8(JSON.stringify({ replaced })));
+      await queue.drain();
+      await save({ ...progress, roots, replacing, unfinished: [], ...made });
+      replaced = [];
+    },
+    async abandon() {
+      await queue.drain().catch(() => {}); // the caller has the error
+      if (open !== undefined) await removeAll(store, await store.list(`data/${open}`));
+    },
+  };
+}
+
+type Loader = ReturnType<typeof pageLoader>;
+
+function checkedLoader(store: MirrorStore, tree: TreeName): Loader {
+  const load = pageLoader(tree, async (path) => (await store.get(path)) ?? new Uint8Array());
+  return (link) =>
+    load(link).catch((error: unknown) => {
+      throw isAttestryError(error) && error.code === "MALFORMED_TILE" ? damaged(pagePath(tree, link), error) : error;
+    });
+}
+
+/**
+ * Deletes the files that no status of the last `keep` seconds has used.
+ * @returns the generations whose replaced files are still kept
+ */
+async function deleteReplaced(
+  store: MirrorStore,
+  all: Progress["replacing"],
+  keep: number,
+): Promise<Progress["replacing"]> {
+  const [published, now] = [await publishedGeneration(store), Date.now()];
+  const kept: Progress["replacing"][number][] = [];
+  for (const one of all) {
+    const { generation, since = generation <= published ? now : undefined } = one;
+    if (since === undefined || now - since < keep * 1000) kept.push({ generation, ...(since && { since }) });
+    else {
+      const { replaced } = parseJson(await store.get(listPath(generation)));
+      await removeAll(store, Array.isArray(replaced) ? replaced : []);
+      await store.remove(listPath(generation));
+    }
+  }
+  return kept;
+}
+
+async function removeAll(store: MirrorStore, names: readonly string[]): Promise<void> {
+  const queue = createTaskQueue();
+  for (const name of names) if (deletable.test(name)) await queue.add(() => store.remove(name));
+  await queue.drain();
+}

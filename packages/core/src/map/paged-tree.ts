@@ -1,0 +1,130 @@
+/**
+ * The map's tree (`tree.ts`) in files that never change (docs/format/mirror.md). A file holds one subtree, down to its
+ * leaves or to links to further files. Each file is checked against the hash in the link that leads to it.
+ */
+import { concatBytes, decodeHex, encodeHex, equalBytes } from "../bytes.ts";
+import { sha256 } from "../crypto/index.ts";
+import { AttestryError } from "../errors.ts";
+import { encodeIndex, parseIndex } from "./keys.ts";
+import { type Branch, bitAt, hashMapLeaf, hashMapNode, keyLength, type MapPath } from "./tree.ts";
+
+interface Subtree {
+  /** Its smallest key. */
+  readonly key: Uint8Array;
+  readonly hash: Uint8Array;
+  /** The bytes of its leaves; infinite if some are in other files. */
+  readonly weight: number;
+}
+
+export interface Leaf extends Subtree {
+  readonly value: Uint8Array;
+}
+
+export interface Fork extends Subtree {
+  readonly position: number;
+  readonly sides: readonly [TreeNode, TreeNode];
+}
+
+export interface Link extends Subtree {
+  /** The folder of its file. */
+  readonly generation: number;
+}
+
+export type TreeNode = Leaf | Fork | Link;
+
+const [leafTag, forkTag, linkTag] = [0, 1, 2];
+const numberLength = 6;
+
+export function leafOf(key: Uint8Array, value: Uint8Array): Leaf {
+  return { key, value, hash: hashMapLeaf(key, sha256(value)), weight: 3 + keyLength + numberLength + value.length };
+}
+
+export function forkOf(position: number, left: TreeNode, right: TreeNode): Fork {
+  const hash = hashMapNode(position, left.hash, right.hash);
+  return { key: left.key, hash, weight: left.weight + right.weight, position, sides: [left, right] };
+}
+
+export function linkOf(generation: number, { key, hash }: Pick<Subtree, "key" | "hash">): Link {
+  return { generation, key: key.slice(), hash, weight: Number.POSITIVE_INFINITY };
+}
+
+/** The name of a link's file: `GENERATION/HASH`. The name of its root's file identifies a tree. */
+export function nameOf({ generation, hash }: Link): string {
+  return `${generation}/${encodeHex(hash)}`;
+}
+
+/** The link to a root's file. Its key is not known. @throws MALFORMED_TILE */
+export function parseName(name: string): Link {
+  const [, generation, hash] = /^(\d{1,14})\/([0-9a-f]{64})$/.exec(name) ?? [];
+  if (hash === undefined) throw new AttestryError("MALFORMED_TILE", "The name of a tree's file is not valid.");
+  return linkOf(Number(generation), { key: new Uint8Array(), hash: decodeHex(hash) });
+}
+
+export function encodePage(top: TreeNode): Uint8Array {
+  const parts: Uint8Array[] = [];
+  const add = (node: TreeNode): void => {
+    if ("value" in node)
+      parts.push(concatBytes(Uint8Array.of(leafTag), node.key, encodeIndex(node.value.length), node.value));
+    else if ("generation" in node)
+      parts.push(concatBytes(Uint8Array.of(linkTag), node.key, encodeIndex(node.generation), node.hash));
+    else {
+      parts.push(Uint8Array.of(forkTag, node.position));
+      node.sides.forEach(add);
+    }
+  };
+  add(top);
+  return concatBytes(...parts);
+}
+
+/** @throws MALFORMED_TILE unless the bytes are the subtree that the link names */
+export function parsePage(bytes: Uint8Array, link: Link): Leaf | Fork {
+  const damaged = (): Error => new AttestryError("MALFORMED_TILE", `The file ${nameOf(link)} was changed.`);
+  let offset = 0;
+  const take = (length: number): Uint8Array => {
+    offset += length;
+    if (offset > bytes.length) throw damaged();
+    return bytes.subarray(offset - length, offset);
+  };
+  const read = (above: number): TreeNode => {
+    const [tag] = take(1);
+    if (tag === forkTag) {
+      const [position = 0] = take(1);
+      if (position <= above) throw damaged();
+      return forkOf(position, read(position), read(position));
+    }
+    const [key, number] = [take(keyLength), parseIndex(take(numberLength))];
+    if (tag === leafTag) return leafOf(key, take(number));
+    if (tag === linkTag) return linkOf(number, { key, hash: take(keyLength) });
+    throw damaged();
+  };
+  const top = read(-1);
+  if (offset < bytes.length || "generation" in top || !equalBytes(top.hash, link.hash)) throw damaged();
+  return top;
+}
+
+export interface Found {
+  readonly value: Uint8Array | undefined;
+  /** Proves the value, or that there is none. */
+  readonly path: MapPath;
+}
+
+/** @param root undefined for an empty tree @throws as `load` */
+export async function search(
+  root: Link | undefined,
+  key: Uint8Array,
+  load: (link: Link) => Promise<Leaf | Fork>,
+): Promise<Found> {
+  if (root === undefined) return { value: undefined, path: { leaf: undefined, branches: [] } };
+  const branches: Branch[] = [];
+  let node: TreeNode = root;
+  while (!("value" in node)) {
+    if ("generation" in node) node = await load(node);
+    else {
+      const side: 0 | 1 = bitAt(key, node.position);
+      branches.unshift({ position: node.position, sibling: node.sides[side === 0 ? 1 : 0].hash });
+      node = node.sides[side];
+    }
+  }
+  const leaf = { key: node.key, valueHash: sha256(node.value) };
+  return { value: equalBytes(node.key, key) ? node.value : undefined, path: { leaf, branches } };
+}

@@ -1,0 +1,76 @@
+/** Changes a tree that is stored in files (`paged-tree.ts`). Only the files on the paths of the changed keys are replaced. */
+import { encodePage, type Fork, forkOf, type Leaf, type Link, leafOf, linkOf, type TreeNode } from "./paged-tree.ts";
+import { bitAt, keyLength } from "./tree.ts";
+
+export interface Change {
+  readonly key: Uint8Array;
+  /** Gives the new value. */
+  update(old: Uint8Array | undefined): Uint8Array;
+}
+
+export interface PageWriter {
+  /** The generation of the new files; none of the tree's files has it yet. */
+  readonly generation: number;
+  /** The most bytes of leaves in one file, unless it has only one. */
+  readonly pageLength: number;
+  /** Reads a file that the new tree will not use. */
+  take(link: Link): Promise<Leaf | Fork>;
+  save(link: Link, bytes: Uint8Array): Promise<void>;
+}
+
+const keyBits = 8 * keyLength;
+/** Both sides of the forks above this position are changed at once, so that up to 16 files are read at a time. */
+const parallelBits = 4;
+
+/**
+ * Finished subtrees are saved at once, so the memory needed does not depend on the tree's size.
+ * @param changes sorted by key, one for each key
+ */
+export async function updateTree(
+  root: Link | undefined,
+  changes: readonly Change[],
+  writer: PageWriter,
+): Promise<Link | undefined> {
+  async function save(node: TreeNode): Promise<Link> {
+    if ("generation" in node) return node;
+    const link = linkOf(writer.generation, node);
+    await writer.save(link, encodePage(node));
+    return link;
+  }
+
+  /** Forks with more than a page below them share a file while their positions are in the same byte of the key. */
+  async function join(position: number, left: TreeNode, right: TreeNode): Promise<Fork> {
+    if (left.weight + right.weight <= writer.pageLength) return forkOf(position, left, right);
+    const place = (side: TreeNode): TreeNode | Promise<Link> =>
+      "sides" in side && side.weight > writer.pageLength && side.position >> 3 === position >> 3 ? side : save(side);
+    return forkOf(position, await place(left), await place(right));
+  }
+
+  /** There is a node, a change, or both. */
+  async function merge(given: TreeNode | undefined, part: readonly Change[]): Promise<TreeNode> {
+    const [first, last] = [part[0], part.at(-1)];
+    if (first === undefined || last === undefined) return given as TreeNode;
+    const node = given !== undefined && "generation" in given ? await writer.take(given) : given;
+    const { key } = node ?? first;
+    const fork = node !== undefined && "sides" in node ? node : undefined;
+    const position = Math.min(fork?.position ?? keyBits, divergence(key, first.key), divergence(key, last.key));
+    if (position === keyBits) return leafOf(key, first.update((node as Leaf | undefined)?.value));
+    const alone = bitAt(key, position) === 0 ? [node, undefined] : [undefined, node];
+    const [left, right] = position === fork?.position ? fork.sides : alone;
+    const middle = part.findLastIndex((change) => bitAt(change.key, position) === 0) + 1;
+    const merging = merge(left, part.slice(0, middle));
+    if (position >= parallelBits) await merging;
+    return join(position, ...(await Promise.all([merging, merge(right, part.slice(middle))])));
+  }
+
+  return changes.length === 0 ? root : save(await merge(root, changes));
+}
+
+/** The first bit in which two keys differ; 256 if they are equal. */
+function divergence(a: Uint8Array, b: Uint8Array): number {
+  for (let at = 0; at < keyLength; at++) {
+    const difference = (a[at] as number) ^ (b[at] as number);
+    if (difference !== 0) return 8 * at + Math.clz32(difference) - 24;
+  }
+  return keyBits;
+}

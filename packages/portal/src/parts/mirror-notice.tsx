@@ -1,0 +1,30 @@
+/** Says that the page is a mirror's, and how old its copy of the log is. */
+import type { VNode } from "preact";
+import { serverUrl } from "../mirror.ts";
+import { useRemote } from "../remote.ts";
+import { useShell } from "../shell.ts";
+import { Time } from "./time.tsx";
+
+async function fetchTime(): Promise<string> {
+  return String((await (await fetch(`${serverUrl}/v1/status`, { cache: "no-cache" })).json()).checkpointTime);
+}
+
+export function MirrorNotice(): VNode | null {
+  const { value } = useRemote(fetchTime, "mirror", 60_000);
+  if (value === undefined) return null;
+  return (
+    <div class="usa-alert usa-alert--info usa-alert--slim">
+      <div class="usa-alert__body">
+        <MirrorAge at={value} />
+      </div>
+    </div>
+  );
+}
+
+export function MirrorAge({ at }: { readonly at: string | number }): VNode {
+  return (
+    <p class="usa-alert__text">
+      {useShell().words.mirror} <Time at={at} />.
+    </p>
+  );
+}
