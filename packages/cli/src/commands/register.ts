@@ -136,7 +136,7 @@ function addApplications(command: Command): void {
   apply.description(
     "Applies for a step and signs it with your key. It is registered once all required parties have signed.",
   );
-  apply.option("--from <holder>", "who gives a share, or is identified: a name or key");
+  apply.option("--from <holder>", "who gives a share, or is identified: a name or key (default: the only holder)");
   apply.option("--to <key>", "the recipient, or the beneficiary of an entry: a public key");
   apply.option("--share <fraction>", "the fraction of the whole (default: all that the giver holds)");
   apply.option(
@@ -157,6 +157,7 @@ function addApplications(command: Command): void {
   apply.option("--parcel <number:area...>", "the land of a new record, with its square meters");
   apply.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
   apply.option("--assign", "the office numbers the records that you call new, or new-1, new-2, …");
+  apply.option("--notified", "completes a birth that a hospital has reported, and that you cannot see yet");
   apply.option("--with <record...>", "the other records to merge");
   apply.option("--holds <record=key...>", "the holder of a record in --into (default: the current holders)");
   apply.option("--ranks <entry...>", "the charges in their new order");

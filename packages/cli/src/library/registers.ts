@@ -51,6 +51,7 @@ export async function applyForStep(
     parcel: "string[]",
     into: "string[]",
     assign: "boolean",
+    notified: "boolean",
     with: "string[]",
     holds: "object",
     ranks: "string[]",

@@ -212,6 +212,8 @@ export interface StepOptions extends ReadOptions {
   readonly into?: readonly string[] | undefined;
   /** Whether the office numbers the records that you call `new`, or `new-1`, `new-2`, …. */
   readonly assign?: boolean | undefined;
+  /** Whether this completes a birth that a hospital has reported, and that you cannot see yet. */
+  readonly notified?: boolean | undefined;
   /** The other records to merge. */
   readonly with?: readonly string[] | undefined;
   /** The holders of records in `into`. Default: the current holders. */

@@ -16,11 +16,13 @@ import {
   isAsAsked,
   isCertifyStep,
   isPublicRegister,
+  notifiedRecord,
   parseRules,
   parseStep,
   partyOf,
   type Rules,
   type Step,
+  type StepRule,
   signApproval,
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
@@ -36,6 +38,7 @@ export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
   readonly store?: boolean;
   readonly assign?: boolean;
+  readonly notified?: boolean;
 }
 
 type Target = readonly [register: string, number: string, step: string];
@@ -67,7 +70,7 @@ export async function applyFor(
 export async function submitApplication(
   [register, number, name]: Target,
   client: RegisterClient,
-  options: ChangeOptions & Pick<ApplyOptions, "instrument" | "assign">,
+  options: ChangeOptions & Pick<ApplyOptions, "instrument" | "assign" | "notified">,
   openKey: () => Promise<Signer>,
 ): Promise<{ readonly state: ApplicationState; readonly words?: ApplicationWords }> {
   const rules = parseRules((await client.rules(register)).text);
@@ -77,7 +80,8 @@ export async function submitApplication(
       "USAGE",
       `The register has no step "${name}". It has ${Object.keys(rules.steps).join(", ")}.`,
     );
-  const record = await findRecord(client, register, number);
+  const found = await findRecord(client, register, number);
+  const record = options.notified === true && found.version === 0 ? asNotified(rules, rule, found) : found;
   const others = await Promise.all((options.with ?? []).map((other) => client.record(register, other)));
   if (record.version === 0 && !rule.from.includes("none"))
     throw new AttestryError(
@@ -165,7 +169,17 @@ async function findRecord(
 }
 
 function isWhole(record: RecordNow): record is RegisterRecord {
-  return record.version > 0;
+  return "steps" in record;
+}
+
+/** @throws USAGE */
+function asNotified(rules: Rules, rule: StepRule, record: RecordNow): RecordNow {
+  const notified = notifiedRecord(rules, rule, record.number);
+  if (notified !== undefined) return { ...record, version: notified.version };
+  throw new AttestryError(
+    "USAGE",
+    "--notified is for a declaration of a birth, in a register that is not on a ledger.",
+  );
 }
 
 export interface ApproveOptions extends SigningOptions {

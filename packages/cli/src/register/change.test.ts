@@ -21,3 +21,23 @@ test("a share is sold with a mortgage for the buyer, and each has their own name
   assert.deepEqual(names, [`name of ${buyer.slice(0, 16)}: B. Diaz`, "name: Kent Bank"]);
   assert.deepEqual(read({})[1], [`name of ${buyer.slice(0, 16)}: B. Diaz`], "the buyer's name is not the lender's");
 });
+
+test("a title's only holder need not be named, and the old loan ends before the new one takes its rank", () => {
+  const [seller, buyer, bank] = ["a".repeat(64), "b".repeat(64), "c".repeat(64)];
+  const rule = parseRules(landRules).steps["transfer"];
+  assert.ok(rule);
+  const read = (...parties: string[]): readonly Change[] => {
+    const holders = parties.map((party) => ({ party, share: `1/${parties.length}` }));
+    const record = { number: "1", version: 1, holders, entries: [], parcels: [] };
+    return readChange(
+      { to: buyer, add: "mortgage", for: bank, end: ["1.1"] },
+      { name: "transfer", rule, record, others: [] },
+    ).change;
+  };
+  assert.deepEqual(read(seller), [
+    { verb: "move", from: { party: seller }, to: { party: buyer }, share: [1, 1] },
+    { verb: "end", entry: "1.1" },
+    { verb: "add", kind: "mortgage", party: bank },
+  ]);
+  assert.throws(() => read(seller, bank), /--from says who gives it/);
+});

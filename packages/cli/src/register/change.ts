@@ -78,7 +78,7 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
     values.push({ salt: encodeBase64Url(salt), field: partyField, value: tidyText(called) });
     return partyByName(salt, tidyText(called));
   };
-  const options = isRepresented(rule) ? withPartiesByName(given, byName) : given;
+  const options = withOnlyHolder(isRepresented(rule) ? withPartiesByName(given, byName) : given, rule, record);
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
     ...(record.version === 0
@@ -87,10 +87,10 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
         ? toSurvivors(record, options.from)
         : readMove(options, rule.replaces ? asReplaceable(record) : record, hashed)),
     ...(closes ? readSuccession(options, [record, ...others]) : []),
-    ...readAdded(options, hashed),
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
       (entry): Change => ({ verb: "end", entry }),
     ),
+    ...readAdded(options, hashed), // after the ends, so that a new loan gets the rank of the one that it pays off
     ...(options.set ?? []).map((text): Change => {
       const [field, value] = readPair("--set", "NAME=VALUE", text);
       return { verb: "set", field, digest: hashed(field, value) };
@@ -120,6 +120,14 @@ function withPartiesByName(options: ChangeOptions, byName: (name: string) => Par
     ...(name !== undefined && (options.to === undefined ? { to: byName(name) } : { name })),
     ...(forName !== undefined && (options.for === undefined ? { for: byName(forName) } : { forName })),
   };
+}
+
+/** An heir or a buyer may not see the holder's name. With `--add` and no `--for`, `--to` means the entry's party. */
+function withOnlyHolder(options: ChangeOptions, { change, replaces }: StepRule, record: RecordNow): ChangeOptions {
+  const [holder, other] = (replaces ? asReplaceable(record) : record).holders;
+  const isMove =
+    change.includes("move") && options.to !== undefined && (options.add === undefined || options.for !== undefined);
+  return isMove && holder !== undefined && other === undefined ? { from: holder.party, ...options } : options;
 }
 
 function readPair(option: string, form: string, text: string): readonly [string, string] {
@@ -202,12 +210,12 @@ function asReplaceable(record: RecordNow): RecordNow {
 }
 
 function readMove(
-  { from, to, share, and = [], add, name }: ChangeOptions,
+  { from, to, share, and = [], add, for: entitled, name }: ChangeOptions,
   record: RecordNow,
   hashed: Hashed,
 ): Change[] {
   if (from === undefined) {
-    if (and.length === 0 && (to === undefined || add !== undefined)) return [];
+    if (and.length === 0 && (to === undefined || (add !== undefined && entitled === undefined))) return [];
     throw new AttestryError("USAGE", "--to says who receives a share; --from says who gives it.");
   }
   if (to === undefined) throw new AttestryError("USAGE", "--from says who gives a share; --to says who receives it.");

@@ -1,5 +1,6 @@
 // Steps that concern several records, births and courts, by the commands that people type.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -85,7 +86,14 @@ test("a part of a charged title is sold, both parts keep the charge, and a court
 });
 
 test("a birth is declared, registered and annotated, and an applicant withdraws an application", async () => {
-  await register("appoint", "births", "clerk=surveyor.pem=Olga Reyes", "officer=officer.pem", "senior=senior.pem");
+  await register(
+    "appoint",
+    "births",
+    "clerk=surveyor.pem=Olga Reyes",
+    "hospital=bank.pem",
+    "officer=officer.pem",
+    "senior=senior.pem",
+  );
   const about = (step: string): string[] => ["births", "B17", step];
   const declared = ["--set", "name=Ana Diaz", "date-of-birth=2026-11-02", "--add", "entitled", "--to", "owner.pem"];
   assert.equal((await apply(about("declare"), ["owner", "surveyor"], ...declared)).state, "registered");
@@ -108,6 +116,16 @@ test("a birth is declared, registered and annotated, and an applicant withdraws 
   assert.deepEqual([state, steps.length], ["registered", 4]);
   const unknown = await register("apply", "births", "B17", "marry", "--key", "owner.pem");
   assert.match(unknown.error.message, /no step "marry".*declare/);
+
+  const { record } = await apply(["births", "new", "notify"], ["bank"], "--assign", "--set", "sex=male");
+  const stranger = ["--notified", ...declared, "--key", "owner.pem", ...notaryArgs.slice(0, 2)];
+  const { values } = await runJson(["register", "apply", "births", record, "declare", ...stranger], { home });
+  assert.equal(
+    (await register("approve", "births", String(values[0].application), "--key", "surveyor.pem")).state,
+    "registered",
+  );
+  const completed = await register("show", "births", record);
+  assert.deepEqual([completed.state, completed.version, completed.fields.length], ["declared", 2, 3]);
 });
 
 test("from imported records: a sale pays off the old loan, two heirs inherit, and a birth gets a certificate", async () => {
@@ -210,4 +228,17 @@ test("a table of 10,000 titles is imported whole", async () => {
   const imported = await run(["register", "import", "land", "county.csv", ...notaryArgs], { home });
   assert.equal(imported.code, 0, imported.stderr);
   assert.equal((await register("show", "land", "KT9999")).holders[0].name, "Holder 9999");
+});
+
+const skip = spawnSync("script", ["--version"]).status !== 0 && "no script of util-linux to make a terminal";
+
+test("at a terminal, rules that nobody could amend are refused", { skip }, async () => {
+  writeFileSync(join(home, "boats.json"), JSON.stringify({ ...JSON.parse(landRules), register: "boats" }));
+  await register("rules", "boats", "--propose", "boats.json");
+  const command = `"$PROGRAM" register appoint boats officer=officer.pem senior=officer.pem ${notaryArgs.map((one) => `'${one}'`).join(" ")}`;
+  const env = { ...process.env, PROGRAM: join(import.meta.dirname, "../../bin/attestry") };
+  const { status, stdout } = spawnSync("script", ["-qec", command, "/dev/null"], { cwd: home, env, encoding: "utf8" });
+  assert.equal(status, 2, stdout);
+  assert.match(stdout, /could never be changed again.*Appoint another person/s);
+  assert.deepEqual((await register("rules", "boats")).officials.officer, []);
 });

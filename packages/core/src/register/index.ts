@@ -118,7 +118,7 @@ export {
 } from "./step.ts";
 export { closedSubject, logSubjectOf } from "./subject.ts";
 export { inOrder, type Successor, succeed } from "./succeed.ts";
-export { decideUnexamined } from "./unexamined.ts";
+export { decideUnexamined, notifiedRecord } from "./unexamined.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./verbs.ts";
 export {
   coversDecisions,

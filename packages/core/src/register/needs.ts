@@ -71,12 +71,19 @@ export function findMissing(signing: Signing): Missing[] {
   return hasAsked ? missing : [...missing, { as: "applicant", party: step.applicant }];
 }
 
+const plainNeeds = new Map([
+  ["losers", "whoever loses by it"],
+  ["taker", "whoever gains by it"],
+  ["holder", "whoever holds the entry"],
+  ["order", "a court"],
+]);
+
 /** "losers, clerk or officer": where a rule leaves a choice, one is enough. */
 export function listMissing(missing: readonly Missing[], { needs }: StepRule): string {
   const asked = new Set(missing.map(({ as }) => as));
   const words = [...asked].map((as) => {
     const choice = needs.find((need) => need.includes(as))?.filter((word) => asked.has(word)) ?? [as];
-    return choice.join(" or ");
+    return choice.map((word) => plainNeeds.get(word) ?? word).join(" or ");
   });
   return [...new Set(words)].join(", ");
 }

@@ -29,13 +29,12 @@ export function placeholdersOf({ record, version, change }: Step): string[] {
 
 /**
  * The numbers for a step's placeholders. They contain its application's number, so no two applications get the same.
- * @param attempt above 0 if an earlier proposal was already in use, as the number of an imported or manually numbered
- *   record
+ * @param suffix is appended if it is above 0, since an imported or manually numbered record may have the plain number
  */
-export function proposeNumbers(pattern: string, step: Step, attempt = 0): Map<string, string> {
+export function proposeNumbers(pattern: string, step: Step, suffix = 0): Map<string, string> {
   const year = String(new Date(step.at.time * 1000).getUTCFullYear());
   const own = pattern.replaceAll("{year}", year).replaceAll("{application}", String(step.at.number));
-  const base = attempt === 0 ? own : `${own}.${attempt}`;
+  const base = suffix === 0 ? own : `${own}.${suffix}`;
   return new Map(placeholdersOf(step).map((one) => [one, base + one.slice(newNumber.length)]));
 }
 

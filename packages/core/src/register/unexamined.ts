@@ -6,6 +6,8 @@ import { deadline } from "./days.ts";
 import { checkInstrument, type Decision, findRule, orRefusal, type Question } from "./engine.ts";
 import { listMissing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
+import type { RecordState } from "./record.ts";
+import type { Rules, StepRule } from "./rules.ts";
 
 /** Decides to wait or to refuse, never to register. An invalid application gets a refusal, not an exception. */
 export function decideUnexamined({
@@ -26,4 +28,20 @@ export function decideUnexamined({
       missing.length === 0 ? "An officer must sign it first." : `Still to approve: ${listMissing(missing, rule)}.`;
     return { decision: "wait", reason: "APPROVALS", message, missing, until };
   });
+}
+
+/**
+ * What an applicant knows of a record that they may not see, if the step either opens a record or continues one that
+ * has just been opened, as a declaration continues a hospital's report. Undefined for other steps, and on a ledger, where
+ * the applicant must check a commitment to the whole record.
+ */
+export function notifiedRecord(
+  { register, ledger }: Rules,
+  { from }: StepRule,
+  number: string,
+): RecordState | undefined {
+  const state = from.find((one) => one !== "none");
+  if (ledger !== undefined || state === undefined || !from.includes("none")) return undefined;
+  const lists = { holders: [], entries: [], parcels: [], fields: [], links: [], reliances: [] };
+  return { register, number, state, version: 1, since: 1, base: 1, ...lists, changed: { number: 0, time: 0 } };
 }

@@ -1,5 +1,6 @@
 /** The day of a register of births: a parent's declaration on a phone, up to the certificate. */
 import assert from "node:assert/strict";
+import { countyAt, opening } from "../../../server/test-kit/registers/county.ts";
 import { words as en } from "../../src/words/en/register-application.ts";
 import { words as es } from "../../src/words/es/register-application.ts";
 import {
@@ -32,7 +33,16 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await phone.open(undefined, `/?lang=${language}`);
   await follow(page, words.mine.declare);
   await page.getByLabel(births.fields.name).fill("Lucía Díaz Núñez");
-  await fill(page, "set-date-of-birth", new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10));
+  const born = new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10);
+  // Off a ledger, the parent completes the hospital's report.
+  const report = {
+    about: ["births", "new", "notify"],
+    change: [opening],
+    set: { "date-of-birth": born },
+    assign: true,
+  } as const;
+  const reported = day.isOnLedger ? undefined : (await countyAt(day.server).apply(report, people.hospital)).record;
+  await (reported === undefined ? fill(page, "set-date-of-birth", born) : fill(page, "notified", reported));
   await fill(page, "set-place-of-birth", "Kent General Hospital");
   await fill(page, "set-sex", "female");
   await page.getByLabel(births.fields.mother).fill("Inés Núñez");
@@ -46,6 +56,7 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await look(page, `birth-declared-${language}`);
   const mother = await phone.created();
   const { record } = await day.registrar.application("births", applicationOn(page));
+  assert.equal(record, reported ?? record);
 
   await approveAwaiting(day, people.clerk, "Declaration of a birth", "Accepted");
   await follow(page, `Record ${record}`);

@@ -97,6 +97,7 @@ export async function sell(day: Day): Promise<void> {
   await phone.open(jose, "/registers");
   await follow(page, "My titles");
   await press(page, "Show with your passkey");
+  await sees(page, "Mortgage for Old Savings Bank");
   const own = await save(page.getByRole("button", { name: "Get an extract (PDF)" }));
   await page.getByLabel("Your email address").fill("jose@example.org");
   await press(page, "Send me alerts");
@@ -114,6 +115,7 @@ export async function sell(day: Day): Promise<void> {
   const [code, cleo] = [await makePasskey(page, "Cleo"), await phone.created()];
   await phone.open(ana, title);
   await sees(page, "Send me alerts");
+  await sees(page, "Mortgage for Present lender");
   await look(page, "record-phone");
   await follow(page, "Apply for a change");
   await page.getByRole("link", { name: "Transfer" }).waitFor();
@@ -161,8 +163,8 @@ export async function sell(day: Day): Promise<void> {
   const { holders, entries } = await day.registrar.record("land", "4711");
   assert.deepEqual(holders.map(({ name }) => name).sort(), ["Cleo Okafor", "José Müller"]);
   assert.deepEqual(
-    entries.map(({ name, amount }) => [name, amount]),
-    [["Kent Bank", 25_000_000]],
+    entries.map(({ name, amount, rank }) => [name, amount, rank]),
+    [["Kent Bank", 25_000_000, 1]],
   );
 
   await phone.open(undefined, linkIn(await smtp.mailTo("jose@example.org", /now in the register/), "#stop="));
@@ -177,7 +179,7 @@ export async function inherit(day: Day): Promise<void> {
   const [first, second] = [people.heir, people.mother];
   async function apply({ page }: Day["phone"]): Promise<void> {
     await fill(page, "share-of", "1/3");
-    await fill(page, "to-code", first.party);
+    await (page === phone.page ? press(page, "Use my own code") : fill(page, "to-code", first.party));
     await press(page, "Another recipient");
     await fill(page, "also-0-code", second.party);
     await fill(page, "also-0-share", "2/3");
@@ -201,7 +203,8 @@ export async function inherit(day: Day): Promise<void> {
   await sees(desk.page, "the heirs will apply");
   await look(desk.page, "application-withdrawn");
 
-  await phone.open(first, form);
+  await phone.open(first, "/registers/land/apply?record=4712");
+  await phone.page.locator("h2:text('For those who own') + ul").getByRole("link", { name: "Inheritance" }).click();
   await apply(phone);
   await press(phone.page, "Apply");
   await approve(phone.page);

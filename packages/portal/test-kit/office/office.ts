@@ -19,6 +19,7 @@ export type Who = (typeof officials)[number] | (typeof citizens)[number];
 
 export interface Office {
   readonly server: TestServer;
+  readonly isOnLedger: boolean;
   /** The address at which passkeys work. */
   readonly site: string;
   readonly smtp: MailServer;
@@ -91,7 +92,7 @@ export async function openOffice(t: TestContext, { database, isOnLedger }: Offic
       ({ state, reason }) => state !== "waiting" || reason !== undefined,
     );
   return {
-    ...{ server, site: url.replace("127.0.0.1", "localhost"), smtp, home, people },
+    ...{ server, isOnLedger, site: url.replace("127.0.0.1", "localhost"), smtp, home, people },
     ...{ anybody, registrar, administrator, settled },
     async passNotices() {
       const seconds = 50 * 86_400;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
-import type { Change } from "@attestry/core/register";
+import { type Change, encodeStep } from "@attestry/core/register";
 import { findingsOf } from "../../test-kit/backup.ts";
 import { clientOf, type Person, person, startRegister, tokenWith } from "../../test-kit/register.ts";
 import { countyAt, opening } from "../../test-kit/registers/county.ts";
@@ -79,15 +79,21 @@ test("search accepts informal input, and finds names only for those who may see 
 });
 
 test("a large register is indexed in the background, and the answer says so until then", async (t) => {
-  const { registrar, anybody } = await startRegister(t);
+  const { server, registrar, anybody } = await startRegister(t);
+  const mother = person();
   const records = Array.from({ length: 2100 }, (_, at): OldRecord => ({ number: `B${at}`, holders: [] }));
   await registrar.importRecords("births", {
-    records: [...records, { number: "Z", holders: [], fields: { name: "Ana Diaz" } }],
+    records: [
+      ...records,
+      { number: "Z", holders: [], fields: { name: "Ana Diaz" }, entries: [{ kind: "entitled", key: mother.party }] },
+    ],
   });
   assert.deepEqual(await anybody.lookUp("births", "Diaz"), { records: [] });
   let answer = await registrar.lookUp("births", "Diaz");
   assert.deepEqual(answer, { records: [], incomplete: true });
-  while (answer.incomplete === true) answer = await registrar.lookUp("births", "Diaz");
+  const own = await clientOf(server, mother).ownRecords("births");
+  assert.deepEqual([own.records.length, own.incomplete], [1, undefined], "a parent does not learn that it is large");
+  answer = await registrar.lookUp("births", "Diaz");
   assert.deepEqual(
     answer.records.map(({ number }) => number),
     ["Z"],
@@ -214,6 +220,33 @@ test("neither an official's signature nor a notice of their own shows a stranger
   assert.equal(await names(buyer, await apply(asked, buyer)), undefined);
 });
 
+test("an owner sees their lender's name, but none that a step has copied from another title", async (t) => {
+  const { server, registrar, anybody, apply, officer, owner, buyer, asked, sale } = await startSale(t);
+  const neighbour = person();
+  await registrar.refuse("land", sale.application, "no");
+  const held = { holders: [{ name: "Secret Key", key: neighbour.party, share: [1, 1] as const }] };
+  await registrar.importRecords("land", { records: [title("2", "Secret Name", "Kent"), title("3", "", "Kent", held)] });
+  const [byName] = (await anybody.record("land", "2")).holders;
+  const change: Change[] = [byName?.party ?? "", neighbour.party].map((party) => ({
+    verb: "add",
+    kind: "mortgage",
+    party,
+  }));
+  change.push({ verb: "add", kind: "mortgage", party: buyer.party, digest: byName?.party ?? "" });
+  assert.equal((await apply({ ...asked, name: "charge", change }, owner, officer)).state, "registered");
+  const namesFor = async (client: RegisterClient): Promise<unknown[]> => {
+    const { holders, entries } = await client.record("land", "1");
+    return [...holders, ...entries].flatMap(({ name }) => name ?? []);
+  };
+  assert.deepEqual(await namesFor(clientOf(server, owner)), ["Ana Moreau", "Old Savings Bank"]);
+  assert.deepEqual([await namesFor(clientOf(server, neighbour)), await namesFor(anybody)], [["Secret Key"], []]);
+  const { names } = await clientOf(server, owner).application("land", (await apply(asked, owner)).application);
+  assert.deepEqual(
+    names?.map(({ name }) => name),
+    ["Ana Moreau", "Old Savings Bank"],
+  );
+});
+
 test("the office numbers a birth, and its fields are checked", async (t) => {
   const { server, registrar, administrator } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
@@ -228,9 +261,13 @@ test("the office numbers a birth, and its fields are checked", async (t) => {
 
   const first = await declare({ name: "Ana" });
   const year = first.lodgedAt.slice(0, 4);
-  assert.equal(first.record, `B-${year}-1`);
+  assert.match(first.record, new RegExp(`^B-${year}-1\\.\\d{4}$`), "a parent's number does not show what exists");
   await registrar.importRecords("births", { records: [{ number: `B-${year}-3`, holders: [] }] });
-  assert.equal((await declare({ name: "Ben" })).record, `B-${year}-3.1`);
+  const which = { register: "births", rules: (await registrar.rules("births")).hash, record: "new", version: 0 };
+  const by = { name: "declare", change: [opening], instruments: [], applicant: clerk.party };
+  const draft = encodeStep({ ...which, ...by, at: { number: 0, time: 0 } });
+  const byClerk = async () => (await clientOf(server, clerk).apply("births", draft, [], { assign: true })).record;
+  assert.deepEqual([await byClerk(), await byClerk()], [`B-${year}-3.1`, `B-${year}-4`]);
   assert.equal(
     (await declare({ name: "Cleo" }, [], false)).record,
     "new",

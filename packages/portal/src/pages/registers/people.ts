@@ -16,7 +16,7 @@ export interface People {
   /** The value behind a salted hash of a step or record. */
   valueOf(digest: string | undefined): string | undefined;
   isYou(party: Party): boolean;
-  /** The party's role in the step, such as owner or lender. It is shown to a reader who may not see their name. */
+  /** The party's role in the record or step, such as owner or lender. It is shown to a reader who may not see their name. */
   partOf(party: Party): Part | undefined;
 }
 
@@ -75,20 +75,19 @@ export function createPeople(sources: Sources): People {
 }
 
 function partOf(party: Party, records: readonly RegisterRecord[], { step, rules }: Sources): Part | undefined {
-  if (step === undefined || rules === undefined) return undefined;
+  const { change = [], name = "", applicant } = step ?? {};
   const entries = records.flatMap((record) => record.entries);
-  const added = step.change.filter((change) => change.verb === "add");
-  const isCharge = ({ kind }: { readonly kind: string }): boolean => rules.entries[kind]?.ranked === true;
-  const takers = step.change.flatMap((one): readonly Holding[] =>
+  const added = change.filter((one) => one.verb === "add");
+  const takers = change.flatMap((one): readonly Holding[] =>
     one.verb === "move" ? [one.to] : one.verb === "open" ? one.holders : [],
   );
   const parts: readonly (readonly [Part["as"], readonly { readonly party?: Party | undefined }[]])[] = [
     ["owner", records.flatMap(({ holders }) => holders)],
-    ["lender", entries.filter(isCharge)],
-    [rules.steps[step.name]?.replaces ? "newKey" : "newOwner", takers],
-    ["newLender", added.filter(isCharge)],
+    ["lender", entries.filter(({ rank }) => rank !== undefined)],
+    [rules?.steps[name]?.replaces ? "newKey" : "newOwner", takers],
+    ["newLender", added.filter(({ kind }) => rules?.entries[kind]?.ranked)],
     ["entitled", [...entries, ...added]],
-    ["applicant", [{ party: step.applicant }]],
+    ["applicant", [{ party: applicant }]],
   ];
   const seen = new Set<Party>();
   for (const [as, some] of parts) {

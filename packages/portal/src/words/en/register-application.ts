@@ -181,6 +181,7 @@ export const words = {
     toYou: "It goes to you, with your passkey.",
     code: "Code",
     codeHint: "They find it on this site under “Your passkey”, and send it to you.",
+    ownCode: "Use my own code",
     codeWrong: "A code has 64 digits and letters from a to f. Copy all of it.",
     name: "Name",
     nameHint: "As it should appear in the register. It is not published.",
@@ -278,6 +279,8 @@ export const words = {
     order: "Order a birth certificate",
   },
   declarant: {
+    notified: "Number on the hospital’s report, if you have one",
+    notifiedHint: "Then leave empty what the hospital has reported already.",
     heading: "About you",
     name: "Your full name",
     hint: "You will be able to order certificates with your passkey.",

@@ -179,6 +179,9 @@ export const terms = {
   },
   /** What a step is for, where its name is not enough. */
   uses: {
+    inherit:
+      "An heir applies, with the will or the certificate of inheritance. Several heirs inherit in one application.",
+    survive: "A surviving joint owner applies, with the death certificate.",
     identify: "For an owner who came from the older register: from then on nothing changes without their approval.",
     "replace-key": "For somebody whose phone is lost. It takes 30 working days, in which anybody may object.",
     transfer: "Sell or give a share, with a mortgage for the buyer if there is one.",
@@ -375,7 +378,7 @@ export const terms = {
   },
   /** Warnings about an application, for those whom they concern. */
   warnings: {
-    DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child:",
+    DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child.",
     REPEATED: "An earlier application for the same change is still pending. Refuse this one if it was sent twice.",
     CHARGE: "A mortgage stays on the record: whoever buys takes it over.",
     LATE: "This was reported late. Check whether it needs a late registration.",

@@ -185,6 +185,7 @@ export const words: typeof en = {
     toYou: "Pasa a usted, con su llave de acceso.",
     code: "Código",
     codeHint: "Lo encuentra en este sitio en «Su llave de acceso», y se lo envía a usted.",
+    ownCode: "Usar mi propio código",
     codeWrong: "Un código tiene 64 dígitos y letras de la a a la f. Cópielo entero.",
     name: "Nombre",
     nameHint: "Como debe constar en el registro. No se publica.",
@@ -285,6 +286,8 @@ export const words: typeof en = {
     order: "Pedir un certificado de nacimiento",
   },
   declarant: {
+    notified: "Número del parte del hospital, si lo tiene",
+    notifiedHint: "En ese caso deje en blanco lo que el hospital ya ha comunicado.",
     heading: "Sobre usted",
     name: "Su nombre completo",
     hint: "Podrá pedir certificados con su llave de acceso.",

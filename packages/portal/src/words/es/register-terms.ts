@@ -177,6 +177,9 @@ export const terms: typeof en = {
     expire: "Vencimiento",
   },
   uses: {
+    inherit:
+      "Lo solicita quien hereda, con el testamento o la declaración de herederos. Varios herederos heredan en una sola solicitud.",
+    survive: "Lo solicita el copropietario que sobrevive, con el certificado de defunción.",
     identify: "Para un propietario que viene del registro anterior: desde entonces nada suyo cambia sin su aprobación.",
     "replace-key":
       "Para quien ha perdido su teléfono. Tarda 30 días hábiles, durante los que cualquiera puede oponerse.",
@@ -376,7 +379,7 @@ export const terms: typeof en = {
     },
   },
   warnings: {
-    DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura:",
+    DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura.",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
     CHARGE: "Una hipoteca sigue en la inscripción: pasa a quien compra.",
     LATE: "Se comunicó con retraso. Compruebe si necesita una inscripción fuera de plazo.",

@@ -23,7 +23,7 @@ import {
 } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { readRights } from "../audience/damage.ts";
-import { mayExamine } from "../audience/grants.ts";
+import { mayExamine, seesAllRecords } from "../audience/grants.ts";
 import { standInHash } from "../audience/stand-in.ts";
 import { anybody, type Viewer, withParties } from "../audience/viewer.ts";
 import { findFault, findFieldFault, newNumbersOf, newParcelsOf } from "../fields/form.ts";
@@ -111,7 +111,7 @@ async function receive(
   if (isExamined) await evaluator.expect(recordsOf(draft));
   return tx.withNextNumber(draft.register, async (number) => {
     const dated = { ...draft, at: { number, time: tx.now() } };
-    const arrived = assign ? await assignNumbers(tx, rules, dated) : dated;
+    const arrived = assign ? await assignNumbers(tx, rules, dated, !seesAllRecords(rules, sender)) : dated;
     const step = rules.ledger === undefined ? arrived : commitStep(await evaluator.question(arrived, []));
     const application = createApplication(step, encodeStep(step));
     const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));

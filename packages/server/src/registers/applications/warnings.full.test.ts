@@ -1,9 +1,10 @@
 // What a registrar is warned of before a birth is registered.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { RegisterValue } from "@attestry/core/client";
+import type { ApplicationState, RegisterValue } from "@attestry/core/client";
 import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
 import { clientOf, hashOf, person, startRegister } from "../../../test-kit/register.ts";
+import { countyAt } from "../../../test-kit/registers/county.ts";
 
 test("a child who may be registered already is pointed out, until somebody has decided", async (t) => {
   const { server, registrar, administrator, anybody } = await startRegister(t);
@@ -14,6 +15,7 @@ test("a child who may be registered already is pointed out, until somebody has d
   const records = [known, other].map((fields, at) => ({ number: `B${at + 1}`, holders: [], fields }));
   assert.equal((await registrar.importRecords("births", { records })).imported, 2);
 
+  let last: ApplicationState | undefined;
   const declare = async (record: string, fields: Record<string, string>): Promise<string[] | undefined> => {
     const values: RegisterValue[] = [];
     const set = Object.entries(fields).map(([field, value], at): Change => {
@@ -29,11 +31,26 @@ test("a child who may be registered already is pointed out, until somebody has d
     await anybody.approve("births", lodged.application, await parent.sign(hashOf(lodged)));
     const { warnings = [] } = await registrar.application("births", lodged.application);
     assert.equal((await clientOf(server, parent).application("births", lodged.application)).warnings, undefined);
+    const seenBy = async (who: typeof clerk) =>
+      (await clientOf(server, who).application("births", lodged.application)).warnings;
+    assert.deepEqual(
+      [await seenBy(clerk), await seenBy(officer)],
+      [undefined, undefined],
+      "they may not see the values",
+    );
+    last = lodged;
     return warnings.flatMap(({ code, records: alike = [] }) => (code === "DUPLICATE" ? alike : []));
   };
   assert.deepEqual(await declare("B3", { name: "ana moreau", mother: "Éva Moreau", "date-of-birth": "2026-03-02" }), [
     "B1",
   ]);
+  await anybody.approve("births", last?.application ?? 0, await clerk.sign(hashOf(last as ApplicationState)));
+  const { application } = await countyAt(server).apply({ about: ["births", "B3", "register"] }, clerk);
+  const { warnings = [] } = await clientOf(server, officer).application("births", application);
+  assert.deepEqual(
+    warnings.filter(({ code }) => code === "DUPLICATE"),
+    [{ code: "DUPLICATE", message: "It looks like another record. A registrar can see which." }],
+  );
   assert.deepEqual(
     await declare("B4", { name: "Ana Moreau", mother: "Ida Okafor", "date-of-birth": "2026-03-03" }),
     [],

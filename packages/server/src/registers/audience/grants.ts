@@ -2,6 +2,7 @@
 import {
   coversDecisions,
   type Grants,
+  isGranted,
   isPublicRegister,
   isRepresented,
   type Party,
@@ -23,6 +24,11 @@ export function ownGrants(rules: Rules, viewer: Viewer, records: readonly Record
     ),
     ...(isRecordParty(viewer, records) ? visibility.recordParties : []),
   ];
+}
+
+/** Whether the viewer may know of every record of the register. */
+export function seesAllRecords(rules: Rules, viewer: Viewer): boolean {
+  return isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "record");
 }
 
 export function holdsOffice({ officials }: Rules, { parties }: Pick<Viewer, "parties">, office: string): boolean {

@@ -10,11 +10,16 @@ export interface Texts {
   readonly fields: readonly string[];
 }
 
-/** Decrypts only what is granted. @throws UNAVAILABLE_MISMATCH */
+/**
+ * Decrypts only what is granted.
+ * @param isShown narrows the hashes whose values are returned
+ * @throws UNAVAILABLE_MISMATCH
+ */
 export async function openTexts(
   context: ReadContext,
   records: readonly RecordState[],
   grants: Grants,
+  isShown: (hash: string) => boolean = () => true,
 ): Promise<(record: RecordState) => Texts> {
   const parties = (record: RecordState): Party[] => (isGranted(grants, "names") ? [...partiesOf(record)] : []);
   const digests = (record: RecordState): string[] =>
@@ -28,7 +33,10 @@ export async function openTexts(
   // A step can put the hash of a private value anywhere, so access depends on the field name that is stored with the
   // value.
   const values = (some: readonly string[], isMeant: (field: string) => boolean): string[] =>
-    some.flatMap((hash) => opened(hash) ?? []).flatMap(({ field, value }) => (isMeant(field) ? value : []));
+    some
+      .filter(isShown)
+      .flatMap((hash) => opened(hash) ?? [])
+      .flatMap(({ field, value }) => (isMeant(field) ? value : []));
   return (record) => ({
     names: new Map(
       parties(record).flatMap((party) =>

@@ -29,6 +29,8 @@ export interface WordIndex {
    * continues in the background.
    */
   catchUp(register: string): Promise<boolean>;
+  /** As `catchUp`, but waits however many steps there are. */
+  complete(register: string): Promise<void>;
   /**
    * The numbers of the records that may have all these terms. Words beyond the depth are never compared, so that the
    * time of an answer does not depend on a name that its reader may not see.
@@ -117,6 +119,9 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
         own.building = update(register, own, Number.POSITIVE_INFINITY).then(done, done);
         return false;
       });
+    },
+    async complete(register) {
+      while (!isClosed && !(await this.catchUp(register))) await byRegister.get(register)?.building;
     },
     *find(register, terms, depth) {
       const patterns = terms.map(patternOf);

@@ -1,6 +1,6 @@
 /** What a viewer sees of an application. */
 import { encodeBase64Url } from "@attestry/core";
-import type { ApplicationState, RegisterValue } from "@attestry/core/client";
+import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
 import {
   coversDecisions,
   type Grants,
@@ -133,8 +133,17 @@ export function showApplication(
     }),
     ...(requests && { requests: requests.map((one) => (readsFreeText ? one : { ...one, text: "" })) }),
     // Staff get even an empty list of warnings, which tells them that there is nothing to check.
-    ...(warnings && (warnings.length > 0 || viewer.roles.length > 0) && { warnings }),
+    ...(warnings &&
+      (warnings.length > 0 || viewer.roles.length > 0) && {
+        warnings: warnings.map((one) => showWarning(one, grants)),
+      }),
   };
+}
+
+/** Which record is alike would tell that record's values. */
+function showWarning(warning: ApplicationWarning, grants: Grants): ApplicationWarning {
+  if (warning.code !== "DUPLICATE" || isGranted(grants, "field")) return warning;
+  return { code: "DUPLICATE", message: "It looks like another record. A registrar can see which." };
 }
 
 export function showReason(

@@ -1,9 +1,11 @@
 /** What those who approve an application see beside it: names, the warnings that concern them, and its documents. */
-import type { ApplicationState } from "@attestry/core/client";
+import type { ApplicationState, RegisterRecord } from "@attestry/core/client";
 import {
+  charges,
   coversDecisions,
   type Grants,
   isGranted,
+  type Party,
   partiesIn,
   type RecordState,
   type Rules,
@@ -12,21 +14,28 @@ import { signersOf } from "../applications/approvals.ts";
 import type { DocumentAccess } from "../applications/documents.ts";
 import type { WarningCode } from "../applications/warnings.ts";
 import { readRights } from "../audience/damage.ts";
-import { isBackedBy, isExaminer, ownGrants } from "../audience/grants.ts";
+import { isBackedBy, isExaminer, isOfficial, isRecordParty, ownGrants } from "../audience/grants.ts";
+import type { Viewer } from "../audience/viewer.ts";
+import { openGivenNames } from "../records/given-names.ts";
 import { openTexts } from "../records/texts.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
 import type { DocumentNote } from "../store.ts";
 import type { Relation } from "./application.ts";
 
-export function warningsFor(rules: Rules, { step }: Application, relation: Relation): WarningCode[] {
+export function warningsFor(rules: Rules, { step, approvals }: Application, relation: Relation): WarningCode[] {
   const { viewer, grants, isParty, isWithheld } = relation;
   const isStaff = viewer.roles.length > 0 && isGranted(ownGrants(rules, viewer), "application");
   const examines = isStaff || isExaminer(rules, viewer, step);
+  const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   const concerns: Readonly<Record<WarningCode, boolean>> = {
-    // These warnings name other records and applications, or reveal something about a value, so only examiners get
-    // them.
-    DUPLICATE: examines && isGranted(grants, "application"),
+    // An official who may not see values could test guesses at them with applications of their own.
+    DUPLICATE:
+      examines &&
+      isGranted(grants, "application") &&
+      (isGranted(grants, "field") || isOfficial(rules, { parties: others })),
+    // These warnings name other applications, or reveal something about a value, so only examiners get them.
     REPEATED: examines && isGranted(grants, "application"),
     LATE: examines && isGranted(grants, "application"),
     IDENTITY: examines,
@@ -63,13 +72,36 @@ export async function showNames(
   // A ground, such as a checked identity or a death, replaces the owner's approval once an examiner has accepted it.
   const isGrounded = rules.steps[step.name]?.ground !== undefined && isExaminer(rules, { parties: signers }, step);
   const named = isGrounded ? partiesIn(step.change) : [];
-  const opened = records.filter((record) => isGrounded || showsAll(record));
-  const textsOf = await openTexts(context, opened, ["names"]);
-  return opened.flatMap((record) =>
-    [...textsOf(record).names].flatMap(([party, name]) =>
-      showsAll(record) || named.includes(party) ? { party, name } : [],
-    ),
-  );
+  const lists = records
+    .filter((record) => isGrounded || showsAll(record) || isRecordParty(viewer, [record]))
+    .map(async (record) => {
+      const names = examines
+        ? (await openTexts(context, [record], ["names"]))(record).names
+        : await openGivenNames(context, record, viewer.parties);
+      const isShown = (party: Party): boolean => showsAll(record) || [...named, ...viewer.parties].includes(party);
+      return [...names].flatMap(([party, name]) => (isShown(party) ? { party, name } : []));
+    });
+  return (await Promise.all(lists)).flat();
+}
+
+/** Adds what a title's parties know anyway: their own names, and for an owner those of the lenders. */
+export async function withKnownNames<T extends Pick<RegisterRecord, "holders" | "entries">>(
+  context: ReadContext,
+  rules: Rules,
+  viewer: Viewer,
+  record: RecordState,
+  described: T,
+): Promise<T> {
+  const mayKnow = rules.held.length > 0 && isGranted(rules.visibility.applicationParties, "names");
+  if (!mayKnow || !isRecordParty(viewer, [record])) return described;
+  const isOwner = record.holders.some(({ party }) => viewer.parties.includes(party));
+  const known = [...viewer.parties, ...(isOwner ? charges(record).flatMap(({ party }) => party ?? []) : [])];
+  const names = await openGivenNames(context, record, viewer.parties).catch(skipMismatch(undefined));
+  const named = <One extends { readonly party?: Party | undefined }>(one: One): One => {
+    const name = one.party !== undefined && known.includes(one.party) ? names?.get(one.party) : undefined;
+    return name === undefined ? one : { name, ...one };
+  };
+  return { ...described, holders: described.holders.map(named), entries: described.entries.map(named) };
 }
 
 /** A record's names and place, for a list of search results. */

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
 import { isPublicRegister, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";
-import { isRecordParty, ownGrants } from "../audience/grants.ts";
+import { isRecordParty, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
 import { findCertification, issueCertificate } from "../extracts/certificates.ts";
 import { type IssueExtractOptions, issueExtract } from "../extracts/extracts.ts";
@@ -40,9 +40,15 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   return {
     async ownRecords(register, viewer) {
       const view = viewFor(context, register, viewer);
+      // That the index is still being built would tell anybody with a key that a hidden register is large.
+      const seesAll = seesAllRecords(view.rules, viewer);
+      if (!seesAll && viewer.parties.length > 0) await context.words.complete(register);
       const { records, isComplete } = await findOwnRecords(context, register, viewer.parties);
       const found = await Promise.all(records.map((record) => view.found(record)));
-      return { records: found.filter((one) => one !== undefined), ...(!isComplete && { incomplete: true as const }) };
+      return {
+        records: found.filter((one) => one !== undefined),
+        ...(seesAll && !isComplete && { incomplete: true as const }),
+      };
     },
 
     async ownExtract(register, number, options, viewer) {

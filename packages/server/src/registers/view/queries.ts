@@ -5,7 +5,7 @@ import { isGranted, isPartlyGranted, isPublicRegister, type Party, type RecordSt
 import { signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe.ts";
 import { isTogether } from "../applications/identification.ts";
-import { isOfficial, ownGrants } from "../audience/grants.ts";
+import { isOfficial, ownGrants, seesAllRecords } from "../audience/grants.ts";
 import { searchRecords } from "../records/search.ts";
 import { searchByWords } from "../records/search-words.ts";
 import type { Application } from "../state/application.ts";
@@ -93,7 +93,7 @@ export async function search(context: ReadContext, view: View, typed: string): P
   const { rules, viewer, grants } = view;
   if (!isGranted(grants, "record") && viewer.parties.length === 0) return { records: [] };
   const [{ register }, text] = [rules, tidyText(typed)];
-  const seesAll = isPublicRegister(rules) || isGranted(ownGrants(rules, viewer), "record");
+  const seesAll = seesAllRecords(rules, viewer);
   // A confidential record must not be found by a field that is public in other records.
   const searched = rules.visibility.confidentialBy === undefined ? grants : ownGrants(rules, viewer);
   const found = new Map<string, Shown<FoundRecord>>();

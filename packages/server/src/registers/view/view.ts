@@ -37,7 +37,7 @@ import { skipMismatch } from "../state/mismatch.ts";
 import { newsOf } from "../state/reader.ts";
 import type { NewsItem } from "../store.ts";
 import { type Relation, relationTo, type Sent, showApplication, showReason, showValues } from "./application.ts";
-import { accessTo, showNames, showTexts, warningsFor } from "./approver.ts";
+import { accessTo, showNames, showTexts, warningsFor, withKnownNames } from "./approver.ts";
 
 declare const isShown: unique symbol;
 
@@ -176,7 +176,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       const granted = await grantsOn(record);
       if (granted === undefined) return undefined;
       const [{ links: all = [], ...described }, waiting = []] = await Promise.all([
-        describeRecord(context, record, granted),
+        describeRecord(context, record, granted).then((one) => withKnownNames(context, rules, viewer, record, one)),
         hidingDamage("application", reader.listWaiting(register, [record.number])),
       ]);
       const applications = await Promise.all(waiting.map((application) => summarize(application, false)));

@@ -4,7 +4,7 @@
  */
 
 import { recordStateOf } from "@attestry/core/client";
-import { isForOthers, type Missing, type Party, preview } from "@attestry/core/register";
+import { isForOthers, type Missing, notifiedRecord, type Party, preview } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -249,11 +249,13 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
 /** The resulting record and its required approvers, computed here from the rules in force. */
 function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof preview> {
   const now = Math.floor(Date.now() / 1000);
+  const rule = rules.steps[step.name];
+  const unseen = rule !== undefined && step.version > 0 ? notifiedRecord(rules, rule, step.record) : undefined;
   // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
   // change. The notary decides whether its rules still apply.
   return preview({
     rules: { ...rules, hash: step.rules },
-    record: record && recordStateOf(record),
+    record: record ? recordStateOf(record) : unseen,
     others: joined.map(recordStateOf),
     step,
     approvals: [],

@@ -7,6 +7,7 @@ import {
   isPublicRegister,
   isRepresented,
   newNumber,
+  notifiedRecord,
   type Party,
   preview,
   type Step,
@@ -54,12 +55,15 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const [number, setNumber] = useState("");
   const [isTried, setTried] = useState(false);
   const applicant = passkey?.party ?? somebody;
-  const asked = readDraft(draft, { form, rules, record, applicant });
+  const isParent = isDeclarant(form, rules, passkey?.party);
+  const notified = isParent && form.opens ? notifiedRecord(rules, form.rule, number.trim()) : undefined;
+  const before = record ? recordStateOf(record) : number.trim() === "" ? undefined : notified;
+  const asked = readDraft(draft, { form: { ...form, opens: before === undefined }, rules, record, applicant });
   const step: Step = {
     register: rules.register,
     rules: rules.hash,
     record: record?.number ?? (number.trim() || newNumber),
-    version: record?.version ?? 0,
+    version: before?.version ?? 0,
     name: form.name,
     change: asked.change,
     instruments: draft.documents.map(({ hash }) => hash),
@@ -67,12 +71,10 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     at: { number: 0, time: 0 },
   };
   const now = Math.floor(Date.now() / 1000);
-  const before = record && recordStateOf(record);
   const joined = draft.joined.map(recordStateOf);
   const lodging = { rules, record: before, others: joined, step: { ...step, at: { number: 0, time: now } }, now };
   const outlook = preview({ ...lodging, step: commitStep(lodging), approvals: [] });
   const isBarred = outlook.decision === "possible" && barsApplicant(outlook.missing, rules, applicant);
-  const isParent = isDeclarant(form, rules, passkey?.party);
   const vacancies = findVacancies(rules, form.rule.needs, applicant);
   // For a birth or an order, the particulars are the main content.
   const isAboutParticulars = rules.held.length === 0 && form.sets.length > 0;
@@ -118,6 +120,7 @@ export function ApplyForm(props: ApplyFormProps): VNode {
   const part: PartProps = {
     ...props,
     draft,
+    own: passkey?.party,
     wrong: isTried ? asked.wrong : new Set(),
     change: (some) => setDraft((last) => ({ ...last, ...some })),
   };
@@ -129,6 +132,15 @@ export function ApplyForm(props: ApplyFormProps): VNode {
       <form class="apply" onSubmit={send}>
         {form.opens && !isParent && (
           <TextField id="number" label={apply.number} hint={apply.numberHint} value={number} onInput={setNumber} />
+        )}
+        {notified && (
+          <TextField
+            id="notified"
+            label={words.declarant.notified}
+            hint={words.declarant.notifiedHint}
+            value={number}
+            onInput={setNumber}
+          />
         )}
         {form.holds && <HoldersPart {...part} />}
         {isAboutParticulars && <ParticularsPart {...part} form={isParent ? declaredBy(form) : form} />}

@@ -11,7 +11,7 @@ import type { PartProps, PartWithPeopleProps } from "./part.ts";
 import { PersonFields } from "./person.tsx";
 import { readParty, readShare } from "./typed.ts";
 
-export function MovePart({ words, form, people, draft, wrong, change }: PartWithPeopleProps): VNode {
+export function MovePart({ words, form, people, draft, own, wrong, change }: PartWithPeopleProps): VNode {
   const { terms } = words;
   const apply = isRepresented(form.rule)
     ? { ...words.apply, codeHint: words.apply.codeHintForRepresented }
@@ -51,6 +51,7 @@ export function MovePart({ words, form, people, draft, wrong, change }: PartWith
             who={apply.to}
             isWrong={wrong.has("to")}
             person={draft.to}
+            own={own === giver.party || isRepresented(form.rule) ? undefined : own}
             onChange={(to) => change({ to })}
           />
           <HolderFields

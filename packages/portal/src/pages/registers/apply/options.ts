@@ -1,6 +1,6 @@
 /** Turns a rule file into form options. Every register's form is generated here, from its rule file alone. */
 import type { RegisterRecord } from "@attestry/core/client";
-import { courtRegister, hidesLink, isByName, type Rules, type StepRule } from "@attestry/core/register";
+import { courtRegister, hidesLink, isByName, isRepresented, type Rules, type StepRule } from "@attestry/core/register";
 
 /** The parts of the form that a step needs. */
 export interface StepForm {
@@ -74,7 +74,10 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     sets: particularsOf(rule, rules, record),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     links: linksOf(rule, rules),
-    isForParties: rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries),
+    // Only officials approve a step on a ground such as a death, and so they cannot also apply: the heirs do.
+    isForParties:
+      rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries) ||
+      (rule.ground !== undefined && !isRepresented(rule)),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The props of the form's parts. */
 import type { RegisterRecord } from "@attestry/core/client";
-import type { Rules } from "@attestry/core/register";
+import type { Party, Rules } from "@attestry/core/register";
 import type { ApplicationWords } from "../context.ts";
 import type { People } from "../people.ts";
 import type { Draft } from "./draft.ts";
@@ -20,6 +20,8 @@ export interface ApplyFormProps {
 
 export interface PartProps extends ApplyFormProps {
   readonly draft: Draft;
+  /** The applicant, once they have a passkey. */
+  readonly own: Party | undefined;
   /** Validation errors, after the first attempt to submit. */
   readonly wrong: Asked["wrong"];
   change(part: Partial<Draft>): void;

@@ -12,10 +12,12 @@ export interface PersonFieldsProps {
   readonly hint?: string;
   readonly isWrong: boolean;
   readonly person: PersonTyped;
+  /** The applicant's code, if they may be this person. */
+  readonly own?: string | undefined;
   onChange(person: PersonTyped): void;
 }
 
-export function PersonFields({ words, id, who, hint, isWrong, person, onChange }: PersonFieldsProps): VNode {
+export function PersonFields({ words, id, who, hint, isWrong, person, own, onChange }: PersonFieldsProps): VNode {
   return (
     <fieldset class="person">
       <legend>{who}</legend>
@@ -27,6 +29,17 @@ export function PersonFields({ words, id, who, hint, isWrong, person, onChange }
         value={person.code}
         onInput={(code) => onChange({ ...person, code })}
       />
+      {own !== undefined && person.code === "" && (
+        <div class="buttons">
+          <button
+            type="button"
+            class="usa-button usa-button--outline"
+            onClick={() => onChange({ ...person, code: own })}
+          >
+            {words.ownCode}
+          </button>
+        </div>
+      )}
       <TextField
         id={`${id}-name`}
         label={words.name}
