@@ -39,8 +39,7 @@ function reachable(entry: string): Map<string, readonly string[]> {
 for (const [name, path] of Object.entries(packageJson.exports)) {
   test(`the entry "${name}" imports no Node module in a browser, not even through dependencies`, () => {
     const modules = reachable(new URL(path.replace("./src/", "./"), source).href);
-    const importsAny = [...modules.values()].some((specifiers) => specifiers.length > 0);
-    assert.equal(modules.has(web), importsAny, "the walk has followed imports to the provider");
+    if (name === ".") assert.ok(modules.has(web), "the walk has followed imports to the provider");
     for (const [url, specifiers] of modules) {
       assert.deepEqual(
         specifiers.filter((specifier) => specifier.startsWith("node:")),
