@@ -1,9 +1,9 @@
 // The files in deploy/, with the programs that read them. Only paths, names and ports are replaced.
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { randomBytes, X509Certificate } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { get } from "node:https";
 import { userInfo } from "node:os";
 import { join } from "node:path";
@@ -142,12 +142,31 @@ test("systemd has no complaint about the units", needs("systemd-analyze"), () =>
   assert.deepEqual([status, stderr.split("\n").filter((line) => line.includes("attestry"))], [0, []]);
 });
 
-const validator = join(root, ".nodes/validators/bin/check-jsonschema");
+const validators = join(root, ".nodes/validators/bin");
 
-test("the Compose file fits its schema", {
-  skip: !existsSync(validator) && "needs check-jsonschema: .ci/tools",
+test("the files for Compose and Kubernetes fit their schemas", {
+  skip: !existsSync(validators) && "needs check-jsonschema and kubernetes-validate: .ci/tools",
 }, () => {
-  execFileSync(validator, ["--builtin-schema", "vendor.compose-spec", kit("compose.yaml")]);
+  const compose = ["--builtin-schema", "vendor.compose-spec", kit("compose.yaml"), kit("cluster/compose.yaml")];
+  execFileSync(join(validators, "check-jsonschema"), compose);
+  execFileSync(join(validators, "kubernetes-validate"), ["--strict", kit("cluster/kubernetes.yaml")]);
+});
+
+test("a cluster's secrets are made once, for their owner alone, with a certificate for the balancer's name", (t) => {
+  const cwd = temporaryHome(t);
+  const prepare = (host: string): number | null => spawnSync(kit("cluster/prepare.sh"), [host], { cwd }).status;
+  assert.deepEqual(["a'; b", "notary.example.gov", "other.example.gov"].map(prepare), [2, 0, 1]);
+  const paths = globSync("**", { cwd }).filter((path) => path !== ".");
+  assert.deepEqual(
+    paths.filter((path) => !path.startsWith("secrets") || statSync(join(cwd, path)).mode & 0o077),
+    [],
+  );
+  const secret = (name: string): string => readFileSync(join(cwd, "secrets", name), "utf8");
+  const { ATTESTRY_DATABASE = "", OPTIONS } = parseEnv(secret("notary/settings"));
+  const { password, hostname } = new URL(ATTESTRY_DATABASE);
+  assert.equal(password, parseEnv(secret("database/settings"))["ATTESTRY_OWNER_PASSWORD"]);
+  assert.equal(new X509Certificate(secret("notary/db-ca.pem")).checkHost(hostname), hostname);
+  assert.match(String(OPTIONS), /--public-url=https:\/\/notary\.example\.gov /);
 });
 
 test("each alert fires when it should, and the dashboard's queries are valid", needs("promtool"), () => {
