@@ -10,7 +10,6 @@ if [ -f /secrets/settings ]; then
   . /secrets/settings
   set +a
 fi
-export ATTESTRY_PASSPHRASE_FILE=/secrets/passphrase
 
 case $role in
   etcd)
@@ -34,8 +33,11 @@ case $role in
     # Only the first notary may make keys, and only until there is a join file. The others fail until then.
     if [ "$name" != notary-1 ] || [ -e /secrets/notary.join ]; then export ATTESTRY_JOIN=/secrets/notary.join; fi
     # shellcheck disable=SC2086 # several options
-    exec attestry up --host 0.0.0.0 --trust-proxy "$BALANCER_ADDRESSES" --security-log - $OPTIONS
+    exec attestry up --host 0.0.0.0 --trust-proxy "$BALANCER_ADDRESSES" --security-log - \
+      --passphrase-file /secrets/passphrase $OPTIONS
     ;;
-  attestry) exec attestry "$@" ;; # another command, with the notary's settings
+  attestry) # another command, with the notary's settings
+    ATTESTRY_PASSPHRASE=$(cat /secrets/passphrase) exec attestry "$@"
+    ;;
   *) echo "There is no role $role." >&2 && exit 2 ;;
 esac
