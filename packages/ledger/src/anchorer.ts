@@ -23,6 +23,11 @@ export interface AnchorerOptions {
   readonly everyMs: number;
   /** …or this many entries were added. The first is made at once. */
   readonly everyEntries: number;
+  /**
+   * For anchorers that share a store: whether this one may anchor now. The others only follow the store. If two have
+   * the turn at once, an anchor may be sent twice. Default: the store is this anchorer's alone.
+   */
+  hasTurn?(): boolean;
   /** Called with each record once it is stored. Must not throw. */
   onChange?(record: AnchorRecord): void;
   /** Milliseconds between checks of log and ledger. Default 2,000. */
@@ -56,17 +61,18 @@ export interface Anchorer {
 export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer> {
   const { ledger, pollMs = 2_000, maxBackoffMs = 60_000 } = options;
   const stopping = new AbortController();
-  const memory = await loadMemory(options);
+  let memory = await loadMemory(options);
   let problem: AnchorerStatus["problem"];
   let failures = 0;
 
   async function run(): Promise<void> {
     while (!stopping.signal.aborted) {
       try {
-        await look(options, memory, stopping.signal);
+        if (options.hasTurn !== undefined && (await isOutdated(options, memory))) memory = await loadMemory(options);
+        if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
         [failures, problem] = [0, undefined];
       } catch (error) {
-        failures += 1;
+        failures = options.hasTurn?.() === false ? 0 : failures + 1; // the next turn begins without a delay
         problem = { ...describe(error), since: problem?.since ?? Date.now() };
       }
       const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));
@@ -104,13 +110,24 @@ interface Memory {
   checked?: { readonly progress: string; readonly since: number; readonly at: number };
 }
 
-async function loadMemory({ ledger, store, origin }: AnchorerOptions): Promise<Memory> {
+async function readNewest({ ledger, store, origin }: AnchorerOptions): Promise<Pick<Memory, "newest" | "newestFinal">> {
   const newest = async (...states: AnchorState[]): Promise<AnchorRecord | undefined> =>
     (await store.list(ledger.name, origin, { states, limit: 1, order: "descending" }))[0];
+  return { newest: await newest("submitted", "included", "final"), newestFinal: await newest("final") };
+}
+
+/** Whether another anchorer has written to the store. */
+async function isOutdated(options: AnchorerOptions, memory: Memory): Promise<boolean> {
+  const summary = ({ newest, newestFinal }: Pick<Memory, "newest" | "newestFinal">): string =>
+    JSON.stringify([newest?.size, newest?.state, newest?.journal, newestFinal?.size]);
+  return summary(await readNewest(options)) !== summary(memory);
+}
+
+async function loadMemory(options: AnchorerOptions): Promise<Memory> {
+  const { ledger, store, origin } = options;
   return {
+    ...(await readNewest(options)),
     counts: { ...(await store.count(ledger.name, origin)) },
-    newest: await newest("submitted", "included", "final"),
-    newestFinal: await newest("final"),
     unfinished: await store.list(ledger.name, origin, {
       states: ["submitted", "included"],
       limit: Number.MAX_SAFE_INTEGER,

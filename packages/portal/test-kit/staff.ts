@@ -6,7 +6,7 @@ import type { BrowserContextOptions } from "playwright-core";
 import { openNotaryIssuer } from "../../server/src/access/notary-issuer.ts";
 import type { Role } from "../../server/src/access/roles.ts";
 import { hashSecret } from "../../server/src/access/secrets.ts";
-import { openSqliteAccessStore } from "../../server/src/access/sqlite-store.ts";
+import { openSqliteAccessStore } from "../../server/src/access/sql-store.ts";
 import { sessionContent } from "../../server/src/access/state/sealed.ts";
 import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";

@@ -8,7 +8,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import type { Notary } from "@attestry/server";
 import { backUp, restore } from "@attestry/server/backup";
 import { mostRows } from "../../../server/src/app/backup/database/statements.ts";
-import { movedFiles } from "../../../server/src/app/backup/database/tables.ts";
+import { moved as movedSchemas } from "../../../server/src/app/backup/database/tables.ts";
 import { findingsOf, startCopy, startFullNotary } from "../../../server/test-kit/backup.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
@@ -18,7 +18,7 @@ import { run } from "../../test-kit/program.ts";
 /** The rows of every table, and the names of indexes and triggers. */
 function contentOf(folder: string): Record<string, string[]> {
   const content: Record<string, string[]> = {};
-  for (const file of movedFiles) {
+  for (const [file] of movedSchemas) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });
     for (const { name, type } of db.prepare("SELECT * FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'").all()) {
       const rows = type === "table" ? db.prepare(`SELECT * FROM ${name}`).all() : [];

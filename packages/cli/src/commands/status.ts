@@ -107,9 +107,11 @@ function messageOf(error: unknown): string {
 }
 
 function linesOf(status: NotaryStatus, output: Output): [string, string][] {
-  const { origin, treeSize, checkpointTime, queue, witnesses = [], anchoring } = status;
+  const { origin, treeSize, checkpointTime, queue, witnesses = [], anchoring, notaries, leader } = status;
   const good = (isGood: boolean): string => (isGood ? output.style("green", "✓") : output.style("yellow", "!"));
   const problem = anchoring?.problem;
+  const leads = leader === undefined ? "none leads" : `${leader.name}${leader.isThisNotary ? ", this one," : ""} leads`;
+  const running: [string, string] = ["notaries", `${good(leader !== undefined)} ${notaries} running; ${plain(leads)}`];
   return [
     ["log", plain(origin)],
     [
@@ -117,6 +119,7 @@ function linesOf(status: NotaryStatus, output: Output): [string, string][] {
       `${count(treeSize)}${checkpointTime === undefined || treeSize === 0 ? "" : `, the last at ${plain(checkpointTime)}`}`,
     ],
     ...(queue === undefined ? [] : ([["waiting", count(queue.entries)]] as [string, string][])),
+    ...(notaries === undefined ? [] : [running]),
     ...witnesses.map((one): [string, string] => [
       "witness",
       `${good(one.healthy)} ${plain(one.name)}: cosigned ${count(one.lastSize)} of them${whyNot(one)}`,

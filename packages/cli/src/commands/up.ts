@@ -18,6 +18,7 @@ import {
   ownFilesOnly,
   readTls,
   type ServingOptions,
+  type ServingSettings,
   servingSettings,
   withPassphrase,
 } from "../serve/serving.ts";
@@ -42,6 +43,7 @@ import { count } from "../terminal/progress.ts";
 
 interface Options extends ServingOptions, AnchoringOptions, PdfCertificateOptions {
   readonly database?: string;
+  readonly join?: string;
   readonly origin?: string;
   readonly witness?: readonly string[];
   readonly quorum?: string;
@@ -67,8 +69,9 @@ export function configure(command: Command): void {
   addAnchoringOptions(addServingOptions(command, "8080"))
     .option(
       "--database <url>",
-      "PostgreSQL or SQL Server for log and records, shared by notaries (or set ATTESTRY_DATABASE)",
+      "PostgreSQL or SQL Server for all that is stored, shared by notaries (or set ATTESTRY_DATABASE)",
     )
+    .option("--join <file>", "take keys and settings from this file, if the folder has none (or set ATTESTRY_JOIN)")
     .option("--origin <name>", "the log's permanent name, at its first start (default: derived from its key)")
     .option("--witness <vkey=url...>", "request this witness's cosignatures; repeat it for each of its keys")
     .option("--quorum <n>", "how many witnesses must cosign a checkpoint (default: more than half)")
@@ -126,7 +129,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const url = databaseUrl(options.database);
   const database = url === undefined ? {} : { database: url };
   const serving = {
-    ...(await servingSettings(options)),
+    ...(await joined(await servingSettings(options), { data, database: url, file: options.join })),
     data,
     anchoring: await configureLedgers(options, data),
     ledgerRegisters: options.ledgerRegisters,
@@ -166,6 +169,19 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   await server.close();
   output.note(`Stopped. Everything that was acknowledged is ${url === undefined ? "on the disk" : "in the database"}.`);
   return 0;
+}
+
+/** Fills a new data folder from the join file, if one is named. The result has the passphrase that opened the file. */
+async function joined(
+  settings: ServingSettings,
+  where: { readonly data: string; readonly database: string | undefined; readonly file: string | undefined },
+): Promise<ServingSettings> {
+  const { data, database, file = process.env["ATTESTRY_JOIN"] } = where;
+  if (!file) return settings;
+  if (database === undefined)
+    throw new AttestryError("USAGE", "A notary that joins needs the others' database: set ATTESTRY_DATABASE.");
+  const { joinWith } = await import("@attestry/server/join");
+  return withPassphrase(settings, (known) => joinWith({ data, file, passphrase: known.passphrase }).then(() => known));
 }
 
 /** @throws USAGE */

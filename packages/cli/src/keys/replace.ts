@@ -54,7 +54,8 @@ export function configureReplace(command: Command): void {
     .option(...passphraseOption);
   action<Options>(registers, replaceRegisters);
   action<Options>(add("time-stamp", "Replaces the keys of the built-in time stamp authority."), replaceTimeStamp);
-  action<Options>(add("admin-token", "Replaces admin.token, and ends all sessions at the portal."), replaceToken);
+  const token = add("admin-token", "Replaces admin.token, and ends all sessions at the portal.");
+  action<Options>(token.option(...databaseOption), replaceToken);
   const passphrase = add("passphrase", "Encrypts the keys and keyrings with a new or first passphrase.")
     .option(...passphraseOption)
     .option("--new-passphrase-file <file>", "file with the new passphrase (default: asks for it)");
@@ -138,7 +139,7 @@ async function replaceTimeStamp({ output }: Context, options: Options): Promise<
 }
 
 async function replaceToken({ output }: Context, options: Options): Promise<ExitCode> {
-  const path = await (await load()).replaceAdminToken(dataFolder(options.data));
+  const path = await (await load()).replaceAdminToken(dataFolder(options.data), databaseUrl(options.database));
   output.value({ path });
   output.line(plain(`Wrote a new token to ${path}, and ended all sessions.`));
   output.line("If the old one was stolen, look for what it added: attestry token list, attestry issuer list.");

@@ -940,6 +940,13 @@ export interface StatusAnswer {
     readonly problem?: string;
     readonly places: readonly AnchorTargetSummary[];
   };
+  /** How many notaries are running on its database; absent without one */
+  readonly notaries?: number;
+  /** The notary of the database that runs the audits and other periodic work; absent while none does */
+  readonly leader?: {
+    readonly name: string;
+    readonly isThisNotary: boolean;
+  };
   /** Present while a guard has an alarm that nobody has acknowledged */
   readonly guardAlarm?: boolean;
   /** Present while stored data differs from the log, or the last audit has failed */

@@ -13,6 +13,8 @@ export type ActionName =
   | "token-revoked"
   | "token-adopted"
   | "session-ended"
+  | "link-used"
+  | "actions-shared"
   | "issuer-added"
   | "issuer-revoked"
   | "keys-rotated"

@@ -138,6 +138,7 @@ export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollm
       }),
 
     async list() {
+      await issuers.catchUp();
       const gone = [...(await history()).expected.issuers].flatMap(
         ([id, { kind = "key", issuer, addedAt, revoked }]) => {
           if (revoked?.at === undefined || issuers.find(id) !== undefined) return [];

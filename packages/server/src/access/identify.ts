@@ -15,6 +15,8 @@ import type { Sessions } from "./sessions.ts";
 export interface IdentifyParts extends PublicAddress {
   /** The token of the data folder. */
   readonly adminToken?: string | undefined;
+  /** Whether a token is that of another notary's data folder, on the same database. */
+  readonly isPeersToken?: ((token: string) => boolean) | undefined;
   readonly credentials?: Credentials | undefined;
   readonly sessions?: { readonly sessions: Sessions; readonly cookie: CookieJar } | undefined;
 }
@@ -25,8 +27,9 @@ export interface IdentifyParts extends PublicAddress {
  */
 export type Identify = (request: FastifyRequest) => Promise<Principal | undefined>;
 
-export function createIdentify({ adminToken, ...parts }: IdentifyParts): Identify {
-  const isAdmin = adminToken === undefined ? (): boolean => false : matcherOf(adminToken);
+export function createIdentify({ adminToken, isPeersToken, ...parts }: IdentifyParts): Identify {
+  const isOwn = adminToken === undefined ? (): boolean => false : matcherOf(adminToken);
+  const isAdmin = (token: string): boolean => isOwn(token) || isPeersToken?.(token) === true;
   return async (request) => {
     const { authorization } = request.headers;
     if (authorization !== undefined) return fromBearer(authorization, isAdmin, parts.credentials);

@@ -10,7 +10,8 @@ export interface Invitations {
   add(invitation: Invitation, now: number): Promise<void>;
   /** Undefined when it was used, or never issued. */
   find(key: string): Promise<Proved<Invitation> | undefined>;
-  remove(invitation: Proved<Invitation>): Promise<void>;
+  /** Resolves to false if another request has just removed it. */
+  remove(invitation: Proved<Invitation>): Promise<boolean>;
 }
 
 export function createInvitations(
@@ -22,6 +23,6 @@ export function createInvitations(
     add: async (invitation, now) =>
       store.addInvitation({ ...invitation, seal: await issuer.seal(invitationContent(invitation)) }, now),
     find: reader.invitation,
-    remove: async ({ key }) => void (await store.removeInvitation(key)),
+    remove: ({ key }) => store.removeInvitation(key),
   };
 }

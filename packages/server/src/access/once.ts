@@ -1,6 +1,5 @@
 /**
- * Stores values under random, short-lived one-time codes, for one-time links and sign-ins in progress. The values are
- * held in memory, keyed by the code's hash.
+ * Stores values under random, short-lived one-time codes. The values are held in memory, keyed by the code's hash.
  */
 import { hashSecret, newSecret } from "./secrets.ts";
 

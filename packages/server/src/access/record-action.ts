@@ -16,6 +16,7 @@ import {
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { MarkCounts } from "./notary-mark.ts";
 import type { Principal } from "./roles.ts";
+import { sharedEnding, stateEnding } from "./state/endings.ts";
 import type { History } from "./state/history.ts";
 import type { AccessStore } from "./store.ts";
 
@@ -46,6 +47,8 @@ export interface ActionLog {
    * @throws as `record`; CONFLICT_EXISTS if what it revokes or ends has already ended
    */
   perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T>;
+  /** How many actions there are. */
+  count(): Promise<number>;
   /** Newest first, before the given sequence number. */
   list(before: number | undefined, limit: number): Promise<RecordedAction[]>;
 }
@@ -54,13 +57,15 @@ export interface ActionLogParts {
   readonly store: AccessStore;
   readonly issuer: NotaryIssuer;
   readonly history: () => Promise<History>;
+  /** Whether the store is in a shared database. */
+  readonly isShared: boolean;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   /** Returns the counts of anchors, cosignatures and heads that each event includes. */
   readonly kept: () => MarkCounts;
 }
 
-export function createActionLog({ store, issuer, history, now, kept }: ActionLogParts): ActionLog {
+export function createActionLog({ store, issuer, history, isShared, now, kept }: ActionLogParts): ActionLog {
   async function perform<T>(who: Principal, wanted: WantedAction, apply: () => Promise<T>): Promise<T> {
     const { action, facts, details = {}, states = [], time = now() } = wanted;
     const known = await history();
@@ -68,13 +73,16 @@ export function createActionLog({ store, issuer, history, now, kept }: ActionLog
     const sequence = await store.addAction(event);
     // Every action states at least one fact, a random one if need be. So even if an event is lost, the log shows
     // whether its action revoked anything.
-    const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(states, 1) };
+    const stated = isShared ? [...states, stateEnding(sharedEnding(event), time)] : states;
+    const about = { contentType: actionContentType, subject: actionSubject, facts: padFacts(stated, 1) };
     const { index } = await issuer.register(event, about);
     if (states.length > 0 && !(await issuer.state.indexesOf(actionContentType, actionSubject)).includes(index)) {
       await store.setActionEntry(sequence, index);
       throw new AttestryError("CONFLICT_EXISTS", "Another request did this at the same time.");
     }
-    known.add({ sequence, event, entryIndex: index });
+    // Other notaries may have registered actions meanwhile, which count in the order of the log.
+    if (isShared) await history();
+    else known.add({ sequence, event, entryIndex: index });
     const result = await apply();
     await store.setActionEntry(sequence, index);
     return result;
@@ -83,6 +91,7 @@ export function createActionLog({ store, issuer, history, now, kept }: ActionLog
   return {
     perform,
     record: (who, action, facts, details = {}) => perform(who, { action, facts, details }, async () => {}),
+    count: async () => (await history()).actions.length,
     list: async (before = Number.POSITIVE_INFINITY, limit) =>
       (await history()).actions
         .filter(({ sequence }) => sequence < before)

@@ -9,7 +9,7 @@ import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { readEnding, stateEnding } from "./state/endings.ts";
 import type { History } from "./state/history.ts";
-import type { AccessStore } from "./store.ts";
+import type { AccessStore, Action } from "./store.ts";
 
 export interface RecoveryParts {
   readonly store: AccessStore;
@@ -19,16 +19,23 @@ export interface RecoveryParts {
   readonly now: () => number;
 }
 
-const start: Principal = { name: startName, kind: "local", roles: new Set(["administrator"]) };
+export const startPrincipal: Principal = { name: startName, kind: "local", roles: new Set(["administrator"]) };
 
 /**
  * The actions that are in the log, but may not have been carried out. Pending actions that never reached the log are
  * dropped.
+ * @param isAbandoned tells them from those that a running notary is still carrying out
  */
-export async function findInterrupted(store: AccessStore, history: History): Promise<RecordedAction[]> {
+export async function findInterrupted(
+  store: AccessStore,
+  readHistory: () => Promise<History>,
+  isAbandoned: (pending: Action, isLogged: boolean) => boolean = () => true,
+): Promise<RecordedAction[]> {
   const interrupted: RecordedAction[] = [];
-  for (const { sequence, event } of await store.listPendingActions()) {
-    const logged = history.actions.findLast((action) => equalBytes(action.event, event));
+  for (const pending of await store.listPendingActions()) {
+    const { sequence, event } = pending;
+    const logged = (await readHistory()).actions.findLast((action) => equalBytes(action.event, event));
+    if (!isAbandoned(pending, logged !== undefined)) continue;
     if (logged === undefined) await store.removeAction(sequence);
     else interrupted.push({ ...logged, sequence });
   }
@@ -47,7 +54,11 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
     const isLost = !(await store.listCredentials()).some((token) => token.id === id);
     const states = [stateEnding(`token ${id}`, now())];
     if (isLost)
-      await actions.perform(start, { action: "token-revoked", facts: { id, kind, name }, states }, async () => {});
+      await actions.perform(
+        startPrincipal,
+        { action: "token-revoked", facts: { id, kind, name }, states },
+        async () => {},
+      );
   }
   await store.setActionEntry(sequence, entryIndex);
 }
@@ -63,7 +74,7 @@ export async function adoptTokens({ store, history, actions, now }: RecoveryPart
     const key = (await store.listCredentials()).find((row) => row.id === id)?.key ?? "";
     const states = [stateEnding(`unrecorded ${id}`, now(), key)];
     const action = { action: "token-adopted", facts: { id, kind, name }, details: { key }, states } as const;
-    await actions.perform(start, action, async () => {});
+    await actions.perform(startPrincipal, action, async () => {});
   }
 }
 

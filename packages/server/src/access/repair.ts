@@ -1,4 +1,4 @@
-/** Rebuilds `access.db` and the issuers of a stopped notary from its log, as far as their rows can be derived. */
+/** Rebuilds the access store and the issuers of a stopped notary from its log, as far as their rows can be derived. */
 import { encodeHex, equalBytes, sha256 } from "@attestry/core";
 import { hasValues, type Repaired, type SaveEvidence } from "../db/mending.ts";
 import type { Tables } from "../db/sql/schema.ts";
@@ -11,10 +11,11 @@ import { type IssuerTables, issuersSchema } from "../log/issuers/schema.ts";
 import { fromIssuer, issuerStore, toIssuer } from "../log/issuers/sql-store.ts";
 import { actionContentType, actionSubject } from "./action-event.ts";
 import { examineChains } from "./audit/chains.ts";
+import { moveAccess } from "./move.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import { readNotaryMark } from "./notary-mark.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
-import { accessStore, toCredential, toInvitation, toSession } from "./sqlite-store.ts";
+import { accessStore, toCredential, toInvitation, toSession } from "./sql-store.ts";
 import { readEnding } from "./state/endings.ts";
 import { actionsByDigest, type History, readHistory } from "./state/history.ts";
 import { actionDelay, type IssuerProofParts, proveIssuer } from "./state/issuers.ts";
@@ -41,6 +42,7 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
   await using opened = new AsyncDisposableStack();
   const closing = <T extends { close(): Promise<void> }>(one: T): T => opened.adopt(one, () => one.close());
   const access = closing(await openTables(storage, accessSchema));
+  await moveAccess(storage, access, false);
   const issuers = closing(await openTables(storage, issuersSchema));
   const olderAccess = older && closing(await openTables(older, accessSchema, { readOnly: true }));
   const olderIssuers = older && closing(await openTables(older, issuersSchema, { readOnly: true }));
@@ -72,8 +74,10 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
   const kept = new Set<number>();
   for (const row of rows) {
     const index = entries.get(encodeHex(sha256(row.event)));
-    // The newest action's row may lack its entry index after a crash; the next start completes that action.
-    if (index !== undefined && !kept.has(index) && (row.entry_index ?? newest) === index) kept.add(index);
+    // A row may lack its entry index after a crash; the next start completes that action. With only one notary it is the
+    // newest action's.
+    const mayBePending = repair.storage.isShared ? index : newest;
+    if (index !== undefined && !kept.has(index) && (row.entry_index ?? mayBePending) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {
       await saveEvidence("actions", row);
       await db.deleteFrom("actions").where("sequence", "=", row.sequence).execute();
@@ -86,7 +90,7 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
     const taken = await db.selectFrom("actions").select("sequence").where("sequence", "=", sequence).executeTakeFirst();
     await db
       .insertInto("actions")
-      .values({ ...(taken ? {} : { sequence }), event, entry_index: index })
+      .values({ ...(taken || repair.storage.isShared ? {} : { sequence }), event, entry_index: index })
       .execute();
     mended.push(`the action of entry ${index}`);
   }

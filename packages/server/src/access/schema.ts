@@ -1,4 +1,4 @@
-/** The tables of `access.db`, which every notary has in its own data folder. */
+/** The tables of access control: `access.db`, or part of a shared database. */
 import type { Generated } from "kysely";
 import type { Migrator, Schema } from "../db/sql/schema.ts";
 
@@ -28,13 +28,14 @@ export interface AccessTables {
   invitations: { key: string; name: string; by: string; kind: string; expires_at: number; seal: string | null };
 }
 
-async function createTables({ createTable, createIndex }: Migrator): Promise<void> {
+async function createTables({ dialect, createTable, createIndex }: Migrator): Promise<void> {
+  const isFile = dialect.name === "sqlite";
   await createTable("credentials", {
     columns: {
-      place: "integer",
+      place: isFile ? "integer" : "serial",
       id: "id",
       kind: "id",
-      key: "name",
+      key: "text",
       name: "name",
       roles: "text",
       added_at: "integer",
@@ -42,17 +43,16 @@ async function createTables({ createTable, createIndex }: Migrator): Promise<voi
       "last_used_at?": "integer",
       "revoked_at?": "integer",
     },
-    key: ["place"],
+    ...(isFile && { key: ["place"] }),
     checks: ["kind in ('token', 'certificate')"],
   });
   const [isUnique, inForce] = [true, "revoked_at is null"];
   await createIndex("credentials", ["id"], { isUnique });
-  await createIndex("credentials", ["kind", "key"], {
-    name: "credentials_by_key",
-    isUnique,
-    where: `${inForce} or kind = 'token'`,
-  });
-  await createIndex("credentials", ["name"], { isUnique, where: inForce });
+  if (isFile) {
+    const where = `${inForce} or kind = 'token'`;
+    await createIndex("credentials", ["kind", "key"], { name: "credentials_by_key", isUnique, where });
+    await createIndex("credentials", ["name"], { isUnique, where: inForce });
+  }
   await createTable("sessions", {
     columns: {
       key: "name",
@@ -89,6 +89,18 @@ async function addSeals({ db, addColumn }: Migrator): Promise<void> {
   }
 }
 
+/**
+ * Notaries that each had their own file may have used the same name or certificate, and both credentials must keep
+ * working when they come together. `addCredential` still refuses a new duplicate.
+ */
+async function allowSameNames({ db, dialect, createIndex }: Migrator): Promise<void> {
+  if (dialect.name === "sqlite")
+    for (const index of ["credentials_by_key", "credentials_by_name"])
+      await db.schema.dropIndex(index).ifExists().execute();
+  await createIndex("credentials", ["kind", "key"]);
+  await createIndex("actions", ["entry_index"]);
+}
+
 const may = ["UPDATE", "DELETE"] as const;
 
 export const accessSchema: Schema<AccessTables> = {
@@ -96,7 +108,16 @@ export const accessSchema: Schema<AccessTables> = {
   title: "The access store",
   conflict: "The name or certificate is in use.",
   file: { name: "access.db" },
-  isLocal: true,
-  tables: { credentials: { may: ["UPDATE"] }, sessions: { may }, actions: { may }, invitations: { may } },
-  migrations: [{ up: createTables }, { up: addInvitations }, { up: addSeals }],
+  tables: {
+    credentials: { may: ["UPDATE"], sharedName: "access_credential", isNumbered: true },
+    sessions: { may, sharedName: "access_session" },
+    actions: { may, sharedName: "access_action", isNumbered: true },
+    invitations: { may: ["DELETE"], sharedName: "access_invitation" },
+  },
+  migrations: [
+    { up: createTables },
+    { up: addInvitations },
+    { up: addSeals },
+    { up: allowSameNames, isOptionalForReaders: true },
+  ],
 };

@@ -1,14 +1,18 @@
 /**
- * Signing in: through an OpenID provider, or with the one-time link for whoever has the data folder. Sign-ins in
- * progress are in memory; each works once, in the same browser, within ten minutes.
+ * Signing in: through an OpenID provider, or with the one-time link for whoever has the data folder. A sign-in in
+ * progress is not stored: it travels with the browser, under the notary's seal, so any notary of the log can finish it.
+ * It works once, in the same browser, within ten minutes.
  */
 import { AttestryError } from "@attestry/core";
-import { createOnceStore } from "./once.ts";
+import type { Links } from "./links.ts";
+import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { Provider, SignedIn } from "./provider.ts";
 import { localPrincipal } from "./roles.ts";
-import { hashSecret, newSecret } from "./secrets.ts";
+import { deriveSecret, hashSecret, newSecret } from "./secrets.ts";
 
-const limits = { lifetime: 10 * 60, most: 10_000 } as const;
+/** Seconds. */
+const lifetime = 10 * 60;
+const mostRemembered = 10_000;
 
 export interface SignInResult {
   readonly who: SignedIn & { readonly provider?: string };
@@ -18,10 +22,9 @@ export interface SignInResult {
 
 export interface SignIn {
   readonly providers: readonly { readonly id: string; readonly label: string }[];
-  /** A code for `/auth/local?code=`. */
-  makeLocalCode(): string;
+  readonly makeLocalCode: Links["make"];
   /** @throws POLICY_SIGN_IN when the code was used, has expired, or never existed */
-  useLocalCode(code: string): SignInResult;
+  useLocalCode(code: string): Promise<SignInResult>;
   /**
    * The address to redirect the browser to.
    * @param browser a secret in a cookie of that browser, which must return with it
@@ -37,18 +40,43 @@ export interface SignIn {
   endUrl(provider: string, returnTo: string): Promise<string | undefined>;
 }
 
+/** What the parameter `state` carries. The provider sees it, so it has no secret. */
 interface PendingSignIn {
+  readonly id: string;
   readonly provider: string;
+  /** The hash of the browser's secret. */
   readonly browser: string;
-  readonly nonce: string;
-  readonly verifier: string;
   readonly returnTo: string;
+  readonly until: number;
 }
 
-/** @param now whole seconds of Unix time */
-export function createSignIn(providers: readonly Provider[], now: () => number): SignIn {
-  const links = createOnceStore<true>({ ...limits, most: 100 }, now);
-  const ways = createOnceStore<PendingSignIn>(limits, now);
+export interface SignInParts {
+  readonly providers: readonly Provider[];
+  readonly links: Links;
+  readonly issuer: Pick<NotaryIssuer, "seal" | "isSealed">;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+}
+
+/** Only the browser that began a sign-in has the secret from which these follow. */
+const checksOf = (browser: string, { id }: PendingSignIn) => ({
+  nonce: deriveSecret(browser, `nonce ${id}`),
+  verifier: deriveSecret(browser, `verifier ${id}`),
+});
+
+export function createSignIn({ providers, links, issuer, now }: SignInParts): SignIn {
+  /** The sign-ins that came back to this notary. At another, the provider refuses a code that was used before. */
+  const finished = new Set<string>();
+
+  async function take(state: string): Promise<PendingSignIn | undefined> {
+    const [text = "", seal, ...more] = state.split(".");
+    if (more.length > 0 || !(await issuer.isSealed(["sign-in", text], seal))) return undefined;
+    const way = JSON.parse(Buffer.from(text, "base64url").toString()) as PendingSignIn;
+    if (now() >= way.until || finished.has(way.id)) return undefined;
+    if (finished.add(way.id).size > mostRemembered) finished.delete(finished.values().next().value as string);
+    return way;
+  }
+
   const find = (id: string): Provider => {
     const found = providers.find((provider) => provider.id === id);
     if (found === undefined) throw new AttestryError("NOT_FOUND");
@@ -57,27 +85,28 @@ export function createSignIn(providers: readonly Provider[], now: () => number):
 
   return {
     providers: providers.map(({ id, label }) => ({ id, label })),
-    makeLocalCode: () => links.put(true),
+    makeLocalCode: links.make,
 
-    useLocalCode(code: string): SignInResult {
-      if (links.take(code) === undefined) throw refused("the link was used, has expired, or never existed");
+    async useLocalCode(code: string): Promise<SignInResult> {
+      if (!(await links.use(code))) throw refused("the link was used, has expired, or never existed");
       return { who: { name: localPrincipal.name, roles: [...localPrincipal.roles] }, returnTo: "/" };
     },
 
     async start(id, { browser, redirectUri, returnTo }): Promise<string> {
       const provider = find(id);
-      const checks = { nonce: newSecret(), verifier: newSecret() };
-      const state = ways.put({ provider: id, browser: hashSecret(browser), ...checks, returnTo });
-      return provider.startUrl({ ...checks, state }, redirectUri);
+      const way = { id: newSecret(), provider: id, browser: hashSecret(browser), returnTo, until: now() + lifetime };
+      const text = Buffer.from(JSON.stringify(way)).toString("base64url");
+      const state = `${text}.${await issuer.seal(["sign-in", text])}`;
+      return provider.startUrl({ ...checksOf(browser, way), state }, redirectUri);
     },
 
     async finish(id: string, cameBackTo: URL, browser: string | undefined): Promise<SignInResult> {
       const provider = find(id);
       const [state = "", ...more] = cameBackTo.searchParams.getAll("state");
-      const way = more.length === 0 ? ways.take(state) : undefined;
+      const way = more.length === 0 ? await take(state) : undefined;
       if (way === undefined || way.provider !== id) throw refused("there is no such sign-in, or it has expired");
       if (browser === undefined || hashSecret(browser) !== way.browser) throw refused("another browser started it");
-      const who = await provider.finish(cameBackTo, { ...way, state });
+      const who = await provider.finish(cameBackTo, { ...checksOf(browser, way), state });
       if (who.roles.length === 0) {
         throw new AttestryError("POLICY_FORBIDDEN", undefined, { data: { why: `${who.name} has no role` } });
       }

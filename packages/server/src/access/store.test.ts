@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { refusal, temporaryFolder } from "../../test-kit/notary.ts";
-import { openSqliteAccessStore } from "./sqlite-store.ts";
+import { openSqliteAccessStore } from "./sql-store.ts";
 import type { AccessStore, Credential, Session } from "./store.ts";
 
 const credential = (id: string, more: Partial<Credential> = {}): Credential => ({

@@ -107,6 +107,8 @@ export interface AccessStore {
   listActions(before: number | undefined, limit: number): Promise<Action[]>;
   /** Those whose entry is not known, oldest first. */
   listPendingActions(): Promise<Action[]>;
+  /** The highest entry of any action; -1 if there is none. */
+  newestActionEntry(): Promise<number>;
 
   /** Closes the storage. Later calls reject. */
   close(): Promise<void>;

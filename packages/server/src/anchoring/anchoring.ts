@@ -3,13 +3,14 @@
  * own schedule and in the background, and gives proof files their anchors. Registration waits for none of it, and no
  * ledger for another.
  */
-import type { KeyChange, Signer } from "@attestry/core";
+import { isAttestryError, type KeyChange } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
-import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
+import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
 import type { Mismatches } from "../log/map/mismatches.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
+import type { Peers } from "../peers/peers.ts";
 import { checkStoredProof } from "./check.ts";
 import type { LedgerConfig, LedgerDetails } from "./ledger-config.ts";
 import {
@@ -19,21 +20,17 @@ import {
   type LedgerStatus,
   type LedgerWorker,
 } from "./ledger-worker.ts";
-import { migrateAnchors } from "./schema.ts";
-import { type AnchorAdoption, adoptAnchors, createAnchorSealCheck, sealedStore } from "./seals.ts";
+import { type AnchorStoreOptions, openAnchorStore } from "./open-store.ts";
+import { createAnchorSealCheck, sealedStore } from "./seals.ts";
 import { describeAnchor, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
-export interface AnchoringOptions {
-  readonly origin: string;
+export interface AnchoringOptions extends AnchorStoreOptions {
   readonly ledgers: readonly LedgerConfig[];
-  /** Folder of `anchors.db`. */
-  readonly folder: string;
+  /** The other notaries of a shared database. Only one at a time anchors on each ledger. */
+  readonly peers?: Peers | undefined;
   /** The newest durable head. */
   readHead(): CurrentHead;
-  /** The log's ES256 key. */
-  readonly signer: Signer;
   readonly keyChanges: readonly KeyChange[];
-  readonly hasHead: AnchorAdoption["hasHead"];
   /**
    * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
    */
@@ -68,18 +65,21 @@ const longestAsking = 3000;
 
 /** A broken anchor store does not stop the notary: `status` reports it. */
 export async function createAnchoring(options: AnchoringOptions): Promise<Anchoring> {
-  const { folder, origin, signer, logger } = options;
+  const { origin, signer, logger } = options;
   try {
-    await migrateAnchors(folder);
-    const stored = openSqliteAnchorStore(folder);
-    await adoptAnchors(stored, options);
-    const store = sealedStore(stored, signer, createAnchorSealCheck(signer.publicKey, options.keyChanges), (record) =>
+    await using opening = new AsyncDisposableStack();
+    const isSealed = createAnchorSealCheck(signer.publicKey, options.keyChanges);
+    const store = sealedStore(await openAnchorStore(options, isSealed), signer, isSealed, (record) =>
       options.mismatches?.report("anchors", describeAnchor(record)),
     );
+    opening.defer(store.close);
     const names = await store.ledgers(origin);
     await checkSent(store, names, options);
+    opening.move();
     return anchorWith(store, names, options);
   } catch (error) {
+    // The next start can mend an outage of the database, and the operator a missing privilege.
+    if (options.storage.isShared && isAttestryError(error) && /^(USAGE|UNAVAILABLE)/.test(error.code)) throw error;
     logger.error({ err: error }, "anchoring cannot be started");
     const refuse = async (): Promise<never> => {
       throw error;
@@ -114,16 +114,20 @@ async function checkSent(store: AnchorStore, names: readonly string[], options: 
 
 /** @param earlier names of all ledgers that the store has anchors on */
 function anchorWith(store: AnchorStore, earlier: readonly string[], options: AnchoringOptions): Anchoring {
-  const { origin, logger } = options;
+  const { origin, peers, logger } = options;
   const stopping = new AbortController();
   const { signal } = stopping;
   const isOpen = (name: string): boolean => workers.some(({ opened }) => opened?.ledger.name === name);
   const workers: LedgerWorker[] = options.ledgers.map((config) =>
     createLedgerWorker({ ...options, config, store, isOpen, signal }),
   );
-  const ledgers = (): readonly string[] => [
-    ...new Set([...earlier, ...workers.flatMap(({ opened }) => opened?.ledger.name ?? [])]),
-  ];
+  const names = new Set(earlier);
+  const ledgers = (): readonly string[] => {
+    for (const { opened } of workers) if (opened !== undefined) names.add(opened.ledger.name);
+    for (const name of peers?.heard<string[]>("ledgers").flat() ?? []) names.add(name);
+    return [...names];
+  };
+  peers?.tell("ledgers", ledgers);
   const stored = storedAnchors({ store, origin, ledgers, mismatches: options.mismatches, logger });
   let asked: Promise<unknown> = Promise.resolve();
   let running: Promise<void>[] = [];

@@ -1,18 +1,20 @@
 /** Audits the stored anchors and time stamps: each is sealed, valid by itself, and of a tree that the log had. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { encodeHex, equalBytes } from "@attestry/core";
+import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@attestry/ledger";
+import { currentStorage, hasFile } from "../db/left-file.ts";
 import { openReadOnly } from "../db/sqlite/read-only.ts";
+import type { Storage } from "../db/storage.ts";
+import { openTables } from "../db/tables.ts";
 import type { Finding } from "../log/audit/finding.ts";
 import { reasonOf } from "../log/audit/scan.ts";
 import type { LogStore } from "../log/store/log-store.ts";
 import { checkStoredProof } from "./check.ts";
-import { hasSeals, type IsAnchorSealed, listAnchors } from "./seals.ts";
+import { anchorsSchema } from "./schema.ts";
+import { hasSeals, type IsAnchorSealed, listAnchors, readOrigins } from "./seals.ts";
+import { sharedAnchors } from "./sql-store.ts";
 
 export interface AnchorAuditOptions {
-  /** Folder of `anchors.db`, if there is one. */
-  readonly folder: string;
+  readonly storage: Storage;
   readonly log: Pick<LogStore, "origin" | "readHeadOf">;
   readonly isSealed: IsAnchorSealed;
   /** Whether each anchor needs a seal even if none has one. */
@@ -26,13 +28,15 @@ export type AnchorCounts = ReadonlyMap<string, number> | undefined;
 
 /** Yields each inconsistency, and returns the summary. Changes nothing, and may run beside the notary. */
 export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator<Finding, AnchorCounts> {
-  const { folder, log, isSealed } = options;
+  const { log, isSealed } = options;
+  const storage = currentStorage(options.storage, anchorsSchema);
   const counts = new Map<string, number>();
-  if (!existsSync(join(folder, "anchors.db"))) return counts;
+  if (!storage.isShared && !hasFile(storage, anchorsSchema)) return counts;
   let store: AnchorStore | undefined;
   try {
-    store = openSqliteAnchorStore(folder, { readOnly: true, open: openReadOnly });
-    const needsSeals = options.needsSeals === true || hasSeals(folder, log.origin);
+    const opened = await openToRead(storage, log.origin);
+    store = opened.store;
+    const needsSeals = options.needsSeals === true || opened.needsSeals;
     for await (const record of listAnchors(store, log.origin)) {
       const isFinal = record.state === "final";
       if (isFinal) counts.set(record.ledger, (counts.get(record.ledger) ?? 0) + 1);
@@ -45,13 +49,16 @@ export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator
     }
     // Anchors under other origins are checked too. Those of a predecessor log verify, while an anchor whose origin was
     // edited does not.
-    for (const origin of readOrigins(folder).filter((one) => one !== log.origin))
+    for (const origin of opened.origins.filter((one) => one !== log.origin))
       for await (const record of listAnchors(store, origin)) {
         const finding = record.state !== "final" ? undefined : await checkProof(record);
         if (finding !== undefined) yield { ...finding, at: { ...finding.at, origin } };
       }
   } catch (error) {
-    const message = `The anchors cannot be read: ${reasonOf(error)} Restore anchors.db from a backup.`;
+    if (storage.isShared && isAttestryError(error) && error.code === "NOT_FOUND") return counts;
+    if (storage.isShared && isAttestryError(error) && error.code === "UNAVAILABLE_STORAGE") throw error;
+    const cure = storage.isShared ? "Run attestry repair --from BACKUP." : "Restore anchors.db from a backup.";
+    const message = `The anchors cannot be read: ${reasonOf(error)} ${cure}`;
     yield { record: "anchor", problem: "unreadable", at: {}, message };
     return undefined;
   } finally {
@@ -60,10 +67,25 @@ export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator
   return counts;
 }
 
-function readOrigins(folder: string): string[] {
-  using db = openReadOnly(join(folder, "anchors.db"));
-  const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
-  return rows.map(({ origin }) => String(origin));
+interface Opened {
+  readonly store: AnchorStore;
+  /** Of all logs that have anchors in the store. */
+  readonly origins: readonly string[];
+  readonly needsSeals: boolean;
+}
+
+async function openToRead(storage: Storage, origin: string): Promise<Opened> {
+  await using opening = new AsyncDisposableStack();
+  const { folder } = storage.folder;
+  const tables = storage.isShared ? await openTables(storage, anchorsSchema, { readOnly: true }) : undefined;
+  const store = tables ? sharedAnchors(tables) : openSqliteAnchorStore(folder, { readOnly: true, open: openReadOnly });
+  opening.defer(store.close);
+  const rows = await tables?.db.selectFrom("anchor").select("origin").distinct().execute();
+  const origins = rows?.map((row) => row.origin) ?? readOrigins(folder);
+  // No version has stored an anchor without a seal in a shared database.
+  const needsSeals = storage.isShared || hasSeals(folder, origin);
+  opening.move();
+  return { store, origins, needsSeals };
 }
 
 async function checkProof(record: AnchorRecord): Promise<Finding | undefined> {

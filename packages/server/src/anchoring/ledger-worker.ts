@@ -18,6 +18,7 @@ import {
 import type { Logger } from "pino";
 import type { SeenHead } from "../log/continuity.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
+import type { Peers } from "../peers/peers.ts";
 import { checkHealth, type HealthCheck } from "./health.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";
 
@@ -25,6 +26,8 @@ export interface LedgerWorkerOptions {
   readonly config: LedgerConfig;
   readonly store: AnchorStore;
   readonly origin: string;
+  /** The other notaries of a shared database. */
+  readonly peers?: Peers | undefined;
   /** The newest durable head. */
   readHead(): CurrentHead;
   /** The log's ES256 key. */
@@ -59,7 +62,7 @@ export interface LedgerWorker {
 const maxPause = 60_000;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
-  const { config, origin, signer, readHead, signal, logger } = options;
+  const { config, origin, signer, readHead, peers, signal, logger } = options;
   const asked = Promise.withResolvers<void>();
   let opened: OpenLedger | undefined;
   let anchorer: Anchorer | undefined;
@@ -98,8 +101,10 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const { ledger } = found;
       if (options.isOpen(ledger.name))
         throw new AttestryError("USAGE", `${ledger.name} is configured twice. Remove one of them.`);
+      const duty = dutyOf(ledger);
       anchorer = await createAnchorer({
         ledger,
+        ...(peers && { hasTurn: () => peers.has(duty) }),
         kind: config.kind,
         store: options.store,
         origin,
@@ -116,6 +121,8 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       });
       health = checkHealth(ledger, signal);
       opened = found;
+      peers?.offer(duty);
+      peers?.tell(duty, () => (peers.has(duty) ? anchorer?.status().problem : undefined));
       void compareOnce(ledger);
     } catch (error) {
       await found.close?.();
@@ -150,7 +157,13 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const counts = { submitted: 0, included: 0, final: 0, lost: 0 };
       const unopened = { ledger: config.name, counts, newest: undefined, newestFinal: undefined, problem };
       const status = anchorer?.status() ?? unopened;
-      return { ...status, problem: status.problem ?? health?.problem, kind: config.kind, about: opened?.about ?? {} };
+      const [told] = (opened && peers?.heard<AnchorerStatus["problem"]>(dutyOf(opened.ledger))) ?? [];
+      return {
+        ...status,
+        problem: status.problem ?? told ?? health?.problem,
+        kind: config.kind,
+        about: opened?.about ?? {},
+      };
     },
 
     async run(): Promise<void> {
@@ -161,6 +174,8 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
     },
   };
 }
+
+const dutyOf = ({ name }: Ledger): string => `anchor on ${name}`;
 
 function logChange(logger: Logger, { ledger, size, state, problem }: AnchorRecord): void {
   logger.info({ ledger, size, state, ...(problem && { problem }) }, "anchor");

@@ -1,24 +1,60 @@
 /**
- * The table of `anchors.db`. `@attestry/ledger` reads and writes it and lists its migrations, since that package also
- * works without a notary. A notary runs those migrations like all others.
+ * The table of anchors. For `anchors.db`, `@attestry/ledger` reads and writes it and lists its migrations, since that
+ * package also works without a notary. A notary runs those migrations like all others.
  */
 import { join } from "node:path";
 import { anchorFile } from "@attestry/ledger";
-import type { Schema } from "../db/sql/schema.ts";
+import type { Migrator, Schema } from "../db/sql/schema.ts";
 import { openSqliteTables } from "../db/sqlite/tables.ts";
+
+export interface AnchorTables {
+  anchor: {
+    ledger: string;
+    origin: string;
+    size: number;
+    root_hash: Uint8Array;
+    state: string;
+    submitted_at: number;
+    journal: string | null;
+    block: number | null;
+    block_id: string | null;
+    block_time: number | null;
+    proof: Uint8Array | null;
+    problem: string | null;
+    kind: string;
+    seal: string | null;
+  };
+}
+
+/** A shared database never had the file's first versions, so it gets the third at once. */
+async function createSharedTable({ createTable }: Migrator): Promise<void> {
+  await createTable("anchor", {
+    columns: {
+      ...{ ledger: "text", origin: "text", size: "integer", root_hash: "digest", state: "id", submitted_at: "integer" },
+      ...{ "journal?": "long", "block?": "integer", "block_id?": "text", "block_time?": "integer", proof: "bytes" },
+      ...{ "problem?": "long", kind: "id", "seal?": "name" },
+    },
+    key: ["ledger", "origin", "size"],
+    checks: ["state in ('submitted', 'included', 'final', 'lost')", "kind in ('ledger', 'authority')"],
+  });
+}
 
 const fileName = "anchors.db";
 
-export const anchorsSchema: Schema = {
+export const anchorsSchema: Schema<AnchorTables> = {
   name: "anchors",
-  title: "The file anchors.db",
+  title: "The store of anchors",
   file: { name: fileName, applicationId: anchorFile.applicationId },
-  isLocal: true,
-  tables: { anchor: { may: ["UPDATE"] } },
-  migrations: anchorFile.migrations.map((statements) => ({ up: ({ run }) => run(...statements) })),
+  tables: { anchor: { may: ["UPDATE"], emptyForNull: ["proof"] } },
+  migrations: anchorFile.migrations.map((statements, at) => ({
+    async up(migrator) {
+      if (migrator.dialect.name === "sqlite") await migrator.run(...statements);
+      else if (at === 0) await createSharedTable(migrator);
+    },
+  })),
 };
 
 /** Creates or migrates the folder's `anchors.db`. @throws as `openSqliteTables` */
 export async function migrateAnchors(folder: string): Promise<void> {
-  await (await openSqliteTables(join(folder, fileName), anchorsSchema)).close();
+  await (await openSqliteTables(join(folder, fileName), { ...anchorsSchema, title: `The file ${fileName}` })).close();
 }

@@ -78,9 +78,18 @@ export function hasSeals(folder: string, origin: string): boolean {
   return db.prepare("SELECT 1 FROM anchor WHERE origin = ? AND seal IS NOT NULL").get(origin) !== undefined;
 }
 
+/** The origins of all logs that have anchors in the folder's file. */
+export function readOrigins(folder: string): string[] {
+  using db = openReadOnly(join(folder, "anchors.db"));
+  const rows = db.prepare("SELECT DISTINCT origin FROM anchor").all();
+  return rows.map(({ origin }) => String(origin));
+}
+
 export interface AnchorAdoption {
+  /** Folder of `anchors.db`. */
   readonly folder: string;
   readonly origin: string;
+  /** The log's ES256 key. */
   readonly signer: Signer;
   /** Whether the log's keys signed a head of that size and root hash. */
   hasHead(head: Pick<AnchorRecord, "size" | "rootHash">): Promise<boolean>;

@@ -4,6 +4,7 @@ import { anchorsSchema } from "../anchoring/schema.ts";
 import type { Schema } from "../db/sql/schema.ts";
 import { issuersSchema } from "../log/issuers/schema.ts";
 import { logSchema } from "../log/store/schema.ts";
+import { peersSchema } from "../peers/schema.ts";
 import { registersSchema } from "../registers/store/schema.ts";
 import { catalogueSchema } from "../vault/catalogue/schema.ts";
 import { objectsSchema } from "../vault/objects/schema.ts";
@@ -16,6 +17,7 @@ export const schemas: readonly Schema[] = [
   catalogueSchema,
   objectsSchema,
   registersSchema,
+  peersSchema,
 ];
 
 /** The schemas that are in the shared database, if the notary has one. */

@@ -2,6 +2,8 @@
  * A notary with its HTTP server: opens the data folder, applies the safeguards for a public address, and shuts down
  * gracefully.
  */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openAccess } from "../access/access.ts";
@@ -20,6 +22,7 @@ import type { Notary, NotaryOptions } from "../notary/notary.ts";
 import { openNotices } from "../notices/notices.ts";
 import type { OutboxTimes } from "../notices/outbox.ts";
 import type { PdfCertificate } from "../pades/index.ts";
+import { leading } from "../peers/peers.ts";
 import { openRegisters } from "../registers/open.ts";
 import type { Registers } from "../registers/registers.ts";
 import type { StrangerLimits } from "../registers/state/allowance.ts";
@@ -126,7 +129,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   let pdfSigning: PdfSigning | undefined; // set later: it needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
   const notary = opening.adopt(await createNotary({ ...options, agency, signPdf }), (one) => one.close());
-  const notices = await openNotices({ folder, origin: notary.origin, logger, times: options.noticeTimes });
+  const { peers } = notary;
+  const notices = await openNotices({ folder, origin: notary.origin, peers, logger, times: options.noticeTimes });
   opening.defer(notices.close);
   const { mismatches } = notary.state;
   let registers: Registers | undefined;
@@ -135,6 +139,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     folder,
     mismatches,
     notices,
+    peers,
     isPublicRegister,
     registry: notary.metrics.registry,
     logger,
@@ -148,10 +153,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { origin } = notary;
   const authority = openTimeStampAuthority({ folder: folder.keys, origin, publicUrl, passphrase, now, logger });
   pdfSigning = pdfCertificate && (await openPdfSigning(pdfCertificate, { authority, now, logger }));
-  const isShared = options.database !== undefined;
-  const access = await openAccess({ folder, notary, adminToken, passphrase, isShared, now, publicUrl, logger });
-  opening.defer(access.close);
+  // Notaries that join later must get the same authority, so its keys are made now, not with the first stamp.
+  if (peers !== undefined && !existsSync(join(folder.keys, "tsa-certificates.pem"))) await authority.certificates();
   const { serveOnly } = options;
+  const access = await openAccess({ folder, notary, adminToken, passphrase, serveOnly, now, publicUrl, logger });
+  opening.defer(access.close);
   const guards = await openGuards({ path: folder.guardReports, notary, access, notices, serveOnly, now, logger });
   opening.defer(guards.close);
   if (loopback) await enrolLocalUser(notary, folder.issuerKey, passphrase, logger);
@@ -201,6 +207,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     now,
     logger,
     every: options.auditEvery,
+    peers,
     onEnded: alarms.auditEnded,
   });
   opening.defer(auditing.close);
@@ -235,6 +242,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   setImmediate(notary.startAnchoring); // loaded after the server has answered its first caller: the drivers load slowly
+  peers?.offer(leading);
+  await peers?.beat().catch(() => {}); // otherwise the next beat tells the others
+  opening.defer(async () => peers?.leave()); // before the parts are closed that its tasks use
   const opened = opening.move();
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
@@ -247,7 +257,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     notary,
     noRegisters,
     warnings,
-    makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode()}`,
+    makePortalLink: () => `${publicUrl ?? url}/auth/local?code=${access.signIn.makeLocalCode().code}`,
     replaceTls(next: Tls): void {
       replaceTls(app, next);
       tls = next;

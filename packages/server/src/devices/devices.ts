@@ -1,7 +1,7 @@
 /**
  * Devices that record for an agency. An administrator issues a code; the device presents it, has its key enrolled, and
- * gets a token, so nobody has to transport keys. A device's status report is kept in memory. Its last-seen time
- * survives a restart, as its token's last use.
+ * gets a token, so nobody has to transport keys. A device's status report is kept in memory, and in a shared
+ * database if there is one. Its last-seen time survives a restart, as its token's last use.
  */
 import { AttestryError, encodeBase64Url, keyThumbprint, type PublicKey } from "@attestry/core";
 import type { DeviceReport } from "@attestry/core/client";
@@ -11,6 +11,7 @@ import type { Principal } from "../access/roles.ts";
 import { hashSecret, newSecret } from "../access/secrets.ts";
 import type { Credential } from "../access/store.ts";
 import type { Issuers } from "../log/issuers/issuers.ts";
+import type { SealedRows } from "../peers/sealed-rows.ts";
 
 export interface Device {
   readonly credential: Credential;
@@ -23,7 +24,7 @@ export interface Devices {
   invite(who: Principal, name: string): Promise<{ readonly code: string; readonly expiresAt: number }>;
   /** @throws POLICY_UNAUTHORISED for an invalid code, CONFLICT_EXISTS for a key that is enrolled under another name */
   enrol(code: string, key: PublicKey): Promise<{ readonly name: string; readonly token: string }>;
-  report(who: Principal, report: DeviceReport): void;
+  report(who: Principal, report: DeviceReport): Promise<void>;
   /** In the order in which they were enrolled. */
   list(): Promise<readonly Device[]>;
 }
@@ -33,17 +34,21 @@ const lifetime = 24 * 3600;
 /** The prefix ensures that no code begins with a dash, which a command would take for an option. */
 const prefix = "atd_";
 
+const noteOf = (name: string): string => `device ${name}`;
+
 export interface DevicesParts {
   readonly access: Pick<Access, "credentials" | "enrollment" | "invitations">;
   readonly issuers: Issuers;
+  /** What the notaries of a database share. */
+  readonly notes?: SealedRows | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
-export function createDevices({ access, issuers, now }: DevicesParts): Devices {
+export function createDevices({ access, issuers, notes, now }: DevicesParts): Devices {
   const { credentials, enrollment, invitations } = access;
   const lock = createLock();
-  const said = new Map<string, { readonly report: DeviceReport; readonly at: number }>();
+  const said = new Map<string, Device["said"]>();
 
   async function checkFree(name: string): Promise<void> {
     const isTaken = (await credentials.list()).some((one) => one.name === name && one.revokedAt === undefined);
@@ -67,20 +72,26 @@ export function createDevices({ access, issuers, now }: DevicesParts): Devices {
         const { name, by, as } = invited;
         const who: Principal = { name: by, kind: as, roles: new Set() };
         const id = encodeBase64Url(keyThumbprint(key));
+        await issuers.catchUp();
         const known = issuers.find(id);
         if (known !== undefined && (known.revoked !== undefined || known.issuer !== name))
           throw new AttestryError("CONFLICT_EXISTS", "The device's key was enrolled before. Generate a new key.");
-        await invitations.remove(invited);
+        if (!(await invitations.remove(invited))) throw usedBefore();
         const { token } = await credentials.add(who, { name, roles: ["device"] }, invited);
         await enrollment.addKey(who, key, name);
         return { name, token: token as string };
       }),
-    report: ({ name }, report) => void said.set(name, { report, at: now() }),
+    async report({ name }, report) {
+      said.set(name, { report, at: now() });
+      await notes?.write(noteOf(name), said.get(name));
+    },
     async list() {
       const devices = (await credentials.list()).filter(({ roles }) => roles.includes("device"));
+      const shared = await notes?.list<Device["said"]>(noteOf(""));
       return devices.map((credential) => {
-        const last = credential.revokedAt === undefined ? said.get(credential.name) : undefined;
-        return { credential, said: last };
+        const [own, noted] = [said.get(credential.name), shared?.get(noteOf(credential.name))];
+        const last = (own?.at ?? 0) > (noted?.at ?? 0) ? own : noted;
+        return { credential, said: credential.revokedAt === undefined ? last : undefined };
       });
     },
   };

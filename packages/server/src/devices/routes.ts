@@ -53,7 +53,8 @@ const enrolledSchema = resource("EnrolledDevice", "The token lets the device sto
 
 export async function deviceRoutes(app: FastifyInstance, { access, notary }: AccessRouteContext): Promise<void> {
   if (access === undefined) return;
-  const devices = createDevices({ access, issuers: notary.issuers, now: () => Math.floor(Date.now() / 1000) });
+  const { issuers, peers } = notary;
+  const devices = createDevices({ access, issuers, notes: peers?.notes, now: () => Math.floor(Date.now() / 1000) });
   app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
   app.get("/v1/devices", {
@@ -109,7 +110,7 @@ export async function deviceRoutes(app: FastifyInstance, { access, notary }: Acc
       response: { 200: Type.Object({}), ...failures },
     },
     async handler(request) {
-      devices.report(principalOf(request), request.body);
+      await devices.report(principalOf(request), request.body);
       return {};
     },
   });

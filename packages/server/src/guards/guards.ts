@@ -13,6 +13,7 @@ import type { ActionName, Facts } from "../access/action-event.ts";
 import type { Principal } from "../access/roles.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { Notices } from "../notices/notices.ts";
+import { leading } from "../peers/peers.ts";
 import { isoTime } from "../system/iso-time.ts";
 import { noticeOf } from "./notice.ts";
 import { alarmFacts, deriveGuards, idOf, type KnownGuard, type NewAlarm, openAlarmsOf } from "./record.ts";
@@ -67,14 +68,19 @@ const watcher: Principal = { name: "notary (guards)", kind: "local", roles: new 
 
 export async function openGuards(parts: GuardParts): Promise<Guards> {
   const { notary, access, notices, now, logger } = parts;
-  const summaries = await openSummaries(parts.path, access.ownIssuer, logger);
+  const { peers } = notary;
+  const summaries = await openSummaries(parts.path, access.ownIssuer, peers?.notes, logger);
   const lock = createLock();
   const startedAt = now();
   let known: Map<string, KnownGuard> | undefined;
+  let knownCount: number | undefined; // on a shared database, where other notaries record actions too
   let hasOpenAlarm = false;
 
   async function read(): Promise<Map<string, KnownGuard>> {
-    if (known !== undefined) return known;
+    const count = peers && (await access.actions.count());
+    if (known !== undefined && count === knownCount) return known;
+    knownCount = count;
+    known = undefined;
     const actions = await access.actions.list(undefined, Number.POSITIVE_INFINITY);
     known = deriveGuards(actions.sort((one, other) => one.entryIndex - other.entryIndex));
     hasOpenAlarm = [...known.values()].some((guard) => openAlarmsOf(guard).length > 0);
@@ -128,11 +134,13 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
     const every = before === undefined || guard.alarms.has(`silent ${before.hash}`) ? null : before.every;
     const after = addReport(before, reported, every);
     summaries.all.set(idOf(guard), after);
+    await summaries.share(idOf(guard));
     return after;
   }
 
   async function lookForSilence(): Promise<void> {
-    if (parts.serveOnly === true || now() < startedAt + grace) return;
+    await summaries.refresh();
+    if (parts.serveOnly === true || peers?.has(leading) === false || now() < startedAt + grace) return;
     for (const [id, guard] of await read()) {
       const summary = summaries.all.get(id);
       const [awaited] = await scansAfter(notary, guard, summary?.entry);
@@ -180,6 +188,8 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   const complain = (err: unknown): void => logger.error({ err }, "the guards could not be checked");
   const look = (): Promise<void> => lock.run(lookForSilence).catch(complain);
   await read().catch(complain);
+  await summaries.refresh().catch(complain);
+  peers?.onBeat(() => lock.run(read));
   const timer = setInterval(look, lookEvery).unref();
   new Gauge({
     name: "attestry_guard_alarm",
@@ -191,9 +201,11 @@ export async function openGuards(parts: GuardParts): Promise<Guards> {
   });
   return {
     async receive(reports) {
+      await notary.state.refresh(); // the guard may have registered its scan at another notary
       const checked: Reported[] = [];
       for (const report of reports) checked.push(await checkReport(notary, report));
       return lock.run(async () => {
+        await summaries.refresh();
         let summary: Summary | undefined;
         for (const reported of checked) summary = await take(reported);
         await summaries.save();

@@ -2,6 +2,7 @@
  * The notary's summary of each guard's reports. It is a cache, which is used only if it has the notary's seal and its
  * newest scan is in the log. Otherwise the guard is asked for its reports again.
  */
+import { hash } from "node:crypto";
 import { encodeHex } from "@attestry/core";
 import type { GuardDay, GuardScan, GuardState } from "@attestry/core/client";
 import type { RowCounts, Scan, ScanReport } from "@attestry/core/row";
@@ -10,6 +11,7 @@ import { Type } from "typebox";
 import type { NotaryIssuer } from "../access/notary-issuer.ts";
 import type { FoundEntry } from "../log/search.ts";
 import { createSaver, readSaved } from "../notices/saved-file.ts";
+import type { SealedRows } from "../peers/sealed-rows.ts";
 import { isoTime } from "../system/iso-time.ts";
 import { toFinding } from "./record.ts";
 
@@ -71,28 +73,45 @@ export function addReport(
 export interface Summaries {
   /** By the guard's id. */
   readonly all: Map<string, Summary>;
+  /** Takes the summaries that other notaries of the database have advanced. */
+  refresh(): Promise<void>;
+  /** Resolves once the other notaries can read the summary of that guard. */
+  share(id: string): Promise<void>;
   /** Never rejects. */
   save(): Promise<void>;
 }
 
 const kind = "guard summaries 1";
+const notePrefix = "guard ";
 const schema = Type.Object({ text: Type.String(), seal: Type.String() });
 
 export async function openSummaries(
   path: string,
   issuer: NotaryIssuer,
+  notes: SealedRows | undefined,
   logger: Pick<Logger, "error">,
 ): Promise<Summaries> {
   const all = new Map<string, Summary>();
   const saved = readSaved<{ text: string; seal: string }>(path, schema);
+  async function adopt([id, summary]: [string, Summary]): Promise<void> {
+    if (summary.entry <= (all.get(id)?.entry ?? -1)) return;
+    const logged = await issuer.state.log.entry(summary.entry).catch(() => undefined);
+    if (logged !== undefined && encodeHex(logged.statement.digest) === summary.hash) all.set(id, summary);
+  }
+  const noteOf = (id: string): string => notePrefix + hash("sha256", id);
+  const share = async (id: string): Promise<void> => notes?.write(noteOf(id), [id, all.get(id)]);
+  async function refresh(): Promise<void> {
+    if (notes === undefined) return;
+    const shared = await notes.list<[string, Summary]>(notePrefix);
+    if (shared.size > 0) await issuer.state.log.refresh();
+    for (const note of shared.values()) if (note !== undefined) await adopt(note);
+    for (const [id, { entry }] of all) if (entry > (shared.get(noteOf(id))?.[1].entry ?? -1)) await share(id);
+  }
   if (saved !== undefined && (await issuer.isSealed([kind, saved.text], saved.seal)))
-    for (const [id, summary] of JSON.parse(saved.text) as [string, Summary][]) {
-      const logged = await issuer.state.log.entry(summary.entry).catch(() => undefined);
-      if (logged !== undefined && encodeHex(logged.statement.digest) === summary.hash) all.set(id, summary);
-    }
+    for (const pair of JSON.parse(saved.text) as [string, Summary][]) await adopt(pair);
   const sealed = async (): Promise<object> => {
     const text = JSON.stringify([...all]);
     return { text, seal: await issuer.seal([kind, text]) };
   };
-  return { all, save: createSaver(path, sealed, logger) };
+  return { all, refresh, share, save: createSaver(path, sealed, logger) };
 }

@@ -261,6 +261,17 @@ export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, s
     ),
     places: Type.Array(anchorTargetSchema),
   }),
+  notaries: Type.Optional(
+    Type.Integer({ minimum: 1, description: "How many notaries are running on its database; absent without one" }),
+  ),
+  leader: Type.Optional(
+    Type.Object(
+      { name: Type.String(), isThisNotary: Type.Boolean() },
+      {
+        description: "The notary of the database that runs the audits and other periodic work; absent while none does",
+      },
+    ),
+  ),
   guardAlarm: Type.Optional(
     Type.Boolean({ description: "Present while a guard has an alarm that nobody has acknowledged" }),
   ),

@@ -6,6 +6,7 @@ import {
   AttestryError,
   encodeBase64Url,
   equalBytes,
+  isAttestryError,
   keyForAlgorithm,
   keyThumbprint,
   type PublicKey,
@@ -14,6 +15,7 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
 import type { Issuers } from "./issuers/issuers.ts";
 import { type CheckedStatement, checkOwnStatement } from "./signatures/check.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/pool.ts";
@@ -194,4 +196,31 @@ async function chainOf(thumbprint: Uint8Array, bytes: Uint8Array, issuers: Issue
   }
   if (!equalBytes(sha256(leaf), thumbprint)) throw new AttestryError("VERIFY_KEY_MISMATCH");
   return chain;
+}
+
+/** Admission on a shared database, where another notary may have enrolled an issuer a moment ago. */
+export function withOthersIssuers({ admit }: Admission, issuers: Pick<Issuers, "catchUp" | "list">): Admission {
+  const isUnknown = (one: Admitted): boolean =>
+    "error" in one && isAttestryError(one.error) && one.error.code === "POLICY_ISSUER_UNKNOWN";
+  const lock = createLock();
+  let known = 0;
+  let next: Promise<void> | undefined;
+  /** All callers that arrive during one query share the next, so strangers cannot flood the database. */
+  function catchUp(): Promise<void> {
+    next ??= lock.run(async () => {
+      next = undefined;
+      await issuers.catchUp();
+      known = issuers.list().length;
+    });
+    return next;
+  }
+  return {
+    async admit(statements, origin) {
+      const before = known;
+      const admitted = await admit(statements, origin);
+      if (!admitted.some(isUnknown)) return admitted;
+      await catchUp();
+      return known === before ? admitted : admit(statements, origin);
+    },
+  };
 }

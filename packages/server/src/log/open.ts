@@ -31,6 +31,7 @@ export interface OpenLogOptions {
 }
 
 export interface OpenedLog {
+  readonly storage: Storage;
   readonly store: LogStore;
   readonly signer: HeadSigner;
   readonly issuers: IssuerStore;
@@ -40,8 +41,7 @@ export interface OpenedLog {
 /** @throws as `createNotary` */
 export async function openLog(folder: DataFolder, options: OpenLogOptions): Promise<OpenedLog> {
   await using opening = new AsyncDisposableStack();
-  // The folder is locked even if the log is in a database, since the folder's marks and anchors must have only one
-  // writer.
+  // The folder is locked even if the log is in a database, since the folder's marks must have only one writer.
   opening.defer(lockFolder(folder.folder));
   const storage = opening.adopt(await openStorage(folder, options.database), (one) => one.close());
   if (options.mustExist === true && !(await hasLog(storage))) throw noLog(folder);
@@ -50,7 +50,7 @@ export async function openLog(folder: DataFolder, options: OpenLogOptions): Prom
   if (size > 0 && lacksIssuers(storage)) throw missingIssuers(folder);
   const issuers = opening.adopt(await openIssuerStore(storage), (one) => one.close());
   const opened = opening.move();
-  return { store, signer, issuers, close: () => opened.disposeAsync() };
+  return { storage, store, signer, issuers, close: () => opened.disposeAsync() };
 }
 
 async function openStore(
@@ -106,7 +106,7 @@ function otherKeys(cause: AttestryError): AttestryError {
 
 function missingKeys(cause: AttestryError): AttestryError {
   const message =
-    "The database has a log whose keys are not in this data folder. Copy the folder keys/ of a notary that has them.";
+    "The database has a log whose keys are not in this data folder. Join with a file from a notary that has them (attestry join), or copy its folder keys/.";
   return new AttestryError("NOT_FOUND", message, { cause });
 }
 

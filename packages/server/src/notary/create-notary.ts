@@ -9,7 +9,7 @@ import { createDataFolder, type DataFolder } from "../folder/data-folder.ts";
 import { whyRetired } from "../folder/folder-state.ts";
 import { warnOfNetworkShare } from "../folder/network-share.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
-import { createAdmission } from "../log/admission.ts";
+import { createAdmission, withOthersIssuers } from "../log/admission.ts";
 import { type ClockCheck, createClockCheck, httpClock } from "../log/clock.ts";
 import { makeCorrection } from "../log/clock-correction.ts";
 import { createContinuity, hasSignedHead } from "../log/continuity.ts";
@@ -36,6 +36,8 @@ import type { CurrentHead, LogStore } from "../log/store/log-store.ts";
 import { createHistory } from "../metrics/history.ts";
 import { openLatency } from "../metrics/latency.ts";
 import { createMetrics, type Gauges } from "../metrics/metrics.ts";
+import { openPeers } from "../peers/open.ts";
+import { leading } from "../peers/peers.ts";
 import { createRenewer } from "../renewal/folder.ts";
 import type { Notary, NotaryOptions, NotaryStatus } from "./notary.ts";
 import { createRegistration, type Registered } from "./registration.ts";
@@ -61,7 +63,7 @@ export async function createNotary(options: NotaryOptions): Promise<Notary> {
  */
 async function compose(
   folder: DataFolder,
-  { store, signer, issuers: issuerStore }: OpenedLog,
+  { storage, store, signer, issuers: issuerStore }: OpenedLog,
   options: NotaryOptions,
   opening: AsyncDisposableStack,
 ): Promise<Notary> {
@@ -76,17 +78,18 @@ async function compose(
   if (options.serveOnly === true) continuity.refuse("The notary was started with --serve-only.", afterServing);
   const retired = whyRetired(folder.folder);
   if (retired !== undefined) continuity.refuse(retired, "It serves proofs, and registers nothing (docs/restore.md).");
+  const sealing = { signer: signer.receiptSigner, keyChanges: signer.keyChanges, mismatches, logger };
+  const { serveOnly, peerTimes: times } = options;
+  const isFit = (): boolean => continuity.refusal === undefined;
+  const peers = await openPeers(storage, { ...sealing, isFit, serveOnly, times }, opening);
   const anchoring = await createAnchoring({
+    ...{ ...sealing, storage, peers, serveOnly },
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
     folder: options.anchorsFolder ?? folder.folder,
     readHead: () => sequencer.head,
-    signer: signer.receiptSigner,
-    keyChanges: signer.keyChanges,
     hasHead: (head) => hasSignedHead(store, signer, head),
     check: continuity.check,
-    mismatches,
-    logger,
   });
   opening.defer(() => anchoring.close());
   const witnesses = createWitnesses(options, {
@@ -152,7 +155,8 @@ async function compose(
   const registers = (): Promise<readonly string[]> => listRegisters();
   let listIssuers: RootsOptions["issuers"] = async () => issuers.list();
   const named = { registers, issuers: () => listIssuers() };
-  const roots = createRoots({ signer, sequencer, state, currency, ...named, cosigned, now, logger });
+  const leads = (): boolean => peers?.has(leading) ?? true;
+  const roots = createRoots({ signer, sequencer, state, currency, ...named, cosigned, leads, now, logger });
   opening.defer(() => roots.close());
   const prover = createProver({
     store,
@@ -184,7 +188,7 @@ async function compose(
   const latency = openLatency(folder.latency, clock);
   opening.defer(() => latency.close());
   const register = createRegistration({
-    admission,
+    admission: storage.isShared ? withOthersIssuers(admission, issuers) : admission,
     sequencer,
     metrics,
     logger,
@@ -212,6 +216,8 @@ async function compose(
     keyChanges: signer.keyChanges,
     receiptKeyUri: thumbprintUri(signer.receiptKeyThumbprint),
     issuers,
+    storage,
+    peers,
     state,
     get behind(): string | undefined {
       return currency.behind;

@@ -6,6 +6,7 @@ import type { WitnessGroup } from "@attestry/core/tlog";
 import type { Logger } from "pino";
 import type { AnchoringStatus, AnchorSummary } from "../anchoring/anchoring.ts";
 import type { LedgerConfig } from "../anchoring/ledger-config.ts";
+import type { Storage } from "../db/storage.ts";
 import type { BirthCertificateOptions } from "../documents/birth-certificate.ts";
 import type { CertificateOptions } from "../documents/certificate.ts";
 import type { ExtractOptions } from "../documents/extract.ts";
@@ -22,6 +23,7 @@ import type { StatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { StatusHistory } from "../metrics/history.ts";
 import type { Metrics } from "../metrics/metrics.ts";
+import type { Peers, PeerTimes } from "../peers/peers.ts";
 import type { WitnessStatus } from "../witness/client.ts";
 import type { Registered } from "./registration.ts";
 
@@ -40,10 +42,12 @@ export interface NotaryOptions {
    */
   readonly origin?: string;
   /**
-   * Address of a database (PostgreSQL, SQL Server) for the log and its issuers, which several notaries may share.
+   * Address of a database (PostgreSQL, SQL Server) for all that the notary stores, which several notaries may share.
    * Default: the data folder.
    */
   readonly database?: string;
+  /** How often the notaries of a database show that they run, and when one counts as ended. Default: 1 s and 6 s. */
+  readonly peerTimes?: PeerTimes;
   /** The passphrase of the keys. */
   readonly passphrase?: string;
   readonly witnesses?: readonly WitnessOption[];
@@ -55,7 +59,7 @@ export interface NotaryOptions {
   readonly witnessWait?: number;
   /** The ledgers and time stamp authorities to anchor the log on. An unreachable one affects nothing else. */
   readonly anchoring?: readonly LedgerConfig[];
-  /** Where `anchors.db` is. Default: the data folder. */
+  /** Where `anchors.db` is on embedded storage. Default: the data folder. */
   readonly anchorsFolder?: string;
   /** Milliseconds of Unix time. Default: this machine's clock, which is checked; a given clock is not. */
   readonly clock?: () => number;
@@ -102,6 +106,10 @@ export interface Notary
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
   readonly issuers: Issuers;
+  /** Where its tables are. It is closed with the notary. */
+  readonly storage: Storage;
+  /** The notaries of its database; undefined on embedded storage. */
+  readonly peers: Peers | undefined;
   /** The current state as derived from the log, even if the storage was edited. */
   readonly state: LogState;
   /**

@@ -2,6 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { DataFolder } from "../folder/data-folder.ts";
+import type { Peers } from "../peers/peers.ts";
 import { type Channel, channelsOf, deliver, type Letter, sendLetter } from "./channels.ts";
 import { isMailAddress, readNoticeConfig } from "./config.ts";
 import { type Bundle, type OutboxTimes, openOutbox } from "./outbox.ts";
@@ -56,11 +57,16 @@ export interface NoticeParts {
   /** The log's name, which each subject ends with. */
   readonly origin: string;
   readonly logger: Pick<Logger, "error">;
+  /**
+   * The other notaries of a database. Each sends its own notices, so that no edit of the database can hold one back;
+   * the leader sends those of a notary that has ended.
+   */
+  readonly peers?: Peers | undefined;
   readonly times?: OutboxTimes | undefined;
 }
 
 /** @throws USAGE, USAGE_FILE when the configuration is not valid */
-export async function openNotices({ folder, origin, logger, times }: NoticeParts): Promise<Notices> {
+export async function openNotices({ folder, origin, peers, logger, times }: NoticeParts): Promise<Notices> {
   let config = await readNoticeConfig(folder.notices);
   const outbox = openOutbox({
     path: folder.outbox,
@@ -69,6 +75,8 @@ export async function openNotices({ folder, origin, logger, times }: NoticeParts
     // Messages queued for a channel that the operator has removed are dropped.
     deliver: async (channel, message) => config[channel] && deliver(config, channel, message),
   });
+  peers?.tell("outbox", outbox.waiting);
+  peers?.inherit<Bundle[]>("outbox", (bundles = []) => outbox.adopt(bundles));
   const messageOf = ({ subject, line, ...rest }: Notice) => ({
     ...rest,
     subject: `${subject} (${origin})`,

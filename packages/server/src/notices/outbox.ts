@@ -31,6 +31,8 @@ export interface Bundle extends Message {
 export interface Outbox {
   /** Resolves when it is on the disk. Never rejects. */
   add(channel: Channel, message: Message): Promise<void>;
+  /** Takes over what another notary could not deliver. Resolves when it is on the disk. */
+  adopt(bundles: readonly Bundle[]): Promise<void>;
   waiting(): Bundle[];
   /** Does not wait for a delivery that is under way: it is repeated after the next start. */
   close(): Promise<void>;
@@ -131,6 +133,12 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
       if (message.to !== undefined && queues.size >= others.most && !queues.has(keyOf(bundle)))
         return logger.error({ channel }, "a notice was dropped: too many are waiting");
       enqueue(bundle);
+      saved = save();
+      return saved;
+    },
+    async adopt(bundles) {
+      if (isClosed || bundles.length === 0) return;
+      for (const bundle of bundles) enqueue(bundle);
       saved = save();
       return saved;
     },

@@ -8,6 +8,7 @@ import { poll } from "../db/shared/poll.ts";
 import { openStorage } from "../db/storage.ts";
 import type { Notary } from "../notary/notary.ts";
 import type { PublicMail } from "../notices/notices.ts";
+import { leading } from "../peers/peers.ts";
 import { isLoopback } from "../system/loopback.ts";
 import { createMailAlerts } from "./alerts/mail.ts";
 import { createAlerts } from "./alerts/webhooks.ts";
@@ -156,7 +157,11 @@ export async function openRegisters({
       .catch((error: unknown) => logger.error({ err: error }, "register applications could not be processed"));
   if (!endPendingApplications) await checkSettings(context, { page: passkeyPage(publicUrl), ledgerRegisters });
   await reconsiderAll();
-  opening.adopt(setInterval(reconsiderAll, interval).unref(), clearInterval);
+  const { peers } = notary;
+  const timer = setInterval(() => peers?.has(leading) === false || reconsiderAll(), interval);
+  opening.adopt(timer.unref(), clearInterval);
+  // A notary that has ended may have been sending steps to a ledger, or alerts to their subscribers.
+  peers?.inherit("registers", reconsiderAll);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // The operator of a second notary copies `keys/`, so the keyring must exist from the start.
   if (store.isShared && (await store.readKey()) === undefined) await context.secrets();

@@ -18,7 +18,7 @@ export interface ActParts {
   readonly catalogue: Pick<Catalogue, "removeLabel">;
   readonly objects: ObjectStore;
   readonly logger: Pick<Logger, "warn">;
-  readonly recordClasses: RecordClasses;
+  readonly recordClasses: () => RecordClasses;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
@@ -57,7 +57,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
     async reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject> {
       return act(ref, actor, (object) => {
         checkWhole(object);
-        const until = retainUntil(recordClasses, recordClass, object.storedAt);
+        const until = retainUntil(recordClasses(), recordClass, object.storedAt);
         if (until < object.retainUntil) {
           const data = { recordClass: object.recordClass, retainUntil: object.retainUntil };
           const message = `The retention of ${recordClass} is shorter: ${object.recordClass} keeps the object ${describeRetention(object.retainUntil)}.`;

@@ -7,7 +7,7 @@ import { createLabels } from "./labels.ts";
 import { createLookUp } from "./lookup.ts";
 import { createReading } from "./reading.ts";
 import { createRecorder } from "./recording.ts";
-import { defaultRecordClasses } from "./retention.ts";
+import { defaultRecordClasses, type RecordClasses } from "./retention.ts";
 import { createRotation } from "./rotation.ts";
 import { createSearch } from "./search.ts";
 import { guardObjects } from "./state/guarded-objects.ts";
@@ -25,7 +25,8 @@ const defaultUploadLife = 7 * 24 * 3_600_000;
  */
 export async function createVault(options: VaultOptions): Promise<Vault> {
   const { catalogue, objects, issuer, saveRecordClass = async () => {} } = options;
-  const recordClasses = new Map(options.recordClasses ?? defaultRecordClasses);
+  const ownClasses = new Map(options.recordClasses ?? defaultRecordClasses);
+  const recordClasses = (): RecordClasses => new Map([...ownClasses, ...(options.loggedClasses?.() ?? [])]);
   const classChanges = createLock();
   const { clock = Date.now, uploadLife = defaultUploadLife, logger = pino({ level: "silent" }) } = options;
   const now = (): number => Math.floor(clock() / 1000);
@@ -57,7 +58,7 @@ export async function createVault(options: VaultOptions): Promise<Vault> {
       // Each change reads what the previous one wrote.
       return classChanges.run(async () => {
         await saveRecordClass(name, retention);
-        recordClasses.set(name, retention);
+        ownClasses.set(name, retention);
       });
     },
     ...uploads,

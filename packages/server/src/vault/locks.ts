@@ -12,9 +12,11 @@ import { beginSession, endedAt, type Session, type SessionParts } from "./sessio
 import type { CatalogueWriter } from "./state/reader.ts";
 import type { ProvedUpload, UploadReader } from "./state/uploads.ts";
 
-/** Milliseconds without activity after which another writer may take over. */
-const lockTime = 60_000;
-const renewAfter = 15_000;
+/**
+ * Milliseconds without activity after which another writer may take over. Among several notaries it is shorter, since
+ * it is how long a client waits after one of them has died.
+ */
+const lockTimes = { alone: 60_000, shared: 15_000 };
 /**
  * How often to try, 20 ms apart: a request for the upload's offset takes the lock briefly, and must not make a writer
  * fail.
@@ -50,10 +52,13 @@ export interface LockParts extends SessionParts {
   readonly catalogue: CatalogueWriter;
   readonly uploadReader: UploadReader;
   readonly clock: () => number;
+  readonly isShared?: boolean | undefined;
 }
 
 export function createLocks(parts: LockParts): Locks {
   const { catalogue, clock } = parts;
+  const lockTime = parts.isShared ? lockTimes.shared : lockTimes.alone;
+  const renewAfter = lockTime / 4;
   const sessions = createSessions(parts);
   /** Locks that this process could not release, to be taken again. */
   const left = new Map<string, string>();

@@ -7,6 +7,7 @@ import type { Storage } from "../db/storage.ts";
 import { openStorage } from "../db/storage.ts";
 import type { DataFolder } from "../folder/data-folder.ts";
 import type { Notary } from "../notary/notary.ts";
+import { leading, type Peers } from "../peers/peers.ts";
 import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { readVaultConfig, writeRecordClass } from "./config.ts";
@@ -27,10 +28,10 @@ export interface VaultLocation {
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state">;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state"> & Partial<Pick<Notary, "peers">>;
   readonly issuer: NotaryIssuer;
-  /** The record classes that administrators have set. */
-  readonly loggedClasses?: RecordClasses;
+  /** The record classes that administrators have set so far. */
+  readonly loggedClasses?: () => RecordClasses;
   readonly clock?: (() => number) | undefined;
   readonly logger: Logger;
 }
@@ -43,16 +44,15 @@ export async function openVault({
   database,
   notary,
   issuer,
-  loggedClasses = new Map(),
+  loggedClasses = () => new Map(),
   clock,
   logger,
   ...location
 }: OpenVaultOptions): Promise<Vault> {
-  const recordClasses = provedClasses(
-    readVaultConfig(location.folder.vaultConfig).recordClasses,
-    loggedClasses,
-    issuer,
-  );
+  const { peers } = notary;
+  const { vaultConfig } = location.folder;
+  const stored = readVaultConfig(vaultConfig).recordClasses;
+  const recordClasses = peers === undefined ? provedClasses(stored, loggedClasses(), issuer) : stored;
   const storage = await openStorage(location.folder, database);
   await using opening = new AsyncDisposableStack();
   const { catalogue, objects } = await openVaultStorage(storage, location.folder).finally(() => storage.close());
@@ -70,15 +70,27 @@ export async function openVault({
     logger,
   };
   const saveRecordClass = (name: string, retention: Retention): Promise<void> =>
-    writeRecordClass(location.folder.vaultConfig, name, retention);
+    writeRecordClass(vaultConfig, name, retention);
   await adoptFirstSigner({ folder: location.folder, notary, issuer }, async () => {
     const [first] = await catalogue.scanEvents(-1, 1);
     return first?.entryIndex;
   });
-  const vault = await createVault({ ...parts, saveRecordClass, ...(clock && { clock }) });
+  const vault = await createVault({
+    ...parts,
+    saveRecordClass,
+    ...(clock && { clock }),
+    ...(peers && { loggedClasses }),
+  });
+  // The file follows the log, since a backup of this folder may be restored without a database.
+  const saved = new Map(stored);
+  peers?.onBeat(async () => {
+    for (const [name, retention] of loggedClasses())
+      if (saved.get(name) !== retention)
+        await vault.setRecordClass(name, retention).then(() => saved.set(name, retention));
+  });
   const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, logger });
   opening.move(); // the vault closes them from here on
-  const stopSweeping = sweepDaily(vault, logger);
+  const stopSweeping = sweepDaily(vault, peers, logger);
   return {
     ...vault,
     earlierIssuers,
@@ -96,8 +108,9 @@ function provedClasses(stored: RecordClasses, logged: RecordClasses, { state }: 
   return new Map([...stored, ...logged]);
 }
 
-function sweepDaily(vault: Vault, logger: Logger): () => void {
+function sweepDaily(vault: Vault, peers: Peers | undefined, logger: Logger): () => void {
   const sweep = (): void => {
+    if (peers?.has(leading) === false) return;
     vault.sweep().then(
       (swept) => logger.debug(swept, "vault swept"),
       (error: unknown) => logger.warn({ err: error }, "the vault could not be cleaned up"),

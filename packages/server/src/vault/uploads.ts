@@ -31,7 +31,7 @@ export interface UploadParts extends Pick<VaultOptions, "objects" | "keys" | "is
   readonly reader: Reader;
   readonly uploadReader: UploadReader;
   readonly recorder: Recorder;
-  readonly recordClasses: RecordClasses;
+  readonly recordClasses: () => RecordClasses;
   /** Milliseconds of Unix time. */
   readonly clock: () => number;
   /** Milliseconds. */
@@ -163,7 +163,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
   const { who, recordClass = defaultRecordClass, contentType, size, metadata = "" } = options;
   checkCustodyText(who, "name");
   if (contentType !== undefined) checkCustodyText(contentType, "content type");
-  retainUntil(recordClasses, recordClass, 0); // refuses a class that does not exist
+  retainUntil(recordClasses(), recordClass, 0); // refuses a class that does not exist
   if (metadata.length > maxMetadata) throw new AttestryError("POLICY_TOO_LARGE", "The upload's metadata is too long.");
   if (size !== undefined && (!Number.isSafeInteger(size) || size < 0)) throw new AttestryError("MALFORMED_REQUEST");
   if (size !== undefined && size > maxObjectSize) throw new AttestryError("POLICY_TOO_LARGE");
@@ -227,11 +227,11 @@ async function commit(
       (await locks.lock(id, async (row) => {
         const { content, recordClass, contentType, storageId, header } = await parts.uploadReader.prove(row);
         if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
-        retainUntil(recordClasses, recordClass, 0); // a class that is gone is refused before anything is registered
+        retainUntil(recordClasses(), recordClass, 0); // a class that is gone is refused before anything is registered
         const { index: entryIndex, subject } = await bind(parts, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
         return recorder.recordFirst({ objectId: id, contentHash, subject }, { storageId, header }, actor, (time) => {
-          const until = retainUntil(recordClasses, recordClass, time);
+          const until = retainUntil(recordClasses(), recordClass, time);
           return { action: "stored", size, segments, recordClass, contentType, retainUntil: until, entryIndex };
         });
       }))

@@ -103,7 +103,7 @@ export interface SweepSummary {
  * content or a key.
  */
 export interface Vault extends Labels {
-  readonly recordClasses: RecordClasses;
+  recordClasses(): RecordClasses;
   /**
    * Adds a record class, or changes its retention for objects that are stored or moved there from now on; stored
    * objects keep theirs. Durable when it resolves.
@@ -227,6 +227,8 @@ export interface VaultOptions {
   readonly issuer: NotaryIssuer;
   /** Default: only "general", without retention. */
   readonly recordClasses?: RecordClasses;
+  /** The classes that override those, where other notaries may set them too. */
+  readonly loggedClasses?: () => RecordClasses;
   /** Makes a change of a record class durable. Default: it lasts as long as the process. */
   readonly saveRecordClass?: (name: string, retention: Retention) => Promise<void>;
   /** Milliseconds of Unix time. */

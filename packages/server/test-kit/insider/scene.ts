@@ -108,6 +108,7 @@ export async function makeScene(t: TestContext, database: Place["database"]): Pr
   anchors.push(await storedAnchor({ ...notary.status.head, origin: notary.origin }, time));
   const vault = await fillVault(server, time);
   const access = await fillAccess(server);
+  await notary.peers?.notes.write("device spare", { at: time });
   const { files, root } = await fillLog(server, time);
   await checkStatusProof(server, files[0], witnessKeys);
   await stopWithAnchors(server, anchors, time);

@@ -49,8 +49,8 @@ const postgresColumns = `SELECT c.table_name AS "table", c.column_name AS name, 
 export async function openAllTables(data: string, database: string | undefined): Promise<Tables> {
   const opened = new AsyncDisposableStack();
   const tables: Table[] = [];
-  for (const { file, isLocal } of schemas) {
-    if (file === undefined || (database !== undefined && !isLocal)) continue;
+  for (const { file } of schemas) {
+    if (file === undefined || database !== undefined) continue;
     const sqlite = sqliteConnection(opened.use(new DatabaseSync(join(data, file.name))));
     tables.push(...describe(sqlite, await sqlite.query(sqliteColumns), false));
   }

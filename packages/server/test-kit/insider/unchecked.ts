@@ -6,6 +6,8 @@ import { type Edit, labelOf } from "./edits.ts";
  */
 const unchecked: readonly (readonly [label: RegExp, reason: string])[] = [
   [/ (turn|log\.fence)\b/, "a lock, which each writer takes anew"],
+  [/ peer\b/, "the leader removes each row that no running notary has just sealed"],
+  [/^(delete|set back) note$/, "each notary that knows better writes the note again"],
   [/ (part|vault_schema)\b/, "the version of the tables: a program that does not know it refuses to start"],
   [
     / deliveries\.(id|due|attempts)$|^(insert|set back) deliveries$/,

@@ -1,5 +1,9 @@
 /** Every statement that the drivers for SQL Server run, by name, for tests that look at their T-SQL. */
 import assert from "node:assert/strict";
+import { accessSchema } from "../../src/access/schema.ts";
+import { accessStore } from "../../src/access/sql-store.ts";
+import { anchorsSchema } from "../../src/anchoring/schema.ts";
+import { sharedAnchors } from "../../src/anchoring/sql-store.ts";
 import { sharedSchemas } from "../../src/app/schemas.ts";
 import { prepareTables, sharedTables } from "../../src/db/shared/tables.ts";
 import { rollback } from "../../src/db/sqlserver/database.ts";
@@ -7,6 +11,8 @@ import { issuersSchema } from "../../src/log/issuers/schema.ts";
 import { issuerStore } from "../../src/log/issuers/sql-store.ts";
 import { scannedTables } from "../../src/log/store/rows.ts";
 import { logSql } from "../../src/log/store/sqlserver/log-sql.ts";
+import { peersSchema, peerTables } from "../../src/peers/schema.ts";
+import { sealedRows } from "../../src/peers/sealed-rows.ts";
 import { addListingIndexes } from "../../src/vault/catalogue/listing-indexes.ts";
 import { fromFacts } from "../../src/vault/catalogue/rows.ts";
 import { catalogueSchema } from "../../src/vault/catalogue/schema.ts";
@@ -16,6 +22,7 @@ import { objectsSchema } from "../../src/vault/objects/schema.ts";
 import { sharedObjects } from "../../src/vault/objects/sql-store.ts";
 import { nextBatch } from "../log/log-store.contract.ts";
 import { sampleEntries } from "../log/sample-log.ts";
+import { createIssuer } from "../notary.ts";
 import { sampleFacts, sampleUpload } from "../vault/catalogue.contract.ts";
 import { backupStatements } from "./backup-statements.ts";
 import type { NamedStatement } from "./named-statement.ts";
@@ -32,6 +39,7 @@ export async function allStatements(): Promise<NamedStatement[]> {
   const made = new Map<string, NamedStatement>();
   for (const add of [migrationStatements, issuerStatements, catalogueStatements, objectStatements, registerStatements])
     await add(made);
+  for (const add of [accessStatements, anchorStatements, peerStatements]) await add(made);
   return [...named, ...backupStatements, ...(await logStatements()), ...made.values()];
 }
 
@@ -60,6 +68,60 @@ async function issuerStatements(made: Map<string, NamedStatement>): Promise<void
   await store.putChain(bytes, [bytes]);
   await store.readChain(bytes);
   await store.close();
+}
+
+async function accessStatements(made: Map<string, NamedStatement>): Promise<void> {
+  const numbered = (text: string) => (text.includes("inserted") ? [{ sequence: 1 }] : []);
+  const store = accessStore(sharedTables(await recordingDatabase("access", made, numbered), accessSchema));
+  const [key, name, roles] = ["k", "n", ["auditor"] as const];
+  const unset = { expiresAt: undefined, lastUsedAt: undefined, revokedAt: undefined };
+  const calls: Record<keyof typeof store, () => Promise<unknown>> = {
+    addCredential: () => store.addCredential({ id: "a", kind: "token", key, name, roles, addedAt: 1, ...unset }),
+    findCredential: () => store.findCredential("token", key),
+    listCredentials: store.listCredentials,
+    useCredential: () => store.useCredential("a", 1),
+    revokeCredential: () => store.revokeCredential("a", 1),
+    addSession: () => store.addSession({ key, name, roles, provider: undefined, startedAt: 1, seenAt: 1 }),
+    findSession: () => store.findSession(key),
+    useSession: () => store.useSession(key, 1, "s"),
+    listSessions: store.listSessions,
+    removeSession: () => store.removeSession(key),
+    removeOldSessions: () => store.removeOldSessions(1, 1),
+    addInvitation: () => store.addInvitation({ key, name, by: name, as: "local", expiresAt: 1 }, 1),
+    findInvitation: () => store.findInvitation(key),
+    listInvitations: store.listInvitations,
+    removeInvitation: () => store.removeInvitation(key),
+    addAction: () => store.addAction(new Uint8Array(1)),
+    setActionEntry: () => store.setActionEntry(1, 1),
+    removeAction: () => store.removeAction(1),
+    listActions: () => store.listActions(1, 1),
+    listPendingActions: store.listPendingActions,
+    newestActionEntry: store.newestActionEntry,
+    close: store.close,
+  };
+  for (const call of Object.values(calls)) await call();
+}
+
+/** No update finds a row, so that the inserts run too. */
+const withoutRows = (name: string, made: Map<string, NamedStatement>) => recordingDatabase(name, made, () => [], () => 0); // biome-ignore format: one line
+
+async function anchorStatements(made: Map<string, NamedStatement>): Promise<void> {
+  const store = sharedAnchors(sharedTables(await withoutRows("anchors", made), anchorsSchema));
+  const head = { origin: "o", size: 1, rootHash: new Uint8Array(32) };
+  await store.put({ ...head, ledger: "l", kind: "ledger", state: "submitted", submittedAt: 1 });
+  await store.list("l", "o", { states: ["final"], limit: 1, order: "descending" });
+  await store.count("l", "o");
+  await store.ledgers("o");
+  await store.close();
+}
+
+async function peerStatements(made: Map<string, NamedStatement>): Promise<void> {
+  const tables = sharedTables(await withoutRows("peers", made), peersSchema);
+  for (const table of peerTables) {
+    const rows = sealedRows(table, { ...tables, signer: createIssuer().signer, keys: [] });
+    await Promise.all([rows.write("a", 1), rows.read("a"), rows.list("a"), rows.remove("a")]);
+  }
+  await tables.close();
 }
 
 async function objectStatements(made: Map<string, NamedStatement>): Promise<void> {

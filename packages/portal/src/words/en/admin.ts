@@ -322,6 +322,8 @@ export const words = {
     older: "Show older ones",
     names: {
       "token-added": "Token created or certificate enrolled",
+      "link-used": "Sign-in link used",
+      "actions-shared": "Earlier actions moved into the database",
       "token-adopted": "Token of an earlier version recorded",
       "token-revoked": "Token or certificate revoked",
       "session-ended": "Person signed out",

@@ -329,6 +329,8 @@ export const words: typeof en = {
     older: "Mostrar anteriores",
     names: {
       "token-added": "Clave de acceso creada o certificado inscrito",
+      "link-used": "Enlace de acceso usado",
+      "actions-shared": "Acciones anteriores trasladadas a la base de datos",
       "token-adopted": "Clave de acceso de una versión anterior registrada",
       "token-revoked": "Clave de acceso o certificado revocado",
       "session-ended": "Sesión cerrada por un administrador",

@@ -3,6 +3,7 @@ import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
+import { stateEnding, unshared } from "../state/endings.ts";
 import { allActions } from "../state/history.ts";
 import type { AccessStore, Action } from "../store.ts";
 
@@ -11,7 +12,7 @@ export interface Acts {
   readonly list: readonly RecordedAction[];
   /** Whether no action is missing. If so, any change without an action was unauthorized. */
   readonly isWhole: boolean;
-  /** The number of actions that are not in this folder; another notary with the same keys may have them. */
+  /** The number of actions that an earlier version may have left in the data folder of another notary. */
   readonly elsewhere: number;
   /** The number of actions signed by a key that is not in the data folder. They prove nothing. */
   readonly foreign: number;
@@ -23,14 +24,14 @@ const cure = "Run attestry repair; a lost action comes back only from a backup."
 
 /**
  * @param own The names of the notary's own keys, including earlier ones.
- * @param isShared Whether other notaries sign with these keys, and store their actions in their own data folders.
+ * @param where Where the store is: the only notary's file, the file of one of several notaries, or their database.
  */
 export async function checkActs(
   store: Pick<AccessStore, "listActions" | "listPendingActions">,
   log: AuditedLog,
   own: readonly string[],
   found: Finding[],
-  isShared: boolean,
+  where: "file" | "file of several" | "database",
 ): Promise<Acts> {
   const rows = new Map<number, Action>();
   for await (const row of allActions(store)) {
@@ -45,8 +46,11 @@ export async function checkActs(
   const list: RecordedAction[] = [];
   let [isWhole, elsewhere, foreign] = [true, 0, 0];
   const stated = new Set<string>();
-  for await (const { index, statement } of log.ofKind(own, actionSubject, actionContentType)) {
-    for (const { name } of statement.facts ?? []) stated.add(encodeHex(name));
+  const entries = await Array.fromAsync(log.ofKind(own, actionSubject, actionContentType));
+  for (const { statement } of entries) for (const { name } of statement.facts ?? []) stated.add(encodeHex(name));
+  const mayBeElsewhere = (digest: Uint8Array): boolean =>
+    where === "database" ? !stated.has(encodeHex(stateEnding(unshared(digest), 0).name)) : where !== "file";
+  for (const { index, statement } of entries) {
     const row = rows.get(index);
     rows.delete(index);
     const act = row && equalBytes(sha256(row.event), statement.digest) ? readAct(row) : undefined;
@@ -56,7 +60,7 @@ export async function checkActs(
     }
     if (row === undefined && (await isPending(store, statement.digest))) continue; // the action is still being recorded
     isWhole = false;
-    if (row === undefined && isShared) {
+    if (row === undefined && mayBeElsewhere(statement.digest)) {
       elsewhere += 1;
       continue;
     }

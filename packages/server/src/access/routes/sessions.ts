@@ -50,7 +50,7 @@ function addSignInPages(pages: FastifyInstance, access: Access): void {
 
   pages.get<{ Querystring: { code?: string } }>("/auth/local", options, async (request, reply) => {
     const { code } = request.query;
-    return enter(request, reply, signIn.useLocalCode(typeof code === "string" ? code : ""), access);
+    return enter(request, reply, await signIn.useLocalCode(typeof code === "string" ? code : ""), access);
   });
 
   pages.get<{ Params: ProviderParams; Querystring: { to?: string } }>(

@@ -134,7 +134,9 @@ function addSessions(app: FastifyInstance, { sessions, sessionCookie, signIn }: 
     },
     async handler(request): Promise<LinkJson> {
       if (principalOf(request).kind !== "local") throw new AttestryError("POLICY_FORBIDDEN");
-      return { path: `/auth/local?code=${signIn.makeLocalCode()}` };
+      const { code, stored } = signIn.makeLocalCode();
+      await stored;
+      return { path: `/auth/local?code=${code}` };
     },
   });
 }

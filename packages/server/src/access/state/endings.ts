@@ -3,16 +3,21 @@
  * such a fact is absent from the map, every notary of the log knows that the thing has not ended, even if rows are
  * missing. The facts' names are random or public, so they need no secret.
  */
-import { encodeUtf8, equalBytes, sha256 } from "@attestry/core";
+import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 
 /**
  * What can end. Tokens, certificates and issuers are identified by their ids; sessions and enrollment codes by their
  * keys. `unrecorded ID` is for a token whose hash was not in the log at first. This state ends when the notary records
- * the hash (`adoptTokens`), and the hash is stored as the ending's reason.
+ * the hash (`adoptTokens`), and the hash is stored as the ending's reason. `unshared DIGEST` is for an action whose event
+ * may be only in one notary's folder. This state ends when the event is in the shared database.
  */
-export type Ended = `${"token" | "issuer" | "session" | "code" | "unrecorded"} ${string}`;
+export type Ended = `${"token" | "issuer" | "session" | "code" | "unrecorded" | "unshared"} ${string}`;
+
+/** What ends when an action's event is stored in a shared database. */
+export const sharedEnding = (event: Uint8Array): Ended => unshared(sha256(event));
+export const unshared = (digest: Uint8Array): Ended => `unshared ${encodeHex(digest)}`;
 
 export interface Ending {
   /** The entry of the action. */

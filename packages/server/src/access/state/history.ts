@@ -1,12 +1,12 @@
 /**
- * The administrative actions according to the log. The map lists all their statements; `access.db` only supplies the
- * events, which are checked against the statements' hashes. They are read once: from then on only this process adds to
- * that file.
+ * The administrative actions according to the log. The map lists all their statements; the access store only supplies
+ * the events, which are checked against the statements' hashes. Each event is read once.
  */
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
 import type { AccessStore, Action } from "../store.ts";
+import { readEnding, unshared } from "./endings.ts";
 import { applyAction, type Expected, emptyExpected } from "./expected.ts";
 
 export interface History {
@@ -14,7 +14,7 @@ export interface History {
   readonly actions: readonly Proved<RecordedAction>[];
   /** The settings that result from these actions. */
   readonly expected: Expected;
-  /** The entries whose events are missing from `access.db`. */
+  /** The entries whose events are missing from the store. */
   readonly lost: readonly number[];
   /**
    * The index of the newest lost action that states no facts, as actions of the first releases do; -1 if there is none.
@@ -23,18 +23,25 @@ export interface History {
   readonly unknownAt: number;
   /** Adds an action that this process has registered. */
   add(action: Action): void;
+  /** Adds the actions that the log has got since. Resolves to false if the history must be read anew instead. */
+  catchUp(): Promise<boolean>;
 }
 
 export type ActionRows = Pick<AccessStore, "listActions" | "listPendingActions">;
 
 const pageSize = 500;
+/** How many rows of later actions may come before the wanted ones. */
+const overtaking = 20;
 
 /**
- * @param isShared whether other notaries of the log keep their actions in their own data folders
+ * @param isShared whether actions of earlier versions may still be in the data folders of other notaries
  * @throws as `LogState.read`
  */
 export async function readHistory(store: ActionRows, own: OwnState, isShared: boolean): Promise<History> {
+  // The entries are listed before the rows are read, since an action's row is written before its entry.
+  const indexes = await own.indexesOf(actionContentType, actionSubject);
   const rows = await actionsByDigest(store);
+  let count = indexes.length;
   const actions: Proved<RecordedAction>[] = [];
   const expected = emptyExpected();
   const lost: number[] = [];
@@ -46,15 +53,31 @@ export async function readHistory(store: ActionRows, own: OwnState, isShared: bo
     applyAction(expected, action);
   }
 
-  for (const entryIndex of await own.indexesOf(actionContentType, actionSubject)) {
+  async function catchUp(): Promise<boolean> {
+    const added = (await own.indexesOf(actionContentType, actionSubject)).slice(count);
+    if (added.length === 0) return true;
+    const pending = await store.listPendingActions();
+    const recent = byDigest([...pending, ...(await store.listActions(undefined, added.length + overtaking))]);
+    for (const entryIndex of added) {
+      const row = recent.get(encodeHex((await own.log.entry(entryIndex)).statement.digest));
+      // Actions that have just come from a data folder belong earlier in the history.
+      if (row === undefined || parseAction({ ...row, entryIndex }).action === "actions-shared") return false;
+      add({ ...row, entryIndex });
+      count += 1;
+    }
+    return true;
+  }
+
+  for (const entryIndex of indexes) {
     const { digest, facts } = (await own.log.entry(entryIndex).catch(unlessDamaged))?.statement ?? {};
     const row = digest && rows.get(encodeHex(digest));
     if (row !== undefined) add({ ...row, entryIndex });
-    if (row !== undefined || (isShared && digest !== undefined)) continue;
+    if (row !== undefined) continue;
+    if (isShared && digest !== undefined && (await readEnding(own, unshared(digest))) === undefined) continue;
     lost.push(entryIndex);
     if (facts === undefined) unknownAt = entryIndex;
   }
-  return { actions, expected, lost, unknownAt, add };
+  return { actions, expected, lost, unknownAt, add, catchUp };
 }
 
 function unlessDamaged(error: unknown): undefined {
@@ -64,7 +87,10 @@ function unlessDamaged(error: unknown): undefined {
 
 /** All rows, by the SHA-256 of their events in hexadecimal. */
 export async function actionsByDigest(store: ActionRows): Promise<Map<string, Action>> {
-  const rows = [...(await store.listPendingActions()), ...(await Array.fromAsync(allActions(store)))];
+  return byDigest([...(await store.listPendingActions()), ...(await Array.fromAsync(allActions(store)))]);
+}
+
+function byDigest(rows: readonly Action[]): Map<string, Action> {
   return new Map(rows.map((row) => [encodeHex(sha256(row.event)), row]));
 }
 

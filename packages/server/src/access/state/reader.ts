@@ -1,5 +1,5 @@
 /**
- * Checks the rows of `access.db` against the log. All credentials, sessions and enrollment codes that the server acts
+ * Checks the rows of the access store against the log. All credentials, sessions and enrollment codes that the server acts
  * on are read through this module.
  */
 import type { AttestryError } from "@attestry/core";
@@ -35,9 +35,11 @@ export interface AccessReaderParts {
   readonly store: AccessStore;
   readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
   readonly history: () => Promise<History>;
+  /** On a shared database: rejects if a credential, or a session that began at that time, may have ended unseen. */
+  readonly checkCurrent?: ((sessionStart?: number) => Promise<void>) | undefined;
 }
 
-export function createAccessReader({ store, issuer, history }: AccessReaderParts): AccessReader {
+export function createAccessReader({ store, issuer, history, checkCurrent }: AccessReaderParts): AccessReader {
   const report = (what: string): AttestryError => issuer.state.log.mismatches.report("access", what);
 
   async function logged(id: string, token: ExpectedToken, row: Credential | undefined): Promise<Proved<Credential>> {
@@ -64,6 +66,7 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
     async credential(kind, key) {
       const row = await store.findCredential(kind, key);
       if (row === undefined) return undefined;
+      await checkCurrent?.();
       const { expected, unknownAt } = await history();
       const token = expected.tokens.get(row.id);
       if (token === undefined) throw report("a token that no administrator created");
@@ -86,16 +89,23 @@ export function createAccessReader({ store, issuer, history }: AccessReaderParts
       return Promise.all(tokens.map(([id, token]) => logged(id, token, rows.get(id))));
     },
 
-    session: async (key) => session(await store.findSession(key)),
+    async session(key) {
+      const row = await store.findSession(key);
+      if (row !== undefined && checkCurrent !== undefined) await checkCurrent(row.startedAt).then(history);
+      return session(row);
+    },
     sessions: async () =>
       (await Promise.all((await store.listSessions()).map(session))).filter((one) => one !== undefined),
 
     async invitation(key) {
       const row = await store.findInvitation(key);
       if (row === undefined) return undefined;
+      if (checkCurrent !== undefined) await history();
       const isSealed = await issuer.isSealed(invitationContent(row), row.seal);
       if (isSealed && (await readEnding(issuer.state, `code ${key}`)) === undefined) return row as Proved<Invitation>;
-      return void report("an enrollment code");
+      // Another request may have used the code since its row was read.
+      if ((await store.findInvitation(key)) !== undefined) report("an enrollment code");
+      return undefined;
     },
   };
 }

@@ -10,9 +10,11 @@ import type { DataFolder } from "../../folder/data-folder.ts";
 import type { Mismatch, Mismatches } from "../../log/map/mismatches.ts";
 import type { Notices } from "../../notices/notices.ts";
 import { createSaver } from "../../notices/saved-file.ts";
+import type { Peers } from "../../peers/peers.ts";
 import { type AuditReport, readReport } from "../audit/report.ts";
 import { hideInAlarm, hideInReport, type IsOpen } from "./closed-items.ts";
 import { itemOf } from "./items.ts";
+import { shareMismatches } from "./shared.ts";
 import { auditAlarms, cureOf, describeAlarm, noteAuditResult, readSavedAlarms, toAlarm } from "./stored.ts";
 
 export interface Alarms {
@@ -20,8 +22,12 @@ export interface Alarms {
   list(): Alarm[];
   /** Administrators and auditors see the list. Others learn only that there is an alarm, never what it concerns. */
   show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
-  /** An audit without findings ends the alarms from before its start. */
-  auditEnded(report: AuditReport): void;
+  /**
+   * An audit without findings ends the alarms from before its start.
+   * @param report undefined if a repair has mended what the last one found
+   * @param isTold whether another notary ran the audit, and so has notified the people on duty
+   */
+  auditEnded(report: AuditReport | undefined, isTold?: boolean): void;
   close(): Promise<void>;
 }
 
@@ -29,6 +35,8 @@ export interface AlarmParts {
   readonly folder: DataFolder;
   readonly mismatches: Mismatches;
   readonly notices: Notices;
+  /** The other notaries of a database, which all show the same alarms. */
+  readonly peers?: Peers | undefined;
   readonly isPublicRegister: IsOpen;
   readonly registry: Registry;
   readonly logger: Pick<Logger, "error">;
@@ -48,7 +56,8 @@ const lookEvery = 10_000;
  * Call it before opening the features that check their data, so that they can clear the saved alarms about data that
  * has been repaired.
  */
-export function openAlarms({ folder, mismatches, notices, isPublicRegister, registry, logger }: AlarmParts): Alarms {
+export function openAlarms(parts: AlarmParts): Alarms {
+  const { folder, mismatches, notices, peers, isPublicRegister, registry, logger } = parts;
   const saved = readSavedAlarms(folder);
   let { toldAudits } = saved;
   let last = readReport(folder.lastAudit);
@@ -89,7 +98,14 @@ export function openAlarms({ folder, mismatches, notices, isPublicRegister, regi
   mismatches.watch((mismatch) => tell(toAlarm(mismatch)), save);
   lookAtAudits();
   const timer = setInterval(lookAtAudits, lookEvery).unref();
-  const list = (): Alarm[] => [...lookAtAudits(), ...mismatches.list().map(toAlarm)];
+  if (peers !== undefined) shareMismatches(peers, mismatches, save);
+  // `attestry audit` may only read the database, so it notes its failure in one notary's folder.
+  peers?.tell("failed audit", () => auditAlarms(folder, undefined));
+  const others = (): Alarm[] => [
+    ...(peers?.heard<Alarm[]>("failed audit").flat() ?? []),
+    ...mismatches.list().map(toAlarm),
+  ];
+  const list = (): Alarm[] => [...lookAtAudits(), ...others()];
   addMetrics(registry, list, notices);
   return {
     list,
@@ -98,13 +114,15 @@ export function openAlarms({ folder, mismatches, notices, isPublicRegister, regi
       if (alarms.length === 0) return {};
       if (who === undefined || !can(who, "audit:run")) return { repairNeeded: true };
       const shown = can(who, "register:read")
-        ? [...auditAlarms(folder, last), ...mismatches.list().map(toAlarm)]
+        ? [...auditAlarms(folder, last), ...others()]
         : alarms.map((alarm) => hideInAlarm(alarm, isPublicRegister));
       return { repairNeeded: true, alarms: shown.map(withItem) };
     },
-    auditEnded(report) {
+    auditEnded(report, isTold = false) {
       last = report;
-      if (report.findings === 0 && report.problem === undefined) {
+      if (isTold && report !== undefined) toldAudits = [...toldAudits, report.endedAt];
+      if (isTold) save();
+      if (report?.findings === 0 && report.problem === undefined) {
         const isOlder = (time: string): boolean => Date.parse(time) <= Date.parse(report.startedAt);
         if (auditAlarms(folder, undefined).every(({ time }) => isOlder(time))) noteAuditResult(folder.folder, false);
         for (const { kind, part, what, time } of mismatches.list().map(toAlarm))

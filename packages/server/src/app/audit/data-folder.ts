@@ -27,6 +27,7 @@ import { lookUpKeys } from "../../log/look-up-keys.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { inheritedSize } from "../../log/succession.ts";
+import { auditPeers } from "../../peers/audit.ts";
 import type { RegistersAuditSummary } from "../../registers/audit/audit.ts";
 import { auditRenewals } from "../../renewal/audit.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
@@ -169,9 +170,10 @@ async function* auditBeside(
   });
   yield* settings.findings;
   yield* auditChains(storage, certificates);
+  yield* auditPeers(storage);
   const { es256, changes } = await readLogPublicKeys(folder.keys);
   const isSealed = createAnchorSealCheck(es256, changes);
-  const anchors = yield* auditAnchors({ folder: folder.folder, log: store, isSealed });
+  const anchors = yield* auditAnchors({ storage, log: store, isSealed });
   // Actions inherited from a predecessor log are left out, because their counts are of that log's anchors. Unreadable
   // entries are reported by the log's own audit.
   const inherited = await inheritedSize(store, namesOf(keys)).catch(() => 0);

@@ -1,14 +1,18 @@
 /**
  * Audits that the notary runs while it serves, on request or on a schedule: one at a time, each recorded as an
- * administrative action at its start and end. The last report is stored in the data folder.
+ * administrative action at its start and end. The last report is stored in the data folder. Among the notaries of
+ * a database, the leader keeps the schedule, and all show the newest report.
  */
 import { type ChildProcess, fork } from "node:child_process";
+import { rm } from "node:fs/promises";
 import { constants, getPriority, setPriority } from "node:os";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import type { Logger } from "pino";
 import type { ActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
+import { leading, type Peers } from "../../peers/peers.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
+import { mendedNote } from "../alarms/shared.ts";
 import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
 import { type AuditReport, readReport } from "./report.ts";
 
@@ -23,6 +27,8 @@ export interface AuditState {
 
 export interface Auditing {
   state(): AuditState;
+  /** As `state`, after asking the other notaries of a database. Never rejects. */
+  currentState(): Promise<AuditState>;
   /** Starts an audit, unless one is running. In the log when it resolves. @throws as `ActionLog.record` */
   start(who: Principal): Promise<AuditState>;
   /** Aborts the running audit, which leaves no report. */
@@ -39,8 +45,10 @@ export interface AuditingParts {
   readonly logger: Logger;
   /** Seconds between the end of one audit and the next scheduled one; undefined: no schedule. */
   readonly every?: number | undefined;
-  /** Called with each report. It must not throw. */
-  readonly onEnded?: (report: AuditReport) => void;
+  /** The other notaries of a database. */
+  readonly peers?: Peers | undefined;
+  /** Called with each report, as `Alarms.auditEnded`. It must not throw. */
+  readonly onEnded?: (report: AuditReport | undefined, isTold?: boolean) => void;
 }
 
 /** The principal of scheduled audits. No token can have this name. */
@@ -52,8 +60,14 @@ const patience = 600;
  * changed meanwhile.
  */
 const longestWait = 3_600_000;
+/**
+ * Seconds after which any notary starts an audit that is overdue. Otherwise whoever can edit the database could stop all
+ * audits, by keeping every notary from leading.
+ */
+const leadersTime = 3600;
+const lastAuditNote = "last audit";
 
-export function openAuditing({ task, path, actions, now, logger, every, onEnded }: AuditingParts): Auditing {
+export function openAuditing({ task, path, actions, now, logger, every, peers, onEnded }: AuditingParts): Auditing {
   let last = readReport(path);
   let running: AuditState["running"];
   let child: ChildProcess | undefined;
@@ -63,17 +77,19 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
   const toText = (seconds: number): string => new Date(seconds * 1000).toISOString();
   const time = (): string => toText(now());
   let due = every === undefined ? undefined : firstDue(last, every, now());
+  const delay = peers === undefined ? 0 : leadersTime;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function wait(): void {
+    clearTimeout(timer);
     if (due === undefined || closed) return;
-    timer = setTimeout(look, Math.min(longestWait, Math.max(0, due - now()) * 1000)).unref();
+    timer = setTimeout(look, Math.min(longestWait, Math.max(0, due + delay - now()) * 1000)).unref();
   }
 
   /** Starts the next audit if it is due. */
-  function look(): void {
+  function look(late = delay): void {
     if (due === undefined) return;
-    if (now() < due) {
+    if (now() < due + late) {
       wait();
       return;
     }
@@ -83,8 +99,30 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
       .then(wait);
   }
 
+  /** Takes the newest report of all notaries. */
+  async function follow({ notes }: Peers): Promise<void> {
+    const mended = (await notes.read<number>(mendedNote)) ?? 0;
+    const shared = await notes.read<AuditReport>(lastAuditNote);
+    const endOf = (report: AuditReport | undefined): number => (report ? Date.parse(report.endedAt) / 1000 : 0);
+    const isMended = (report: AuditReport): boolean =>
+      (report.findings > 0 || !!report.problem) && endOf(report) < mended;
+    if (shared !== undefined && endOf(shared) > endOf(last) && !isMended(shared)) {
+      last = shared;
+      if (every !== undefined) due = Math.min(endOf(shared), now()) + every;
+      onEnded?.(shared, true);
+      await replacePrivateFile(path, JSON.stringify(shared));
+    } else if (last !== undefined && isMended(last)) {
+      last = undefined;
+      onEnded?.(undefined);
+      await rm(path, { force: true });
+    } else if (endOf(last) > endOf(shared)) await notes.write(lastAuditNote, last);
+  }
+
+  const runningAnywhere = (): AuditState["running"] => running ?? peers?.heard<AuditState["running"]>("audit")[0];
+
   async function start(who: Principal): Promise<AuditState> {
-    if (running === undefined && !closed) {
+    await peers?.beat().catch(() => {}); // another notary may just have started one
+    if (runningAnywhere() === undefined && !closed) {
       beginning ??= begin(who).finally(() => {
         beginning = undefined;
       });
@@ -98,10 +136,11 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     if (closed) return;
     running = { startedAt: time(), by: who.name, entries: 0, total: 0, objects: 0, findings: 0 };
     child = startProcess();
-    ending = follow(child, who, running.startedAt).finally(() => {
+    ending = awaitReport(child, who, running.startedAt).finally(() => {
       running = undefined;
     });
     child.send(task);
+    await peers?.beat().catch(() => {});
   }
 
   function startProcess(): ChildProcess {
@@ -115,7 +154,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     return process;
   }
 
-  async function follow(child: ChildProcess, who: Principal, startedAt: string): Promise<void> {
+  async function awaitReport(child: ChildProcess, who: Principal, startedAt: string): Promise<void> {
     const named: AuditReport["named"][number][] = [];
     let end: Pick<AuditReport, "scope" | "problem"> & Partial<Pick<AuditReport, "limits" | "unknown" | "findings">> = {
       problem: { code: "FATAL_INTERNAL", message: "The audit was interrupted." },
@@ -139,7 +178,6 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     last = report;
     onEnded?.(report);
     if (every !== undefined) due = now() + every;
-    clearTimeout(timer);
     wait();
     const told = { findings, problem: problem?.code, by: who.name };
     if (findings > 0) logger.error({ ...told, first: report.named[0]?.message }, "the audit found inconsistencies");
@@ -147,6 +185,7 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     else logger.info(told, "audit finished: no inconsistencies");
     try {
       await replacePrivateFile(path, content);
+      await peers?.notes.write(lastAuditNote, report).catch(() => {}); // each beat tries again
       const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
       await actions.record(who, "audit-ended", facts);
     } catch (error) {
@@ -154,15 +193,32 @@ export function openAuditing({ task, path, actions, now, logger, every, onEnded 
     }
   }
 
-  const state = (): AuditState => ({
-    ...(running === undefined ? {} : { running }),
+  const state = (anywhere = runningAnywhere()): AuditState => ({
+    ...(anywhere === undefined ? {} : { running: anywhere }),
     ...(last === undefined ? {} : { last }),
     ...(due === undefined ? {} : { next: toText(due) }),
   });
 
+  peers?.tell("audit", () => running);
+  peers?.onBeat(async () => {
+    await follow(peers);
+    if (peers.has(leading) && runningAnywhere() === undefined) look(0);
+  });
+  // An audit that ended with its notary is begun again.
+  peers?.inherit("audit", (unfinished) => {
+    if (unfinished !== undefined && due !== undefined) due = now();
+  });
   wait();
   return {
     state,
+    async currentState() {
+      // The report is read last, since a notary writes it before it says that its audit has ended.
+      await peers
+        ?.beat()
+        .then(() => follow(peers))
+        .catch(() => {});
+      return state();
+    },
     start,
     async close(): Promise<void> {
       closed = true;

@@ -4,8 +4,8 @@
  * directions.
  */
 
-import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isAttestryError } from "@attestry/core";
 import type { RecordedAction } from "../../access/action-event.ts";
 import { actionContentType, actionSubject } from "../../access/action-event.ts";
 import { checkActs } from "../../access/audit/acts.ts";
@@ -13,9 +13,11 @@ import { checkIssuers } from "../../access/audit/issuers.ts";
 import { checkSeals } from "../../access/audit/seals.ts";
 import { checkTokens } from "../../access/audit/tokens.ts";
 import type { NotaryMark } from "../../access/notary-mark.ts";
-import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { accessSchema } from "../../access/schema.ts";
+import { openAccessStore } from "../../access/sql-store.ts";
 import { expectedAfter } from "../../access/state/expected.ts";
 import type { AccessStore } from "../../access/store.ts";
+import { currentStorage } from "../../db/left-file.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
 import { readKeyIds, readOwnKeys } from "../../keys/own-keys.ts";
@@ -67,10 +69,12 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   const findings: Finding[] = [];
   const unknown: string[] = [];
   await using open = new AsyncDisposableStack();
-  const access = open.adopt(await openAccessStore(options, findings), (store) => store?.close());
+  const access = open.adopt(await openAccess(options, findings), (store) => store?.close());
   const issuers = open.adopt(await openIssuers(options, findings), (store) => store?.close());
+  const isInDatabase = currentStorage(storage, accessSchema).isShared;
+  const where = isInDatabase ? "database" : storage.isShared ? "file of several" : "file";
   const acts = access
-    ? await checkActs(access, options.log, options.own, findings, storage.isShared)
+    ? await checkActs(access, options.log, options.own, findings, where)
     : { list: [], isWhole: false, elsewhere: 0, foreign: 0, stated: new Set<string>() };
   if (acts.foreign > 0)
     unknown.push(
@@ -78,7 +82,7 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
     );
   if (acts.elsewhere > 0)
     unknown.push(
-      `Administrative actions that are not in this data folder: ${acts.elsewhere}. Another notary of this database has them in its own: audit that, too.`,
+      `Administrative actions that are not ${isInDatabase ? "in the database" : "in this data folder"}: ${acts.elsewhere}. Another notary of this database has them in its own folder, until it starts with this version.`,
     );
   const expected = expectedAfter(acts.list);
   const stored = (await issuers?.list()) ?? [];
@@ -112,23 +116,30 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
         `Whether these tokens still have their original secrets (an earlier version created them): ${names(untold)}.`,
       );
   }
-  const written = checkClasses(readVaultConfig(folder.vaultConfig).recordClasses, expected.classes, findings);
+  // On a shared database the log's classes override the file, which lags behind while its notary is stopped.
+  const { recordClasses } = readVaultConfig(folder.vaultConfig);
+  const written = checkClasses(recordClasses, expected.classes, isInDatabase ? [] : findings);
   if (written.length > 0)
     unknown.push(
       `Whether these record classes are as the operator wrote them into vault.json, which no action records: ${names(written)}.`,
     );
-  return { findings, unknown, acts: acts.list };
+  const located = findings.map((one) => ({ ...one, message: one.message.replaceAll("access.db", "the database") }));
+  return { findings: isInDatabase ? located : findings, unknown, acts: acts.list };
 }
 
-async function openAccessStore(
-  { folder, log, own }: SettingsAuditOptions,
+async function openAccess(
+  { storage, log, own }: SettingsAuditOptions,
   found: Finding[],
 ): Promise<AccessStore | undefined> {
-  if (existsSync(folder.access)) return openSqliteAccessStore(folder.access, { readOnly: true });
+  try {
+    return await openAccessStore(storage, { readOnly: true });
+  } catch (error) {
+    if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  }
   let count = 0;
   for await (const _act of log.ofKind(own, actionSubject, actionContentType)) count += 1;
   if (count === 0) return undefined;
-  const message = `access.db is missing, and the log has ${count} administrative actions that belong in it. Run attestry repair --from BACKUP.`;
+  const message = `${storage.isShared ? "The access store" : "access.db"} is missing, and the log has ${count} administrative actions that belong in it. Run attestry repair --from BACKUP.`;
   found.push({ record: "storage", problem: "missing", at: {}, expected: `${count} acts`, message });
   return undefined;
 }
@@ -144,7 +155,7 @@ async function openIssuers({ storage, log }: SettingsAuditOptions, found: Findin
 
 function untoldIssuers(untold: readonly string[], isShared: boolean): string {
   const why = isShared
-    ? "another notary of this database may have, whose actions are in its own data folder"
+    ? "a program may have, or another notary whose actions are still in its own data folder"
     : "an earlier version did not record enrollments by programs";
   return `Whether an administrator enrolled these issuers (${why}): ${names(untold)}. Revoke the unknown ones.`;
 }

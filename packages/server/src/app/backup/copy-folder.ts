@@ -11,7 +11,7 @@ import { AttestryError } from "@attestry/core";
 import { openReadOnly } from "../../db/sqlite/read-only.ts";
 import { exportTables } from "./database/copy.ts";
 import { openSession, type Session } from "./database/session.ts";
-import { movedFiles } from "./database/tables.ts";
+import { replacedFiles } from "./database/tables.ts";
 import { isDatabase, listFiles, preparePath } from "./files.ts";
 
 /** Files that must agree with the databases. Others, such as log files, may be a moment older. */
@@ -26,7 +26,7 @@ const patience = 60_000;
  */
 export async function copyFolder(data: string, database: string | undefined, copy: string): Promise<void> {
   await using session = database === undefined ? undefined : await openSession(database);
-  const list = (): string[] => listFiles(data).filter((path) => session === undefined || !movedFiles.includes(path));
+  const list = (): string[] => listFiles(data).filter((path) => session === undefined || !replacedFiles.includes(path));
   const state = (): string => String(list().map((path) => (isSetting(path) ? stampOf(join(data, path)) : path)));
   const deadline = performance.now() + patience;
   do {

@@ -31,7 +31,7 @@ export async function diagnose({ data, database, url, timeout = 10_000 }: Doctor
     return [{ check: "folder", result: "unknown", message }, ...(await examineRunning(url, timeout))];
   }
   const folder = dataFolder(data);
-  if (!existsSync(folder.access) && !existsSync(join(data, "log.db")))
+  if (![folder.access, folder.adminToken, join(data, "log.db")].some(existsSync))
     throw new AttestryError(
       "USAGE_FILE",
       `${data} is not a notary's data folder, or this user cannot read it. Name it with --data.`,

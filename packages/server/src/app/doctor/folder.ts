@@ -5,7 +5,7 @@ import fs from "node:fs";
 import { basename, join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { readSignInConfig } from "../../access/sign-in-config.ts";
-import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { openAccessStore } from "../../access/sql-store.ts";
 import { writeAheadFiles } from "../../db/sqlite/write-ahead.ts";
 import type { Storage } from "../../db/storage.ts";
 import type { DataFolder } from "../../folder/data-folder.ts";
@@ -143,18 +143,6 @@ export const folderChecks: Checks<DataFolder> = {
     return pass(`The people on duty are told by ${channels.join(" and ")}.`);
   },
 
-  async tokens({ access }) {
-    const store = await openSqliteAccessStore(access, { readOnly: true });
-    const all = await store.listCredentials().finally(store.close);
-    // Tokens that have already expired are not reported: they may have been left to expire on purpose.
-    const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
-      revokedAt === undefined && daysUntil(expiresAt) > 0
-        ? [checkExpiry(`The token "${name}"`, expiresAt, "If it is still needed, replace it: attestry token add.")]
-        : [],
-    );
-    return problemsOr(results, "No token expires within two weeks.");
-  },
-
   rotation({ securityLog }) {
     const size = fs.statSync(securityLog, { throwIfNoEntry: false })?.size ?? 0;
     return size > 200e6 ? warn(`${securityLog} is larger than 200 MB.`, "Rotate it (docs/security-log.md).") : [];
@@ -170,6 +158,18 @@ export const storageChecks: Checks<Storage> = {
       ? "Add them as the database's owner (docs/databases.md)."
       : "Restart the notary: it adds them.";
     return warn(`The vault's listings are slow without these indexes: ${missing.join(", ")}.`, cure);
+  },
+
+  async tokens(storage) {
+    const store = await openAccessStore(storage, { readOnly: true });
+    const all = await store.listCredentials().finally(store.close);
+    // Tokens that have already expired are not reported: they may have been left to expire on purpose.
+    const results = all.flatMap(({ name, revokedAt, expiresAt = 0 }) =>
+      revokedAt === undefined && daysUntil(expiresAt) > 0
+        ? [checkExpiry(`The token "${name}"`, expiresAt, "If it is still needed, replace it: attestry token add.")]
+        : [],
+    );
+    return problemsOr(results, "No token expires within two weeks.");
   },
 
   async issuers(storage) {

@@ -103,6 +103,13 @@ export const runningChecks: Checks<RunningNotary> = {
     });
   },
 
+  leader({ status: { notaries, leader } }) {
+    if (notaries === undefined) return [];
+    const cure = "Check that the notaries can write to the database; their logs say why they cannot.";
+    if (leader === undefined) return fail("No notary leads, so no audit is started.", cure);
+    return pass(`Notaries running on this database: ${notaries}. ${leader.name} leads.`);
+  },
+
   anchors({ status: { anchoring } }) {
     const cure = "See attestry anchors, and docs/ledgers.md.";
     if (anchoring?.problem !== undefined) return warn(anchoring.problem, cure);

@@ -6,8 +6,9 @@ import { existsSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
-import { openSqliteAccessStore } from "../../access/sqlite-store.ts";
+import { openAccessStore } from "../../access/sql-store.ts";
 import { lockFolder } from "../../db/sqlite/database.ts";
+import { openStorage } from "../../db/storage.ts";
 import { type DataFolder, dataFolder, openAdminToken } from "../../folder/data-folder.ts";
 import { checkRestored } from "../../folder/folder-state.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
@@ -61,15 +62,19 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
 
 /**
  * Replaces the administrator's token. Also ends all portal sessions, since the old token may have opened them.
+ * @param database the address of the notary's database, if it has one
  * @returns the path of the token's file
  * @throws as `lockKeys`
  */
-export async function replaceAdminToken(data: string): Promise<string> {
+export async function replaceAdminToken(data: string, database?: string | undefined): Promise<string> {
   const folder = dataFolder(data);
   using _ = lockKeys(folder);
-  if (!existsSync(folder.access))
-    throw new AttestryError("USAGE", `${data} is not a notary's folder. Name that: --data DIR.`);
-  const store = await openSqliteAccessStore(folder.access);
+  if (!existsSync(database === undefined ? folder.access : folder.adminToken)) {
+    const message = `${data} is not a notary's folder. Name that: --data DIR, with --database URL if it has a database.`;
+    throw new AttestryError("USAGE", message);
+  }
+  const storage = await openStorage(folder, database);
+  const store = await openAccessStore(storage).finally(storage.close);
   try {
     for (const { key } of await store.listSessions()) await store.removeSession(key);
   } finally {

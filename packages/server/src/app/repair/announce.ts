@@ -3,7 +3,7 @@ import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import { createActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
 import { accessSchema } from "../../access/schema.ts";
-import { accessStore } from "../../access/sqlite-store.ts";
+import { accessStore } from "../../access/sql-store.ts";
 import { readHistory } from "../../access/state/history.ts";
 import type { Storage } from "../../db/storage.ts";
 import { openTables } from "../../db/tables.ts";
@@ -22,6 +22,7 @@ export async function announceWriteOff(
     store,
     issuer,
     history: () => readHistory(store, issuer.state, storage.isShared),
+    isShared: storage.isShared,
     now: () => Math.floor(Date.now() / 1000),
     // Zero counts are harmless: the audit uses the largest counts of all actions.
     kept: () => ({ isWhole: false, anchors: new Map(), cosigned: 0 }),

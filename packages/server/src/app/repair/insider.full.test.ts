@@ -152,7 +152,7 @@ async function choose(table: Table, all: readonly Edit[]): Promise<Edit[]> {
 /** Whether this database tests the edit in isolation. For a table that both databases have, the seed picks one. */
 function isExaminedOn({ database }: Scene, edit: Edit): boolean {
   const schema = schemas.find(({ tables }) => edit.table in tables);
-  const isInBoth = schema?.file !== undefined && !schema.isLocal && edit.table !== "turn";
+  const isInBoth = schema?.file !== undefined && edit.table !== "turn";
   return (
     !isInBoth || !isChecked(edit) || shuffled([true, false], `${seed} ${edit.table}`)[0] === (database !== undefined)
   );

@@ -12,17 +12,22 @@ import { type DataFolder, dataFolder } from "../../folder/data-folder.ts";
 import { databasePath } from "../../folder/database-path.ts";
 import { checkRestored } from "../../folder/folder-state.ts";
 import type { Finding } from "../../log/audit/finding.ts";
+import { openLogKeys } from "../../log/heads.ts";
 import { issuersSchema } from "../../log/issuers/schema.ts";
 import { ledgerPart } from "../../log/map/mismatches.ts";
 import { repairLog } from "../../log/repair/repair.ts";
 import { openLogStore } from "../../log/store/open.ts";
 import { createNotary } from "../../notary/create-notary.ts";
+import { repairPeers } from "../../peers/audit.ts";
+import { openNotes } from "../../peers/open.ts";
+import { peersSchema } from "../../peers/schema.ts";
 import { type RegistersRepair, repairRegisters } from "../../registers/repair/repair.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
 import { catalogueSchema } from "../../vault/catalogue/schema.ts";
 import type { KeyWrapper } from "../../vault/keys/key-wrapper.ts";
 import { hasKeyStore, openKeysToRead } from "../../vault/open-keys.ts";
 import { repairVault } from "../../vault/repair.ts";
+import { mendedNote } from "../alarms/shared.ts";
 import { describeAlarm, noteAuditResult, readAlarms, readSavedAlarms } from "../alarms/stored.ts";
 import { auditData } from "../audit/data-folder.ts";
 import { maxNamed } from "../audit/report.ts";
@@ -116,6 +121,7 @@ export async function repair(options: RepairOptions): Promise<RepairResult> {
   mended.push(...restored, ...removed);
   const isMended = findings.length === 0 && job.needsBackup.length === 0;
   noteAuditResult(data, !isMended);
+  if (isMended && storage.isShared) await tellMended(job);
   const alarms = isMended ? await endAlarms(folder, evidence) : [];
   const ok = isMended && alarms.length === 0;
   const used = { snapshot: older?.snapshot, passedOver: older?.newer ?? [] };
@@ -166,6 +172,7 @@ async function repairOwnLog(job: Job): Promise<boolean> {
   await using opened = new AsyncDisposableStack();
   const log = opened.adopt(await openLogStore(storage, { readOnly: true }), (one) => one.close());
   note(job, await attempt(job, "the anchors", ["anchors.db"], () => repairAnchors({ ...partsOf(job), log })));
+  note(job, await attempt(job, "the notaries' notes", [], () => repairPeers(storage, evidence.saveRow)));
   if (older !== undefined)
     job.mended.push(...(await restoreRenewals(data, older.storage.folder.folder, log, evidence)));
   return true;
@@ -230,6 +237,14 @@ async function audit(job: Job): Promise<Finding[]> {
     findings.push({ record: "storage", problem: "unreadable", at: {}, message });
   }
   return findings;
+}
+
+/** Tells the other notaries of the database, which end their alarms when they start. */
+async function tellMended({ storage, passphrase }: Job): Promise<void> {
+  const { es256 } = await openLogKeys(storage.folder.keys, { passphrase, create: false });
+  const tables = await openTables(storage, peersSchema);
+  const notes = openNotes(tables, { signer: es256, keyChanges: [] });
+  await notes.write(mendedNote, Math.floor(Date.now() / 1000)).finally(tables.close);
 }
 
 /**

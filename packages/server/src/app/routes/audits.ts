@@ -46,7 +46,7 @@ export async function auditRoutes(app: FastifyInstance, { auditing, registers }:
       security,
       response: { 200: auditState, ...failures },
     },
-    handler: async (request) => show(auditing.state(), request),
+    handler: async (request) => show(await auditing.currentState(), request),
   });
 
   app.post("/v1/audit", {

@@ -58,8 +58,9 @@ export interface IssuerStore {
   /**
    * Calls back within a second after another process changed something, until the store is closed; undefined when no
    * other process can.
+   * @returns a function that looks for a change at once
    */
-  watch?(onChange: () => Promise<void>): void;
+  watch?(onChange: () => Promise<void>): () => Promise<void>;
 
   /** Closes the storage. Later calls reject. */
   close(): Promise<void>;

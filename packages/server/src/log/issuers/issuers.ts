@@ -42,6 +42,8 @@ export interface Issuers {
   guardWith(guard: IssuerGuard): Promise<void>;
   /** Reads and proves the rows again. */
   reload(): Promise<void>;
+  /** As `reload`, but only if another notary of the database has changed the rows. Never rejects. */
+  catchUp(): Promise<void>;
 
   /**
    * The key with that thumbprint, for proof files. The thumbprint authenticates the key, so its enrollment need not be
@@ -141,7 +143,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
   }
 
   await load();
-  store.watch?.(() => lock.run(load));
+  const look = store.watch?.(() => lock.run(load));
 
   return {
     guardWith: (next) =>
@@ -151,6 +153,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
         return load();
       }),
     reload: () => lock.run(load),
+    catchUp: async () => look?.().catch(() => {}),
     publicKey: (thumbprint) => keys.get(encodeBase64Url(thumbprint)),
     list: () => [...byId.values()],
     find: (id) => byId.get(id),

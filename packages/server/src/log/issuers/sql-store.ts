@@ -28,7 +28,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
   const { db, dialect } = tables;
   const stops: (() => void)[] = [];
 
-  function watch(onChange: () => Promise<void>): void {
+  function watch(onChange: () => Promise<void>): () => Promise<void> {
     // Rows are only added, sealed and revoked, so these counts change with every change.
     const counts = db
       .selectFrom("issuers")
@@ -44,6 +44,7 @@ export function issuerStore(tables: Tables<IssuerTables>): IssuerStore {
       known = found;
     };
     stops.push(poll(interval, ask));
+    return ask;
   }
 
   return {

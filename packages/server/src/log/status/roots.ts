@@ -48,6 +48,8 @@ export interface RootsOptions {
   readonly sequencer: Pick<Sequencer, "head" | "submitNext">;
   readonly state: LogState;
   readonly currency: Currency;
+  /** Whether this notary registers the periodic roots; only one notary of a database does. Default: it does. */
+  readonly leads?: () => boolean;
   /** The public registers, which the root's statement lists (`MapRootClaim.registers`). */
   registers(): Promise<readonly string[]>;
   /** The issuers as verifiers are shown them. The root's statement has the hash of those that are revoked. */
@@ -142,6 +144,7 @@ export function createRoots(options: RootsOptions): Roots {
   }
 
   const timer = setInterval(() => {
+    if (options.leads?.() === false) return;
     lock.run(registerIfChanged).catch((err: unknown) => logger.warn({ err }, "the map's root was not registered"));
   }, rootInterval * 1000).unref();
 

@@ -25,6 +25,7 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
     async handler(request, reply): Promise<NotaryStatus> {
       reply.header("cache-control", "no-store");
       const { head, queued, witnesses, anchoring } = notary.status;
+      const { running, leader } = notary.peers?.status() ?? {};
       return {
         origin: notary.origin,
         version,
@@ -49,6 +50,8 @@ export async function statusRoutes(app: FastifyInstance, context: StatusRouteCon
           ...(anchoring.problem === undefined ? {} : { problem: anchoring.problem }),
           places: anchoring.places.map(toLedgerJson),
         },
+        ...(running !== undefined && { notaries: running }),
+        ...(leader !== undefined && { leader }),
         ...alarmsFor(request),
       };
     },

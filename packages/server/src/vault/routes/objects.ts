@@ -61,7 +61,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       security,
       response: { 200: classList, ...failures },
     },
-    handler: async () => toClassList(vault.recordClasses),
+    handler: async () => toClassList(vault.recordClasses()),
   });
 
   app.get<{ Querystring: ObjectQueryParams }>("/v1/objects", {

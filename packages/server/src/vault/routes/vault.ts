@@ -73,14 +73,14 @@ export async function vaultRoutes(app: FastifyInstance, { vault, access }: Vault
     },
     async handler(request) {
       const { name, retention } = request.body;
-      const before = vault.recordClasses.get(name);
+      const before = vault.recordClasses().get(name);
       if (before !== retention) {
         const isNew = before === undefined;
         const facts = { name, retention, ...(isNew ? {} : { before }) };
         await access?.actions.record(principalOf(request), isNew ? "class-added" : "class-changed", facts);
         await vault.setRecordClass(name, retention);
       }
-      return toClassList(vault.recordClasses);
+      return toClassList(vault.recordClasses());
     },
   });
 

@@ -1,8 +1,10 @@
-/** Copies log, issuers, catalogue and registers row by row, between a shared database and the embedded files. */
-import { rmSync } from "node:fs";
+/** Copies a notary's tables row by row, between a shared database and the embedded files. */
+import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
+import { anchorsSchema } from "../../../anchoring/schema.ts";
+import { hasSeals, readOrigins } from "../../../anchoring/seals.ts";
 import type { Row } from "../../../db/shared/database.ts";
 import { prepareTables } from "../../../db/shared/tables.ts";
 import { versionsTable } from "../../../db/sql/kysely.ts";
@@ -15,7 +17,7 @@ import { hasLog } from "../../../log/store/open.ts";
 import { sharedSchemas } from "../../schemas.ts";
 import { openSession, type Session } from "./session.ts";
 import { insertRows, mostRows, quoted, selectPage } from "./statements.ts";
-import { moved, movedFiles, type Table, tablesOf, unknownTable } from "./tables.ts";
+import { moved, type Table, tablesOf, unknownTable } from "./tables.ts";
 
 /** Creates the tables in an empty database. @throws CONFLICT_EXISTS when it has a log; as `openSharedDatabase` */
 export async function prepareDatabase(folder: string, url: string): Promise<void> {
@@ -27,7 +29,8 @@ export async function prepareDatabase(folder: string, url: string): Promise<void
 }
 
 /**
- * Copies the shared database's tables into new embedded files, each with the schema version that the database has.
+ * Copies the shared database's tables into new embedded files, each with the schema version that the database has. A
+ * file that the folder has already is kept: its notary has not moved it into the database yet.
  * @throws FATAL_VERSION when a table would be left out
  */
 export async function exportTables(session: Session, folder: string): Promise<void> {
@@ -39,6 +42,7 @@ export async function exportTables(session: Session, folder: string): Promise<vo
   for (const name of names)
     if (name !== versionsTable && !known.includes(name)) throw unknownTable("the database", name);
   for (const [file, schema] of moved) {
+    if (existsSync(join(folder, file))) continue;
     const version = await versionIn(session, schema, names);
     await (await openSqliteTables(join(folder, file), schema, { version })).close();
     using db = new DatabaseSync(join(folder, file));
@@ -76,13 +80,16 @@ async function exportTable(session: Session, { embedded, shared, toEmbedded }: T
 export async function importTables(folder: string, database: string): Promise<void> {
   for (const [file, schema] of moved) await (await openSqliteTables(join(folder, file), schema)).close();
   await using session = await openSession(database);
+  // Anchors of the first releases stay in their file until the notary starts, since only a notary can seal them.
+  const isUnsealed = readOrigins(folder).some((origin) => !hasSeals(folder, origin));
+  const files = moved.filter(([, schema]) => schema !== anchorsSchema || !isUnsealed);
   await session.beginWriting();
-  for (const [file, schema] of moved) {
+  for (const [file, schema] of files) {
     using db = new DatabaseSync(join(folder, file), { readOnly: true });
     for (const table of tablesOf(file, schema, db)) await importTable(session, table, db);
   }
   await session.commit();
-  for (const file of movedFiles)
+  for (const [file] of files)
     for (const ending of ["", "-wal", "-shm"]) rmSync(join(folder, file + ending), { force: true });
 }
 

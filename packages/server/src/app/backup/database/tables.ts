@@ -10,7 +10,11 @@ export const moved: readonly (readonly [file: string, schema: Schema])[] = share
   schema.file === undefined ? [] : [[schema.file.name, schema] as const],
 );
 
-export const movedFiles: readonly string[] = moved.map(([file]) => file);
+/** The files that a folder of an earlier version has even beside a shared database, until its notary starts. */
+export const leftFiles: readonly string[] = ["access.db", "anchors.db"];
+
+/** The files that mean nothing beside a shared database. */
+export const replacedFiles: readonly string[] = moved.map(([file]) => file).filter((one) => !leftFiles.includes(one));
 
 export interface Table {
   readonly embedded: Shape;

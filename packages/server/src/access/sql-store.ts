@@ -1,8 +1,12 @@
-/** The `AccessStore` in `access.db`; every write is synced before it resolves. */
+/** The `AccessStore` in `access.db` or in a shared database; every write is durable before it resolves. */
 import { AttestryError } from "@attestry/core";
 import type { Kysely, Selectable } from "kysely";
-import type { OpenOptions, Tables } from "../db/sql/schema.ts";
+import { currentStorage } from "../db/left-file.ts";
+import { take } from "../db/sql/dialect.ts";
+import type { OpenOptions, Sql, Tables } from "../db/sql/schema.ts";
 import { openSqliteTables } from "../db/sqlite/tables.ts";
+import type { Storage } from "../db/storage.ts";
+import { openTables } from "../db/tables.ts";
 import { isRole, type Role } from "./roles.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
 import type { AccessStore, Action, Credential, Invitation, Session } from "./store.ts";
@@ -17,21 +21,33 @@ export async function openSqliteAccessStore(path: string, options?: OpenOptions)
   return accessStore(await openSqliteTables(path, accessSchema, options));
 }
 
-/** The store on open tables, which it closes. */
-export function accessStore({ db, close }: Tables<AccessTables>): AccessStore {
-  return { ...credentialMethods(db), ...sessionMethods(db), ...invitationMethods(db), ...actionMethods(db), close };
+/** Opens the store that the folder's notary uses now, without moving it. @throws as `openTables` */
+export async function openAccessStore(storage: Storage, options?: OpenOptions): Promise<AccessStore> {
+  return accessStore(await openTables(currentStorage(storage, accessSchema), accessSchema, options));
 }
 
-function credentialMethods(db: Db): Methods<"Credential"> {
+/** The store on open tables, which it closes. */
+export function accessStore(on: Tables<AccessTables>): AccessStore {
+  const { db, close } = on;
+  return { ...credentialMethods(on), ...sessionMethods(db), ...invitationMethods(db), ...actionMethods(on), close };
+}
+
+function credentialMethods({ db, dialect }: Sql<AccessTables>): Methods<"Credential"> {
   const all = db.selectFrom("credentials").selectAll();
   return {
     async addCredential({ id, kind, key, name, roles, addedAt, expiresAt = null }) {
       const row = { id, kind, key, name, roles: roles.join(" "), added_at: addedAt, expires_at: expiresAt };
+      const sameKey = all.where("kind", "=", kind).where("key", "=", key);
+      const twins = [
+        ...(await sameKey.execute()).filter(({ revoked_at }) => revoked_at === null || kind === "token"),
+        ...(await all.where("name", "=", name).where("revoked_at", "is", null).execute()),
+      ];
+      if (twins.length > 0) throw new AttestryError("CONFLICT_EXISTS", accessSchema.conflict);
       await db.insertInto("credentials").values(row).execute();
     },
     async findCredential(kind, key) {
       const found = all.where("kind", "=", kind).where("key", "=", key);
-      return (await found.orderBy("place", "desc").limit(1).execute()).map(toCredential)[0];
+      return (await take(dialect, found.orderBy("place", "desc"), 1).execute()).map(toCredential)[0];
     },
     listCredentials: async () => (await all.orderBy("place").execute()).map(toCredential),
     async useCredential(id, at) {
@@ -89,10 +105,15 @@ function invitationMethods(db: Db): Methods<"Invitation"> {
   };
 }
 
-function actionMethods(db: Db): Methods<"Action"> {
+function actionMethods({ db, dialect }: Sql<AccessTables>): Methods<"Action"> {
   const all = db.selectFrom("actions").selectAll();
   return {
-    addAction: async (event) => Number((await db.insertInto("actions").values({ event }).executeTakeFirst()).insertId),
+    async addAction(event) {
+      const insert = db.insertInto("actions").values({ event });
+      if (dialect.name === "sqlite") return Number((await insert.executeTakeFirst()).insertId);
+      const numbered = dialect.name === "postgres" ? insert.returning("sequence") : insert.output("inserted.sequence");
+      return (await numbered.executeTakeFirstOrThrow()).sequence;
+    },
     async setActionEntry(sequence, entryIndex) {
       await db.updateTable("actions").set({ entry_index: entryIndex }).where("sequence", "=", sequence).execute();
     },
@@ -101,10 +122,14 @@ function actionMethods(db: Db): Methods<"Action"> {
     },
     async listActions(before, limit) {
       const logged = all.where("sequence", "<", before ?? Number.MAX_SAFE_INTEGER).where("entry_index", "is not", null);
-      return (await logged.orderBy("sequence", "desc").limit(limit).execute()).map(toAction);
+      return (await take(dialect, logged.orderBy("sequence", "desc"), limit).execute()).map(toAction);
     },
     listPendingActions: async () =>
       (await all.where("entry_index", "is", null).orderBy("sequence").execute()).map(toAction),
+    async newestActionEntry() {
+      const newest = db.selectFrom("actions").select(({ fn }) => fn.max("entry_index").as("entry"));
+      return (await newest.executeTakeFirst())?.entry ?? -1;
+    },
   };
 }
 

@@ -1,0 +1,57 @@
+/** `attestry join`: brings the keys and settings of a notary on a shared database to a further one. */
+import { AttestryError } from "@attestry/core";
+import type { Command } from "commander";
+import { action, type Context, type ExitCode } from "../command.ts";
+import { examples } from "../help.ts";
+import { ownFilesOnly, passphraseOfFolder, withPassphrase } from "../serve/serving.ts";
+import { dataFolder } from "../settings/settings.ts";
+import { plain, quoted } from "../terminal/output.ts";
+
+interface Options {
+  readonly export?: boolean;
+  readonly data?: string;
+  readonly passphraseFile?: string;
+}
+
+export function configure(command: Command): void {
+  command
+    .description(
+      "Gives a new notary the keys and settings of one that uses a shared database. They travel in a join file, " +
+        "which the keys' passphrase encrypts. One file serves any number of notaries (docs/several-notaries.md).",
+    )
+    .argument("<file>", "the join file")
+    .option("--export", "write the file, from the folder of a notary that has started at least once")
+    .option("--data <dir>", "the notary's data folder (default: $ATTESTRY_DATA or ~/.attestry)")
+    .option("--passphrase-file <file>", "file with the passphrase of the keys (or set ATTESTRY_PASSPHRASE)")
+    .option("--json", "print one JSON object")
+    .addHelpText(
+      "after",
+      examples(
+        ["attestry join --export notary.join --data /srv/notary", "on a notary that runs"],
+        ["attestry join notary.join --data /srv/notary", "on the new machine; then attestry up"],
+        ["attestry up --join notary.join --data /srv/notary", "joins and starts, in one command"],
+      ),
+    );
+  action<Options>(command, (context, options, file) => joinNotary(context, options, String(file)));
+}
+
+async function joinNotary({ output }: Context, options: Options, file: string): Promise<ExitCode> {
+  process.umask(ownFilesOnly);
+  const data = dataFolder(options.data);
+  const passphrase = await passphraseOfFolder(options);
+  const settings = { data, file, ...(passphrase !== undefined && { passphrase }) };
+  const { joinWith, writeJoinFile } = await import("@attestry/server/join");
+  if (options.export === true) {
+    const files = await withPassphrase(settings, writeJoinFile);
+    output.value({ file, files });
+    output.line(plain(`Wrote ${file}. With the passphrase it gives all keys, so keep the two apart.`));
+    output.line(plain(`On each new notary: attestry up --join ${quoted(file)}, with this notary's other options.`));
+    return 0;
+  }
+  if (!(await withPassphrase(settings, joinWith)))
+    throw new AttestryError("CONFLICT_EXISTS", `${data} has a notary's keys already. Name a new folder: --data DIR.`);
+  output.value({ data });
+  output.line(plain(`${data} has the notary's keys and settings.`));
+  output.line("Start it with attestry up, with the same --database and other options as the first notary.");
+  return 0;
+}

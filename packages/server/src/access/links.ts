@@ -1,0 +1,66 @@
+/** One-time links to the portal, for whoever has the data folder's token. Each works once, within ten minutes. */
+import { isAttestryError } from "@attestry/core";
+import type { Logger } from "pino";
+import type { Invitations } from "./invitations.ts";
+import { createOnceStore } from "./once.ts";
+import type { ActionLog } from "./record-action.ts";
+import { localPrincipal } from "./roles.ts";
+import { deriveSecret, newSecret } from "./secrets.ts";
+import { stateEnding } from "./state/endings.ts";
+
+export interface Links {
+  /** A code for `/auth/local?code=`. Other notaries of the database accept it once `stored` has resolved. */
+  make(): { readonly code: string; readonly stored: Promise<void> };
+  /** Uses up the code; false if it was used, has expired, or never existed. */
+  use(code: string): Promise<boolean>;
+}
+
+const lifetime = 10 * 60;
+
+/** The links of a notary that is alone, in memory. @param now whole seconds of Unix time */
+export function createLocalLinks(now: () => number): Links {
+  const codes = createOnceStore<true>({ lifetime, most: 100 }, now);
+  return {
+    make: () => ({ code: codes.put(true), stored: Promise.resolve() }),
+    use: async (code) => codes.take(code) !== undefined,
+  };
+}
+
+export interface SharedLinksParts {
+  readonly invitations: Invitations;
+  readonly actions: Pick<ActionLog, "perform">;
+  /** Whole seconds of Unix time. */
+  readonly now: () => number;
+  readonly logger: Pick<Logger, "error">;
+}
+
+/**
+ * Links on a shared database. They are stored and ended like the enrollment codes of devices, so that a row that is put
+ * back does not make a link work again. Their keys are derived differently, so neither code can serve as the other.
+ */
+export function createSharedLinks({ invitations, actions, now, logger }: SharedLinksParts): Links {
+  const keyOf = (code: string): string => deriveSecret(code, "link");
+  let storing: Promise<unknown> = Promise.resolve();
+  return {
+    make() {
+      const code = newSecret();
+      const { name, kind } = localPrincipal;
+      const stored = invitations.add(
+        { key: keyOf(code), name, by: name, as: kind, expiresAt: now() + lifetime },
+        now(),
+      );
+      storing = Promise.all([storing, stored.catch((err: unknown) => logger.error({ err }, "a link was not stored"))]);
+      return { code, stored };
+    },
+    async use(code) {
+      await storing;
+      const link = await invitations.find(keyOf(code));
+      if (link === undefined || link.expiresAt <= now() || !(await invitations.remove(link))) return false;
+      const states = [stateEnding(`code ${link.key}`, now())];
+      // The operator must be able to sign in even while the log refuses entries.
+      return actions
+        .perform(localPrincipal, { action: "link-used", facts: {}, states }, async () => true)
+        .catch((error: unknown) => !isAttestryError(error) || error.code !== "CONFLICT_EXISTS");
+    },
+  };
+}

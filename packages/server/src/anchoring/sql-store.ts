@@ -1,0 +1,68 @@
+/** The `AnchorStore` in a shared database. */
+import { isAttestryError } from "@attestry/core";
+import type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "@attestry/ledger";
+import { type Dialect, take } from "../db/sql/dialect.ts";
+import type { Tables } from "../db/sql/schema.ts";
+import type { AnchorTables } from "./schema.ts";
+
+type Row = AnchorTables["anchor"];
+
+/** The store on open tables, which it closes. A final anchor is never replaced, even by a notary that lags behind. */
+export function sharedAnchors({ db, dialect, close }: Tables<AnchorTables>): AnchorStore {
+  const of = (ledger: string, origin: string) =>
+    db.selectFrom("anchor").where("ledger", "=", ledger).where("origin", "=", origin);
+  return {
+    async put(record) {
+      const { ledger, origin, size, ...values } = toRow(record, dialect);
+      const unfinished = db.updateTable("anchor").set(values).where("state", "<>", "final");
+      const update = () => unfinished.where((is) => is.and({ ledger, origin, size })).executeTakeFirst();
+      if ((await update()).numUpdatedRows > 0n) return;
+      try {
+        await db.insertInto("anchor").values(toRow(record, dialect)).execute();
+      } catch (error) {
+        if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+        await update(); // the row is final, or another notary has just inserted it
+      }
+    },
+
+    async list(ledger, origin, { covering = -1, states, limit, order }) {
+      if (states?.length === 0) return [];
+      const later = of(ledger, origin).selectAll().where("size", ">", covering);
+      const wanted = states === undefined ? later : later.where("state", "in", [...states]);
+      const sorted = wanted.orderBy("size", order === "ascending" ? "asc" : "desc");
+      return (await take(dialect, sorted, Math.min(limit, 2 ** 31 - 1)).execute()).map(toRecord);
+    },
+
+    async count(ledger, origin) {
+      const counted = of(ledger, origin).select(({ fn }) => ["state", fn.countAll().as("anchors")]);
+      const found = (await counted.groupBy("state").execute()).map(({ state, anchors }) => [state, Number(anchors)]);
+      return { submitted: 0, included: 0, final: 0, lost: 0, ...Object.fromEntries(found) };
+    },
+
+    async ledgers(origin) {
+      const names = db.selectFrom("anchor").select("ledger").distinct().where("origin", "=", origin);
+      return (await names.orderBy("ledger").execute()).map(({ ledger }) => ledger);
+    },
+    close,
+  };
+}
+
+function toRow(record: AnchorRecord, { noBytes }: Dialect): Row {
+  const { ledger, kind, origin, size, state, journal = null, place, proof = noBytes, problem = null } = record;
+  const block = { block: place?.block ?? null, block_id: place?.id ?? null, block_time: place?.time ?? null };
+  const named = { root_hash: record.rootHash, submitted_at: record.submittedAt, seal: record.seal ?? null };
+  return { ledger, origin, size, kind, state, journal, proof, problem, ...block, ...named };
+}
+
+function toRecord(row: Row): AnchorRecord {
+  const { ledger, origin, size, block_id: id, journal, proof, problem, seal } = row;
+  return {
+    ...{ ledger, origin, size, rootHash: row.root_hash, submittedAt: row.submitted_at },
+    ...{ kind: row.kind as LedgerKind, state: row.state as AnchorState },
+    ...(journal !== null && { journal }),
+    ...(id !== null && { place: { block: Number(row.block), id, time: Number(row.block_time) } }),
+    ...(proof !== null && proof.length > 0 && { proof }),
+    ...(problem !== null && { problem }),
+    ...(seal !== null && { seal }),
+  };
+}

@@ -1,0 +1,52 @@
+/**
+ * Keeps the mismatches of a database's notaries alike. Each notary merges a shared note with what it knows, so a note
+ * that is deleted or put back ends no alarm.
+ */
+import { ledgerPart, type Mismatch, type Mismatches } from "../../log/map/mismatches.ts";
+import type { Peers } from "../../peers/peers.ts";
+
+/** The note with the time at which `attestry repair` last left no problem, in whole seconds of Unix time. */
+export const mendedNote = "mended";
+
+interface SharedMismatches {
+  readonly open: readonly Mismatch[];
+  /** Those whose data has passed its check since. */
+  readonly cleared: readonly Mismatch[];
+}
+
+const note = "mismatches";
+const mostCleared = 2000;
+const keyOf = ({ part, what }: Mismatch): string => `${part} ${what}`;
+const oldestFirst = (one: Mismatch, other: Mismatch): number =>
+  one.time - other.time || (keyOf(one) < keyOf(other) ? -1 : 1);
+/** Of several mismatches about the same data, the last counts. */
+const byKey = (all: readonly Mismatch[]): Map<string, Mismatch> => new Map(all.map((one) => [keyOf(one), one]));
+
+/** @param onChange called when the list has got mismatches that another notary has found, and has announced */
+export function shareMismatches(peers: Peers, mismatches: Mismatches, onChange: () => void): void {
+  let listed = mismatches.list();
+  let cleared = new Map<string, Mismatch>();
+  const noteCleared = (all: readonly Mismatch[]): void => {
+    cleared = byKey([...byKey([...cleared.values(), ...all].sort(oldestFirst)).values()].slice(-mostCleared));
+  };
+
+  peers.onBeat(async () => {
+    const mended = (await peers.notes.read<number>(mendedNote)) ?? 0;
+    const shared = (await peers.notes.read<SharedMismatches>(note)) ?? { open: [], cleared: [] };
+    const own = byKey(mismatches.list());
+    noteCleared([...shared.cleared, ...listed.filter((one) => !own.has(keyOf(one)))]);
+    const isOver = (one: Mismatch): boolean =>
+      one.time <= (cleared.get(keyOf(one))?.time ?? -1) || (one.part !== ledgerPart && one.time < mended);
+    for (const one of own.values()) if (isOver(one)) mismatches.clear(one.part, one.what);
+    const before = byKey(mismatches.list());
+    const added = shared.open.filter((one) => !isOver(one) && !before.has(keyOf(one)));
+    if (added.length > 0) mismatches.restore(added);
+    if (added.length > 0) onChange();
+    // Two notaries may have found the same mismatch at different times. The later time is shared, and is the one cleared.
+    const known = byKey(mismatches.list());
+    const all = [...known.values(), ...shared.open.filter((one) => known.has(keyOf(one)))];
+    listed = [...byKey(all.sort(oldestFirst)).values()].sort(oldestFirst);
+    const next: SharedMismatches = { open: listed, cleared: [...cleared.values()].sort(oldestFirst) };
+    if (JSON.stringify(next) !== JSON.stringify(shared)) await peers.notes.write(note, next);
+  });
+}

@@ -1,0 +1,123 @@
+/**
+ * `@attestry/server/join`: the file with which a further notary joins a shared database (docs/several-notaries.md). It
+ * has the keys and settings of a data folder, encrypted with AES-256-GCM under a key that the passphrase unlocks.
+ */
+import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AttestryError, decodeCbor, encodeCbor, isAttestryError } from "@attestry/core";
+import { lockFolder } from "../db/sqlite/database.ts";
+import { checkNoWitness, createDataFolder, dataFolder } from "../folder/data-folder.ts";
+import { databasePath } from "../folder/database-path.ts";
+import { checkRestored } from "../folder/folder-state.ts";
+import { createFileSigner } from "../keys/file-signer.ts";
+import { normalPassphrase } from "../keys/passphrase-forms.ts";
+import { replacePrivateFile } from "../system/private-file.ts";
+import { systemReason } from "../system/system-reason.ts";
+import { keyLength, newLock, openSeal, parseKeyring, sealKeyring, unlock } from "../vault/keys/keyring-file.ts";
+import { listFiles, preparePath } from "./backup/files.ts";
+
+export interface JoinOptions {
+  readonly data: string;
+  /** The path of the join file. */
+  readonly file: string;
+  /** The passphrase of the keys, which also encrypts the file. */
+  readonly passphrase?: string | undefined;
+}
+
+const format = "attestry join 1";
+const [nonceLength, tagLength] = [12, 16];
+/** It is written last, so a folder that has it has joined completely. */
+const logKey = "keys/log-es256.pem";
+/** What belongs to one notary's run, or is in the database. All else travels, including files that settings name. */
+const staysHere =
+  /^([a-z-]+\.db|(alarms|audit|latency|guard-reports)\.json|security\.log.*|(ledger|evidence)\/.*|.*\.join)$/;
+
+/**
+ * Writes the join file of a notary, which may be running. It includes `log.mark`, so a notary that joins refuses a
+ * database that is older than the file.
+ * @returns the paths of the files in it
+ * @throws USAGE when the folder is not of a notary on a shared database; USAGE_PASSPHRASE, USAGE_FILE
+ */
+export async function writeJoinFile({ data, file, passphrase: given }: JoinOptions): Promise<string[]> {
+  checkRestored(data);
+  checkShares(data);
+  const passphrase = required(given);
+  await createFileSigner(join(data, logKey), { passphrase }); // a file under a mistyped passphrase would be of no use
+  const paths = listFiles(data).filter((path) => !staysHere.test(path));
+  const files = await Promise.all(paths.map(async (path) => [path, await readFile(join(data, path))] as const));
+  const [secret, nonce, lock] = [randomBytes(keyLength), randomBytes(nonceLength), newLock()];
+  const name = { id: `local:${randomBytes(8).toString("hex")}`, created: `${new Date().toISOString().slice(0, 19)}Z` };
+  const keyring = sealKeyring([name], secret, lock, await unlock(lock, normalPassphrase(passphrase)));
+  const cipher = createCipheriv("aes-256-gcm", secret, nonce).setAAD(Buffer.from(format));
+  const sealed = Buffer.concat([nonce, cipher.update(encodeCbor(new Map(files))), cipher.final(), cipher.getAuthTag()]);
+  await replacePrivateFile(file, `${format}\n${sealed.toString("base64")}\n${keyring}`);
+  return paths;
+}
+
+/**
+ * Fills a data folder from a join file. Settings that the folder has already are kept. After an interruption it can be
+ * called again.
+ * @returns false if the folder has a log's keys already; then nothing is read or changed
+ * @throws USAGE_PASSPHRASE, USAGE_FILE, CONFLICT_LOCKED, FATAL_VERSION
+ */
+export async function joinWith({ data, file, passphrase }: JoinOptions): Promise<boolean> {
+  if (existsSync(join(data, logKey))) return false;
+  checkNoWitness(dataFolder(data));
+  checkRestored(data);
+  const files = await readJoinFile(file, required(passphrase));
+  createDataFolder(data);
+  using _ = { [Symbol.dispose]: lockFolder(data) };
+  const isKept = (path: string): boolean => !/^keys\/|\.(token|mark)$/.test(path) && existsSync(join(data, path));
+  for (const [path, bytes] of [...files].sort(([one], [other]) => Number(one === logKey) - Number(other === logKey)))
+    if (!isKept(path)) await replacePrivateFile(preparePath(data, path), bytes);
+  return true;
+}
+
+function checkShares(data: string): void {
+  const refuse = (message: string): never => {
+    throw new AttestryError("USAGE", message);
+  };
+  if (!existsSync(join(data, logKey))) refuse(`${data} has no notary's keys. Name a notary's folder: --data DIR.`);
+  if (existsSync(databasePath(data)))
+    refuse(`The log is in ${data}, where no other notary can use it. Move it to a database first (docs/restore.md).`);
+  if (existsSync(dataFolder(data).access))
+    refuse(`The tokens are still in ${data}. Start its notary once with this version: it moves them to the database.`);
+}
+
+function required(passphrase: string | undefined): string {
+  if (passphrase !== undefined) return passphrase;
+  const message = "A join file is encrypted with the keys' passphrase: --passphrase-file FILE, or ATTESTRY_PASSPHRASE.";
+  throw new AttestryError("USAGE_PASSPHRASE", message);
+}
+
+async function readJoinFile(file: string, passphrase: string): Promise<Map<string, Uint8Array>> {
+  const text = await readFile(file, "utf8").catch((cause: unknown) => {
+    throw new AttestryError("USAGE_FILE", `${file} cannot be read: ${systemReason(cause)}.`, { cause });
+  });
+  // A store of secrets may change the ends of lines, or drop the last one.
+  const [first = "", body = "", ...rest] = text.trim().split(/\r?\n/);
+  if (first !== format && /^attestry join \d+$/.test(first))
+    throw new AttestryError("FATAL_VERSION", `${file} was written by a newer version. Use that version.`);
+  try {
+    const keyring = parseKeyring(`${rest.join("\n")}\n`, file);
+    const secret = openSeal(keyring, await unlock(keyring.lock, normalPassphrase(passphrase)));
+    const sealed = Buffer.from(body, "base64");
+    const decipher = createDecipheriv("aes-256-gcm", secret, sealed.subarray(0, nonceLength), {
+      authTagLength: tagLength,
+    });
+    decipher.setAAD(Buffer.from(first)).setAuthTag(sealed.subarray(-tagLength));
+    const content = Buffer.concat([decipher.update(sealed.subarray(nonceLength, -tagLength)), decipher.final()]);
+    const files = decodeCbor(content, { code: "FATAL_CORRUPT" }) as Map<string, Uint8Array>;
+    if ([...files.keys()].some((path) => path.split(/[\\/]/).includes("..")))
+      throw new RangeError("a path leaves the folder");
+    return files;
+  } catch (cause) {
+    if (isAttestryError(cause) && cause.code === "USAGE") throw cause; // FIPS mode
+    if (isAttestryError(cause) && cause.code === "USAGE_PASSPHRASE")
+      throw new AttestryError(cause.code, `${file} has another passphrase: that of the notary's keys.`, { cause });
+    const message = `${file} is damaged, or is not a join file. Write one on a running notary: attestry join --export FILE.`;
+    throw new AttestryError("USAGE_FILE", message, { cause });
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * Files that earlier versions kept in each data folder even with a shared database: `access.db` and `anchors.db`. A
+ * notary moves their rows into the database when it starts. Until then, programs that only read use the file.
+ */
+import { existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { syncFolderSync } from "@attestry/files";
+import type { Schema } from "./sql/schema.ts";
+import { type Storage, storageOf } from "./storage.ts";
+
+/** Whether the folder has the schema's file. */
+export function hasFile({ folder }: Pick<Storage, "folder">, { file }: Pick<Schema, "file">): boolean {
+  return file !== undefined && existsSync(join(folder.folder, file.name));
+}
+
+/** Where this folder's notary has the schema's rows now. */
+export function currentStorage(storage: Storage, schema: Pick<Schema, "file">): Storage {
+  return hasFile(storage, schema) ? storageOf(storage.folder) : storage;
+}
+
+/** Removes a closed file, once its rows are durable in the database. */
+export function removeFile({ folder }: Pick<Storage, "folder">, { file }: Pick<Schema, "file">): void {
+  if (file === undefined) return;
+  for (const ending of ["", "-wal", "-shm"]) rmSync(join(folder.folder, file.name + ending), { force: true });
+  syncFolderSync(folder.folder);
+}

@@ -1,0 +1,54 @@
+/** Opens the notaries' tables in a shared database with the log's keys. */
+import type { KeyChange, PublicKey, Signer } from "@attestry/core";
+import type { Sql } from "../db/sql/schema.ts";
+import type { Storage } from "../db/storage.ts";
+import { openTables } from "../db/tables.ts";
+import type { Mismatches } from "../log/map/mismatches.ts";
+import { createPeers, type Peers, type PeersParts } from "./peers.ts";
+import { type PeerTables, peersSchema } from "./schema.ts";
+import { type SealedRows, sealedRows } from "./sealed-rows.ts";
+
+export interface PeerKeys {
+  /** The log's ES256 key. */
+  readonly signer: Signer;
+  readonly keyChanges: readonly KeyChange[];
+}
+
+export interface OpenPeersParts extends PeerKeys, Pick<PeersParts, "isFit" | "times" | "logger"> {
+  readonly mismatches: Pick<Mismatches, "report">;
+  /** Whether the notary starts even if it cannot write. */
+  readonly serveOnly?: boolean | undefined;
+}
+
+/** The log's present key and its earlier ones. */
+export function allKeys(key: PublicKey, changes: readonly KeyChange[] = []): PublicKey[] {
+  return [...changes.map(({ from }) => from.es256), key];
+}
+
+export function openNotes(on: Sql<PeerTables>, { signer, keyChanges }: PeerKeys, onEdited = () => {}): SealedRows {
+  return sealedRows("note", { ...on, signer, keys: allKeys(signer.publicKey, keyChanges), onEdited });
+}
+
+/**
+ * Joins the other notaries of the database. Undefined on embedded storage, which has only one notary.
+ * @param opening gets what must be closed
+ * @throws as `openTables`
+ */
+export async function openPeers(
+  storage: Storage,
+  parts: OpenPeersParts,
+  opening: AsyncDisposableStack,
+): Promise<Peers | undefined> {
+  if (!storage.isShared) return undefined;
+  const { signer, mismatches } = parts;
+  const tables = opening.adopt(await openTables(storage, peersSchema), (one) => one.close());
+  const notes = openNotes(tables, parts, () => mismatches.report("peers", "a note that the notaries share"));
+  // A replaced key may have been stolen, so it cannot make a notary known to the others.
+  const rows = sealedRows("peer", { ...tables, signer, keys: [signer.publicKey] });
+  const peers = createPeers({ ...parts, rows, notes });
+  opening.defer(peers.leave);
+  await peers.beat().catch((error: unknown) => {
+    if (parts.serveOnly !== true) throw error;
+  });
+  return peers;
+}

@@ -1,0 +1,85 @@
+// Who has a duty, with a clock that the test moves and rows that it can hold back.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { createPeers, leading, type Peers } from "./peers.ts";
+import type { SealedRows } from "./sealed-rows.ts";
+
+function setScene(t: TestContext) {
+  t.mock.timers.enable({ apis: ["setTimeout", "Date"], now: 1e12 });
+  t.mock.method(performance, "now", () => Date.now());
+  const table = new Map<string, string>();
+  const rows: SealedRows = {
+    read: async () => undefined,
+    list: async () => new Map([...table].map(([name, content]) => [name, JSON.parse(content)])),
+    write: async (name, value) => void table.set(name, JSON.stringify(value)),
+    remove: async (name) => void table.delete(name),
+  };
+  const cutOff = new Set<Peers>();
+  const all: Peers[] = [];
+  async function start(...duties: string[]): Promise<Peers> {
+    const list: SealedRows["list"] = () => (cutOff.has(peers) ? Promise.reject(new Error("cut off")) : rows.list());
+    const peers = createPeers({ rows: { ...rows, list }, notes: rows, isFit: () => true, logger: { warn() {} } });
+    for (const duty of duties) peers.offer(duty);
+    await peers.beat();
+    all.push(peers);
+    return peers;
+  }
+  /** Lets seconds pass, and returns which notaries had the duty after each. */
+  async function pass(seconds: number, duty = leading, each = (): void => {}): Promise<string> {
+    const holders: string[] = [];
+    for (let left = seconds; left > 0; left--) {
+      each();
+      t.mock.timers.tick(1000);
+      await new Promise(setImmediate);
+      holders.push(all.flatMap((one, at) => (one.has(duty) ? "ABC"[at] : [])).join("") || "-");
+    }
+    return holders.join(" ");
+  }
+  return { table, cutOff, start, pass };
+}
+
+test("a duty moves within seconds when its notary is cut off, never overlaps, and does not move back", async (t) => {
+  const { cutOff, start, pass } = setScene(t);
+  const [first] = [await start(leading), await start(leading), await start(leading, "anchor")];
+  assert.equal(await pass(3), "A A A");
+  assert.equal(await pass(1, "anchor"), "C");
+  cutOff.add(first);
+  assert.equal(await pass(8), "A A A A - - B B");
+  cutOff.clear();
+  assert.equal(await pass(3), "B B B");
+  assert.equal(first.status().running, 3);
+});
+
+test("after an outage of the database one notary leads again", async (t) => {
+  const { cutOff, start, pass } = setScene(t);
+  for (const one of [await start(leading), await start(leading)]) cutOff.add(one);
+  assert.match(await pass(20), /- -$/);
+  cutOff.clear();
+  assert.match(await pass(4), /(A A A|B B B)$/);
+});
+
+test("a notary that stops hands over at once, with what it could not finish", async (t) => {
+  const { table, start, pass } = setScene(t);
+  const [first, second] = [await start(leading), await start(leading)];
+  const taken: unknown[] = [];
+  first.tell("outbox", () => "a notice");
+  second.inherit("outbox", (value) => taken.push(value));
+  await first.leave();
+  const rows = new Map(table);
+  assert.equal(await pass(1), "B");
+  assert.equal(table.size, 1);
+  for (const [name, content] of rows) table.set(name, content);
+  await pass(2);
+  assert.deepEqual(taken, ["a notice"]);
+});
+
+test("earlier beats that are put back do not keep a dead notary in the lead", async (t) => {
+  const { table, cutOff, start, pass } = setScene(t);
+  const first = await start(leading);
+  const [name = ""] = table.keys();
+  await start(leading);
+  const beats: string[] = [];
+  await pass(10, leading, () => beats.push(table.get(name) as string));
+  cutOff.add(first);
+  assert.match(await pass(8, leading, () => table.set(name, beats.shift() as string)), /- B B B$/);
+});

@@ -1,0 +1,209 @@
+/**
+ * The notaries of one database. Each writes its own row every second, and reads the others'. A duty falls to the
+ * notary that has been running longest among those that offer it, so there is no lock that a frozen process could keep.
+ * Two notaries may both have a duty for a moment: work that runs under a duty must tolerate that.
+ */
+import { randomBytes } from "node:crypto";
+import { hostname } from "node:os";
+import { createLock } from "@attestry/core/lock";
+import type { Logger } from "pino";
+import { poll } from "../db/shared/poll.ts";
+import type { SealedRows } from "./sealed-rows.ts";
+
+/** The duty of audits, notices and other periodic work. Each ledger is a duty of its own. */
+export const leading = "lead";
+
+export interface Peers {
+  /** Values that outlast the notary that wrote them. */
+  readonly notes: SealedRows;
+  /** Offers to do a duty, from the next beat on. */
+  offer(duty: string): void;
+  /** Whether the duty falls to this notary now. False while it cannot write to the database. */
+  has(duty: string): boolean;
+  /** The notary that leads, and the number of running notaries including this one. */
+  status(): PeersStatus;
+  /** Tells the others a value with each beat. It must be small. */
+  tell(topic: string, read: () => unknown): void;
+  /** What the other running notaries tell. */
+  heard<T>(topic: string): T[];
+  /** Called on the leader with the last value of each notary that has ended, which is then forgotten. */
+  inherit<T>(topic: string, take: (value: T | undefined) => unknown): void;
+  /** Runs the task after each beat, unless it is still running. A failure is logged. */
+  onBeat(task: () => Promise<unknown>): void;
+  /** Beats now. @throws UNAVAILABLE_STORAGE */
+  beat(): Promise<void>;
+  /** Stops the tasks, and hands this notary's duties to the others at once. Never rejects. */
+  leave(): Promise<void>;
+}
+
+export interface PeersStatus {
+  readonly leader: { readonly name: string; readonly isThisNotary: boolean } | undefined;
+  readonly running: number;
+}
+
+/** Milliseconds. */
+export interface PeerTimes {
+  readonly beat: number;
+  /** A notary whose row has not changed for this long has ended. It gives up its duties one beat earlier. */
+  readonly lease: number;
+}
+
+export interface PeersParts {
+  readonly rows: SealedRows;
+  readonly notes: SealedRows;
+  /** Whether this notary is fit for duties. */
+  readonly isFit: () => boolean;
+  readonly times?: PeerTimes | undefined;
+  readonly logger: Pick<Logger, "warn">;
+}
+
+/** What a notary writes. */
+interface Beat {
+  /** For people. */
+  readonly name: string;
+  /** Higher than that of each notary that was running when this one started, or came back. */
+  readonly rank: number;
+  /** Milliseconds of Unix time; it grows with each beat. */
+  readonly time: number;
+  readonly duties: readonly string[];
+  readonly topics: Readonly<Record<string, unknown>>;
+  readonly hasLeft?: true;
+}
+
+interface Peer extends Beat {
+  readonly id: string;
+  /** When the beat was written or first read, by this process's monotonic clock. */
+  readonly seenAt: number;
+}
+
+const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
+/** Clocks differ by less than a minute. So an older beat is of a notary that has ended, or was put back. */
+const oldestBeat = 120_000;
+/** The longest that a notary waits for the database when it stops, in milliseconds. */
+const longestLeaving = 2000;
+
+export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: PeersParts): Peers {
+  const id = randomBytes(8).toString("hex");
+  const name = `${hostname()} (${id.slice(0, 6)})`;
+  const offered = new Set<string>();
+  const topics = new Map<string, () => unknown>();
+  const heirs: ((topics: Beat["topics"]) => unknown)[] = [];
+  const tasks = [alone(buryEnded)];
+  /** The newest beat of each notary. An older one that is put back is ignored. */
+  const others = new Map<string, Peer>();
+  const buried = new Set<string>();
+  const lock = createLock();
+  let stored = new Map<string, Beat | undefined>();
+  let own: Peer | undefined;
+  let hasLeft = false;
+
+  const isRunning = (peer: Peer, lease = times.lease): boolean =>
+    !peer.hasLeft && performance.now() < peer.seenAt + lease && Date.now() < peer.time + oldestBeat;
+  const self = (): Peer[] => (own !== undefined && isRunning(own, times.lease - times.beat) ? [own] : []);
+  const running = (): Peer[] => [...others.values()].filter((peer) => isRunning(peer));
+
+  function holderOf(duty: string): Peer | undefined {
+    const offering = [...self(), ...running()].filter(({ duties }) => duties.includes(duty));
+    return offering.sort((one, other) => one.rank - other.rank || (one.id < other.id ? -1 : 1))[0];
+  }
+
+  async function read(): Promise<void> {
+    stored = await rows.list<Beat>();
+    stored.delete(id);
+    for (const [peer, beat] of stored)
+      if (beat !== undefined && beat.time > (others.get(peer)?.time ?? 0))
+        others.set(peer, { ...beat, id: peer, seenAt: performance.now() });
+  }
+
+  async function write(rank: number): Promise<void> {
+    const seenAt = performance.now();
+    const beat: Beat = {
+      name,
+      rank,
+      time: Math.max(Date.now(), (own?.time ?? 0) + 1),
+      duties: isFit() ? [...offered] : [],
+      topics: Object.fromEntries([...topics].map(([topic, value]) => [topic, value()])),
+      ...(hasLeft && { hasLeft }),
+    };
+    await rows.write(id, beat);
+    own = { ...beat, id, seenAt };
+  }
+
+  const beat = (): Promise<void> =>
+    lock.run(async () => {
+      if (hasLeft) return;
+      await read();
+      // A notary that was cut off or frozen comes last, so that it takes no duty back.
+      await write(self()[0]?.rank ?? 1 + Math.max(0, ...running().map(({ rank }) => rank)));
+    });
+
+  /** Takes over what ended notaries have left, and removes their rows and those without a seal. */
+  async function buryEnded(): Promise<void> {
+    for (const peer of stored.keys()) {
+      const last = others.get(peer);
+      if (holderOf(leading)?.id !== id || (last !== undefined && isRunning(last))) continue;
+      if (last !== undefined && !buried.has(`${peer} ${last.time}`)) {
+        for (const take of heirs) await take(last.topics);
+        buried.add(`${peer} ${last.time}`);
+        await beat(); // what was taken over is in this notary's row before the other row is removed
+      }
+      await rows.remove(peer);
+    }
+  }
+
+  /** Makes a task that does not overlap itself, and logs the first of a series of failures. */
+  function alone(task: () => Promise<unknown>): { start(): void; running?: Promise<unknown> | undefined } {
+    let hasFailed = false;
+    const run = async (): Promise<void> => {
+      try {
+        await task();
+        hasFailed = false;
+      } catch (err) {
+        if (!hasFailed && !hasLeft) logger.warn({ err }, "the notaries of the database could not exchange their state");
+        hasFailed = true;
+      }
+      made.running = undefined;
+    };
+    const made: ReturnType<typeof alone> = {
+      start() {
+        made.running ??= run();
+      },
+    };
+    return made;
+  }
+
+  const beating = alone(async () => {
+    await beat();
+    if (!hasLeft) for (const task of tasks) task.start();
+  });
+  const stop = poll(times.beat, async () => {
+    beating.start();
+    await beating.running;
+  });
+
+  return {
+    notes,
+    offer: (duty) => void offered.add(duty),
+    has: (duty) => !hasLeft && holderOf(duty)?.id === id,
+    status() {
+      const leader = holderOf(leading);
+      return { leader: leader && { name: leader.name, isThisNotary: leader.id === id }, running: running().length + 1 };
+    },
+    tell: (topic, value) => void topics.set(topic, value),
+    heard: <T>(topic: string) => running().flatMap(({ topics: told }) => (topic in told ? [told[topic] as T] : [])),
+    inherit: <T>(topic: string, take: (value: T | undefined) => unknown) =>
+      void heirs.push((told) => take(told[topic] as T | undefined)),
+    onBeat: (task) => void tasks.push(alone(task)),
+    beat,
+    async leave() {
+      if (hasLeft) return;
+      hasLeft = true;
+      stop();
+      const last = Promise.all(tasks.map((task) => task.running)).then(() => lock.run(() => own && write(own.rank)));
+      const late = Promise.withResolvers<void>();
+      const timer = setTimeout(late.resolve, longestLeaving);
+      await Promise.race([last.catch(() => {}), late.promise]); // if it fails, the lease ends by itself
+      clearTimeout(timer);
+    },
+  };
+}

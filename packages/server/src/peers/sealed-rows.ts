@@ -1,0 +1,82 @@
+/**
+ * Named values in a table of the shared database. A row counts only if it has the seal of the log's key. A seal does
+ * not show that a row is the newest, so readers merge what they read with what they know.
+ */
+import { isAttestryError, type PublicKey, type Signer } from "@attestry/core";
+import type { Sql } from "../db/sql/schema.ts";
+import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "../keys/seal.ts";
+import type { PeerTables, SealedRow } from "./schema.ts";
+
+/** All methods throw UNAVAILABLE_STORAGE. */
+export interface SealedRows {
+  read<T>(name: string): Promise<T | undefined>;
+  /** The values whose names begin with the prefix, by their whole names; undefined for a row without a valid seal. */
+  list<T>(prefix?: string): Promise<Map<string, T | undefined>>;
+  write(name: string, value: unknown): Promise<void>;
+  remove(name: string): Promise<void>;
+}
+
+export interface SealedRowsParts extends Sql<PeerTables> {
+  readonly signer: Signer;
+  /** The keys whose seals count. */
+  readonly keys: readonly PublicKey[];
+  /** Called for each row without a valid seal. */
+  readonly onEdited?: () => void;
+}
+
+type Table = keyof PeerTables;
+
+const contentOf = (table: Table, { name, content }: Omit<SealedRow, "seal">): SealedContent => [table, name, content];
+
+export function isRowSealed(isSealed: IsSealed, table: Table, row: SealedRow): Promise<boolean> {
+  return isSealed(contentOf(table, row), row.seal);
+}
+
+export function sealedRows(table: Table, { db, dialect, signer, keys, onEdited }: SealedRowsParts): SealedRows {
+  const isSealed = createSealCheck(keys);
+  /** A value that is polled is fetched and checked only when its seal has changed. */
+  const known = new Map<string, { readonly seal: string; readonly value: unknown }>();
+
+  async function open<T>(row: SealedRow): Promise<T | undefined> {
+    return (await isRowSealed(isSealed, table, row)) ? (JSON.parse(row.content) as T) : void onEdited?.();
+  }
+
+  return {
+    async read<T>(name: string) {
+      const before = known.get(name);
+      const named = db.selectFrom(table).where("name", "=", name);
+      const row = await named
+        .selectAll()
+        .where("seal", "<>", before?.seal ?? "")
+        .executeTakeFirst();
+      if (row === undefined) return before && (await named.select("name").executeTakeFirst()) && (before.value as T);
+      const value = await open<T>(row);
+      known.set(name, { seal: row.seal, value });
+      return value;
+    },
+
+    async list<T>(prefix = "") {
+      const from = db.selectFrom(table).selectAll().where("name", ">=", prefix);
+      const rows = await from.where("name", "<", prefix + dialect.lastCharacter).execute();
+      return new Map(await Promise.all(rows.map(async (row) => [row.name, await open<T>(row)] as const)));
+    },
+
+    async write(name, value) {
+      const content = JSON.stringify(value);
+      const values = { content, seal: await createSeal(signer, contentOf(table, { name, content })) };
+      const update = () => db.updateTable(table).set(values).where("name", "=", name).executeTakeFirst();
+      if ((await update()).numUpdatedRows > 0n) return;
+      try {
+        await db
+          .insertInto(table)
+          .values({ name, ...values })
+          .execute();
+      } catch (error) {
+        if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+        await update(); // another notary has just inserted the row
+      }
+    },
+
+    remove: async (name) => void (await db.deleteFrom(table).where("name", "=", name).execute()),
+  };
+}
