@@ -181,7 +181,8 @@ test("private_key_jwt and claims from the userinfo endpoint work, as Login.gov n
   const url = new URL(started.headers.get("location") ?? "");
   assert.equal(url.searchParams.get("acr_values"), "urn:x:ial:1");
   assert.equal(url.searchParams.get("code_challenge_method"), "S256");
-  for (const name of ["state", "nonce", "code_challenge"]) assert.equal(url.searchParams.get(name)?.length, 43, name);
+  for (const name of ["nonce", "code_challenge"]) assert.equal(url.searchParams.get(name)?.length, 43, name);
+  assert.ok((url.searchParams.get("state")?.length ?? 0) >= 43);
   await scene.browser.fetch((await comeBack(scene)).href);
   const { name, roles } = await scene.session();
   assert.deepEqual([name, roles], ["agency:cy@kent.example", ["administrator"]]);

@@ -25,7 +25,11 @@ export function allKeys(key: PublicKey, changes: readonly KeyChange[] = []): Pub
   return [...changes.map(({ from }) => from.es256), key];
 }
 
-export function openNotes(on: Sql<PeerTables>, { signer, keyChanges }: PeerKeys, onEdited = () => {}): SealedRows {
+export function openNotes(
+  on: Sql<PeerTables>,
+  { signer, keyChanges }: PeerKeys,
+  onEdited = (): void => {},
+): SealedRows {
   return sealedRows("note", { ...on, signer, keys: allKeys(signer.publicKey, keyChanges), onEdited });
 }
 

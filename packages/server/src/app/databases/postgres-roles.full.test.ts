@@ -11,13 +11,17 @@ import { postgresForTests } from "../../../test-kit/postgres/server.ts";
 import { useRegisters } from "../../../test-kit/registers/store.contract.ts";
 import { addObject } from "../../../test-kit/vault/catalogue.contract.ts";
 import { storeObject } from "../../../test-kit/vault/segments.ts";
+import { openAccessStore } from "../../access/sql-store.ts";
+import { anchorsSchema } from "../../anchoring/schema.ts";
 import { openDatabase } from "../../db/postgres/database.ts";
 import type { Database } from "../../db/shared/database.ts";
 import { type Storage, storageOf } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
 import { dataFolder } from "../../folder/data-folder.ts";
 import { createIssuers } from "../../log/issuers/issuers.ts";
 import { openIssuerStore } from "../../log/issuers/sql-store.ts";
 import { openLogIn } from "../../log/store/open.ts";
+import { peersSchema } from "../../peers/schema.ts";
 import { openRegisterStore } from "../../registers/store.ts";
 import { openCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
 import { newObjectId } from "../../vault/objects/object-store.ts";
@@ -57,6 +61,9 @@ test("the documented privileges are sufficient for a notary and an audit, and al
       objects: await openObjectStore(storage),
       catalogue: await openCatalogue(storage),
       registers: await openRegisterStore(storage),
+      access: await openAccessStore(storage),
+      anchors: await openTables(storage, anchorsSchema),
+      peers: await openTables(storage, peersSchema),
     };
     for (const one of Object.values(all)) t.after(() => one.close());
     return all;
@@ -71,7 +78,8 @@ test("the documented privileges are sufficient for a notary and an audit, and al
   await assert.rejects(openRegisterStore(storageOn(notary)), refusal("USAGE"), "it may not change them yet");
   await server.sql("postgres://x/attestry", documented("registers"));
 
-  const { store, issuers, objects, catalogue, registers } = await open(notary);
+  const { store, issuers, objects, catalogue, registers, access } = await open(notary);
+  await access.removeAction(await access.addAction(new Uint8Array(1)));
   const sequencer = await openSequencer(store);
   await sequencer.submit(sampleEntries(300));
   await store.putCosigned(300, new Uint8Array(9));
@@ -107,6 +115,8 @@ test("the documented privileges are sufficient for a notary and an audit, and al
     "DELETE FROM head",
     "UPDATE head SET time = 1",
     "DELETE FROM issuer",
+    "DELETE FROM anchor",
+    "DELETE FROM access_credential",
     "DROP TABLE log",
     "UPDATE part SET version = 9",
     "TRUNCATE seen",
