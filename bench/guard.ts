@@ -20,6 +20,8 @@ interface Source {
   readonly source: string;
   readonly passwordFile?: string;
   sql(text: string): Promise<unknown>;
+  /** Finishes the work that loading a table leaves to the background, where it would compete with the scan. */
+  settle(): Promise<unknown>;
   stop(): Promise<void>;
 }
 
@@ -32,6 +34,7 @@ async function openSource(folder: string): Promise<Source> {
       kind: "SQLite",
       source: `sqlite:${db.location()}`,
       sql: async (text) => db.exec(text),
+      settle: async () => db.exec("PRAGMA wal_checkpoint(TRUNCATE)"),
       stop: async () => db.close(),
     };
   }
@@ -40,7 +43,9 @@ async function openSource(folder: string): Promise<Source> {
   writeFileSync(passwordFile, url.password);
   url.password = "";
   const sql = (text: string): Promise<unknown> => server.sql(url.href, `SET ROLE ${url.username}; ${text}`);
-  return { kind: "PostgreSQL", source: url.href, passwordFile, sql, stop: server.stop };
+  const settle = (): Promise<unknown> =>
+    server.sql(url.href, "VACUUM ANALYZE").then(() => server.sql(url.href, "CHECKPOINT"));
+  return { kind: "PostgreSQL", source: url.href, passwordFile, sql, settle, stop: server.stop };
 }
 
 function tableOf(name: string, rows: number): string {
@@ -81,7 +86,7 @@ async function readOnly({ source, passwordFile }: Source, name: string, scratch:
   await snapshot.close();
 }
 
-/** A tenth of the rows, or in the long run ten times as many, shows how a scan grows. That takes 20 GB of disk. */
+/** A tenth of the rows, or in the long run ten times as many, shows how a scan grows. That takes 15 GB of disk. */
 export const benchGuard: Bench = async ({ folder, quick }) => {
   const data = join(folder, "guard");
   const [notary, from] = [await startNotary(data, ["--no-ledger"]), await openSource(folder)];
@@ -90,7 +95,7 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
   const login = from.passwordFile === undefined ? [] : ["--password-file", from.passwordFile];
   async function firstScan(name: string, rows: number): Promise<Cost & { reading: number }> {
     await from.sql(tableOf(name, rows));
-    await readOnly(from, name, folder); // the server's first reading also writes
+    await from.settle();
     const reading = await seconds(() => readOnly(from, name, folder));
     await guard("add", name, "--source", from.source, ...login, "--table", name);
     return { ...(await guard("scan", name)), reading };

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, globSync, mkdirSync, rmSync, statfsSync, truncateSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, rmSync, statfsSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { until } from "../../../server/test-kit/postgres/until.ts";
 import { describeAlarm, guardOf, sqliteIn } from "../../test-kit/guard.ts";
-import { launch, nextLine, startSuite } from "../../test-kit/program.ts";
+import { launch, nextLine, run, startSuite } from "../../test-kit/program.ts";
 import { vouch } from "../library/index.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -52,6 +53,7 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
     ],
     ["scan", "UPDATE rows SET cells = unhex(hex(cells) || '00') WHERE text = '7'"],
     ["scan", "INSERT INTO rows SELECT tbl, printf('%064d', 0), text, since, cells, kept FROM earlier"],
+    ["scan", "UPDATE rows SET key = key || '0' WHERE text = '7'"],
     ["scan", "UPDATE buckets SET hash = zeroblob(32)"],
     ["scan", "UPDATE scans SET tables = replace(tables, 'owner', 'other')"],
     ["scan", "DELETE FROM scans WHERE number = 2"],
@@ -72,6 +74,21 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
   await guard.fails(2, /The log has scans of your guard own/, "add", ...options);
   await guard.call("add", ...options, "--restart");
   assert.deepEqual((await guard.scan()).said, ["restarted"]);
+});
+
+test("a first scan is listed while it writes, and leaves nothing half done if it is killed then", async (t) => {
+  const guard = guardOf("large", home, notaryArgs);
+  // These rows are more than SQLite's cache holds, and enough for the second thread.
+  await guard.call("add", ...deeds("large", 30_000), "--keep", "--rule", "deeds:append-only");
+  const scan = launch(["guard", "scan", "large", ...notaryArgs], { home, ownProcess: true });
+  t.after(() => void scan.process.kill("SIGKILL"));
+  const state = join(notary.data, "guards/large/state.db");
+  await until(() => scan.process.exitCode !== null || statSync(state).size > 1_000_000);
+  scan.process.kill("SIGSTOP");
+  assert.match((await run(["guard", "list", ...notaryArgs], { home })).stdout, /^large: its first scan is under way/m);
+  scan.process.kill("SIGKILL");
+  await scan.ended;
+  assert.deepEqual((await guard.scan()).added, 30_000);
 });
 
 test("wherever the disk fills up, a scan says so, and the next one loses nothing", async (t) => {

@@ -1,4 +1,5 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
+import { isAttestryError } from "@attestry/core";
 import { listGuards, loggedScan, proveRow, readChanges, readLastScan, summarise } from "@attestry/guard";
 import type { Command } from "commander";
 import { action, type ExitCode } from "../command.ts";
@@ -116,6 +117,11 @@ export function configureLists(guard: Command): void {
         output.value({ guard: name, source, tables, publication, last });
         output.line(last === undefined ? `${name}: no scan yet.` : summaryLine(last));
         output.line(plain(`  ${source}: ${tables.map((table) => table.name).join(", ")}`));
+      }).catch((error: unknown) => {
+        // Only a first scan keeps others from reading the state.
+        if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;
+        output.value({ guard: name });
+        output.line(`${name}: its first scan is under way.`);
       });
     return 0;
   });

@@ -4,5 +4,5 @@ import { type Bucket, hashBucket } from "./bucket.ts";
 
 parentPort?.on("message", (bucket: Bucket) => {
   const hashed = hashBucket(bucket);
-  parentPort?.postMessage(hashed, "cells" in hashed ? [hashed.cells.buffer] : []);
+  parentPort?.postMessage(hashed, "rows" in hashed ? [hashed.rows.bytes.buffer] : []);
 });

@@ -1,14 +1,9 @@
 /** Hashes the rows of one bucket, which is most of a scan's work. It needs no database, so any thread can do it. */
 import { randomFillSync } from "node:crypto";
 import { cellsLength, fillCells, type Hash, hasValue, keyText } from "../state/cells.ts";
-import { hashRows, hashStoredRows, type StoredHash } from "../state/tree.ts";
+import { hashStoredRows, hashSubtrees, leafOf, type StoredHash, type Subtree } from "../state/tree.ts";
+import { allocatePacked, type Packed, packer, unpack } from "./packed.ts";
 import { type Lines, release, sortLines } from "./sorter.ts";
-
-/** Several rows' keys in the map, in order, and their cells, which have the same length for each. */
-export interface PackedRows {
-  readonly keys: readonly string[];
-  readonly cells: Uint8Array<ArrayBuffer>;
-}
 
 export interface Bucket {
   /** Each row that the source has: its key in the map, and its values as a JSON array. */
@@ -19,7 +14,7 @@ export interface Bucket {
   /** Whether the guard keeps the values. */
   readonly keep: boolean;
   /** The rows of the previous scan. Undefined if the table is new. */
-  readonly stored: PackedRows | undefined;
+  readonly stored: Packed | undefined;
   /** Whether those have the same columns, so that their cells can be compared one by one. */
   readonly isSameLayout: boolean;
 }
@@ -27,10 +22,12 @@ export interface Bucket {
 /** The lists have an element for each of the source's rows, in the order of the keys. */
 export type Hashed = NewRows | ComparedRows;
 
-export interface NewRows extends PackedRows {
+export interface NewRows {
+  readonly rows: Packed;
   /** The keys in readable form. */
   readonly texts: readonly string[];
-  readonly kept: readonly (string | null)[];
+  /** The values as JSON arrays. The list is empty unless the guard keeps them. */
+  readonly kept: readonly string[];
   readonly hash: Hash | undefined;
 }
 
@@ -44,40 +41,41 @@ export interface ComparedRows {
 
 /** Frees the bucket's buffers. */
 export function hashBucket(bucket: Bucket): Hashed {
-  const rows = sortLines(bucket.lines);
+  const hashed = bucket.stored === undefined ? hashNew(bucket) : compare(bucket, bucket.stored);
   release(bucket.lines);
-  return bucket.stored === undefined ? hashNew(bucket, rows) : compare(bucket, bucket.stored, rows);
+  return hashed;
 }
 
-function hashNew({ width, keyPlaces, keep }: Bucket, rows: ReturnType<typeof sortLines>): NewRows {
-  const packed = {
-    keys: rows.map(({ key }) => key),
-    cells: randomFillSync(new Uint8Array(rows.length * cellsLength(width))),
-  };
-  const made = unpack(packed);
-  const texts = rows.map(({ text }, at) => {
+function hashNew({ lines, width, keyPlaces, keep }: Bucket): NewRows {
+  const { count, sorted } = sortLines(lines);
+  const rows = allocatePacked(count, cellsLength(width));
+  randomFillSync(rows.bytes);
+  const append = packer(rows);
+  const [leaves, texts, kept]: [Subtree[], string[], string[]] = [[], [], []];
+  for (const { key, text } of sorted) {
     const values: string[] = JSON.parse(text);
-    fillCells((made[at] as (typeof made)[number]).cells, values);
-    return keyText(keyPlaces.map((place) => values[place] as string));
-  });
-  return { ...packed, texts, kept: rows.map(({ text }) => (keep ? text : null)), hash: hashRows(made) };
+    const cells = append(key);
+    fillCells(cells, values);
+    texts.push(keyText(keyPlaces.map((place) => values[place] as string)));
+    if (keep) kept.push(text);
+    leaves.push(leafOf({ key, cells }));
+  }
+  return { rows, texts, kept, hash: count === 0 ? undefined : hashSubtrees(leaves) };
 }
 
-function compare({ keep, isSameLayout }: Bucket, packed: PackedRows, rows: ReturnType<typeof sortLines>): ComparedRows {
-  const stored = unpack(packed);
-  const cellsOf = new Map(stored.map(({ key, cells }) => [key, cells]));
-  const isUnchanged = rows.map(({ key, text }) => {
-    const cells = isSameLayout ? cellsOf.get(key) : undefined;
-    return cells !== undefined && (JSON.parse(text) as string[]).every((value, at) => hasValue(cells, at, value));
-  });
+function compare({ lines, keep, isSameLayout }: Bucket, packed: Packed): ComparedRows {
+  const stored = [...unpack(packed)];
   const storedHash = hashStoredRows(stored);
-  release(packed.cells);
-  const values = rows.map(({ text }, at) => (keep || !isUnchanged[at] ? text : null));
-  return { keys: rows.map(({ key }) => key), values, isUnchanged, storedHash };
-}
-
-/** The rows' cells are views of the packed ones. */
-export function unpack({ keys, cells }: PackedRows): { readonly key: string; readonly cells: Buffer }[] {
-  const length = cells.length / keys.length;
-  return keys.map((key, at) => ({ key, cells: Buffer.from(cells.buffer, at * length, length) }));
+  const cellsOf = new Map(isSameLayout ? stored.map(({ key, cells }) => [key, cells]) : []);
+  const [keys, values, isUnchanged]: [string[], (string | null)[], boolean[]] = [[], [], []];
+  for (const { key, text } of sortLines(lines).sorted) {
+    const cells = cellsOf.get(key);
+    const isSame =
+      cells !== undefined && (JSON.parse(text) as string[]).every((value, at) => hasValue(cells, at, value));
+    keys.push(key);
+    values.push(keep || !isSame ? text : null);
+    isUnchanged.push(isSame);
+  }
+  release(packed.bytes);
+  return { keys, values, isUnchanged, storedHash };
 }

@@ -4,8 +4,9 @@ import { test } from "node:test";
 import { hashCell } from "@attestry/core/row";
 import { hashOf, saltOf } from "../state/cells.ts";
 import { hashStoredRows } from "../state/tree.ts";
-import { type Bucket, type ComparedRows, type NewRows, unpack } from "./bucket.ts";
+import type { Bucket, ComparedRows, NewRows } from "./bucket.ts";
 import { hashOnTwoThreads } from "./buckets.ts";
+import { pack, unpack } from "./packed.ts";
 
 type Row = (string | null)[];
 const keyOf = ([text]: Row): string => `abc${hash("sha256", String(text)).slice(3)}`;
@@ -21,17 +22,17 @@ test("buckets get their own rows' hashes from either thread, and stay in order",
   );
   const made = await Array.fromAsync(hashOnTwoThreads(tables.map((rows) => ({ bucket: bucketOf(rows) }))));
   const again = made.map(([, hashed], bucket) => {
-    const { keys, cells, texts, hash: root } = hashed as NewRows;
+    const { rows: packed, texts, hash: root } = hashed as NewRows;
     const rows = (tables[bucket] as Row[]).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
-    assert.deepEqual([keys, texts], [rows.map(keyOf), rows.map(([text]) => text)]);
-    const stored = unpack({ keys, cells });
+    const stored = [...unpack(packed)];
+    assert.deepEqual([stored.map(({ key }) => key), texts], [rows.map(keyOf), rows.map(([text]) => text)]);
     assert.equal(hashStoredRows(stored), root);
     for (const [at, row] of stored.entries())
       for (const [column, value] of (rows[at] as Row).entries())
         assert.ok(hashOf(row.cells, column).equals(hashCell(saltOf(row.cells, column), value)));
     assert.equal(new Set(stored.map((row) => saltOf(row.cells, 1).toString("hex"))).size, rows.length);
     const changed = (rows[0] as Row).with(1, "");
-    return { root, changed, bucket: bucketOf(rows.with(0, changed), { keys, cells }) };
+    return { root, changed, bucket: bucketOf(rows.with(0, changed), pack(stored)) };
   });
   const compared = await Array.fromAsync(hashOnTwoThreads(again));
   assert.equal(compared.length, tables.length);

@@ -27,7 +27,7 @@ export async function* hashOnTwoThreads<T extends { readonly bucket: Bucket }>(
   });
 
   function give(bucket: Bucket): Promise<Hashed> {
-    worker.postMessage(bucket, [bucket.lines.buffer, ...(bucket.stored ? [bucket.stored.cells.buffer] : [])]);
+    worker.postMessage(bucket, [bucket.lines.buffer, ...(bucket.stored ? [bucket.stored.bytes.buffer] : [])]);
     return new Promise((resolve) => given.push(resolve));
   }
 

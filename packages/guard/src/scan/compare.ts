@@ -5,8 +5,9 @@ import type { Row } from "../sources/source.ts";
 import { type CellSource, hasValue, isKnown, makeCells } from "../state/cells.ts";
 import type { Version } from "../state/rows.ts";
 import { hashRows } from "../state/tree.ts";
-import { type Bucket, type ComparedRows, type NewRows, type PackedRows, unpack } from "./bucket.ts";
+import type { Bucket, ComparedRows, NewRows } from "./bucket.ts";
 import { hashHere, hashOnTwoThreads } from "./buckets.ts";
+import { pack, unpack } from "./packed.ts";
 import { release, type Sorter } from "./sorter.ts";
 import { keyPlacesOf, keyReader } from "./spill.ts";
 import type { Step, TableStep } from "./table.ts";
@@ -52,13 +53,15 @@ export async function compareTable(
   }
 
   function storeNew(prefix: string, made: NewRows): void {
-    for (const [at, { key, cells }] of unpack(made).entries()) {
+    let [at, previous] = [0, ""];
+    for (const { key, cells } of unpack(made.rows)) {
       const text = made.texts[at] as string;
-      if (key === made.keys[at + 1]) refuseTwins(text);
-      rows.replace(undefined, { key, text, since: number, cells, kept: made.kept[at] ?? null });
+      if (key === previous) refuseTwins(text);
+      rows.replace(undefined, { key, text, since: number, cells, kept: made.kept[at++] ?? null });
+      previous = key;
     }
     rows.settle(prefix, () => made.hash);
-    release(made.cells);
+    release(made.rows.bytes);
   }
 
   function add(key: string, json: string): Version {
@@ -111,20 +114,11 @@ export async function compareTable(
 
   let paused = performance.now();
   for await (const [task, hashed] of (sorter.count() < fewestForThread ? hashHere : hashOnTwoThreads)(tasks())) {
-    if ("cells" in hashed) storeNew(task.prefix, hashed);
+    if ("rows" in hashed) storeNew(task.prefix, hashed);
     else storeDifferences(task, hashed);
     if (performance.now() - paused < 20) continue;
     await setImmediate();
     signal?.throwIfAborted();
     paused = performance.now();
   }
-}
-
-/** Cells of another length than the first row's are damaged. They become zeros, so that the bucket's check fails. */
-function pack(versions: readonly Version[]): PackedRows {
-  const length = versions[0]?.cells.length ?? 0;
-  const cells = new Uint8Array(versions.length * length);
-  for (const [at, version] of versions.entries())
-    if (version.cells.length === length) cells.set(version.cells, at * length);
-  return { keys: versions.map(({ key }) => key), cells };
 }

@@ -22,7 +22,9 @@ test("texts of any length come back in the order of their keys, also if a large 
   const buckets = [...sorter.buckets()];
   assert.deepEqual([sorter.count(), buckets.map(([prefix]) => prefix)], [3000, prefixes]);
   assert.deepEqual(
-    buckets.flatMap(([prefix, lines]) => (lines ? sortLines(lines) : []).map(({ key, text }) => [key, text, prefix])),
+    buckets.flatMap(([prefix, lines]) =>
+      [...(lines ? sortLines(lines).sorted : [])].map(({ key, text }) => [key, text, prefix]),
+    ),
     pairs.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([key, text]) => [key, text, key.slice(0, 3)]),
   );
   sorter.close();

@@ -5,10 +5,15 @@
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { digitAt, prefixes } from "../state/tree.ts";
+import { digitAt, digitOf, prefixes, prefixLength } from "../state/tree.ts";
 
 /** A line for each text of a bucket, in any order: its key, the text, and a line feed. They have a buffer of their own. */
 export type Lines = Uint8Array<ArrayBuffer>;
+
+export interface Line {
+  readonly key: string;
+  readonly text: string;
+}
 
 export interface Sorter {
   /** @param key 64 hexadecimal digits @param text without a line feed */
@@ -22,7 +27,7 @@ export interface Sorter {
   close(): void;
 }
 
-const keyLength = 64;
+export const keyLength = 64;
 /** The size of each partition's write buffer, in bytes. */
 const blockLength = 32_768;
 
@@ -79,8 +84,7 @@ export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
         throw new Error("The scan's temporary file is cut off.");
       for (let start = 0, end = 0; start < length; start = end) {
         end = block.indexOf(0x0a, start + keyLength) + 1 || length;
-        const code = block[start + 2] as number;
-        const bucket = buckets[code - (code > 57 ? 87 : 48) - from];
+        const bucket = buckets[digitOf(block[start + 2] as number) - from];
         if (bucket !== undefined) bucket.end += block.copy(bucket.lines, bucket.end, start, end);
       }
     }
@@ -110,17 +114,27 @@ export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
   };
 }
 
-/** The keys and texts of a bucket, in the order of the keys. */
-export function sortLines(lines: Lines): { readonly key: string; readonly text: string }[] {
-  const texts = Buffer.from(lines.buffer).toString().split("\n");
-  texts.pop();
-  // Seven digits of each key are first compared as a number, which is several times faster than comparing text.
-  const ranked = texts.map((line) => {
+/** A bucket's lines in the order of their keys. Each is decoded when its turn comes, and so is garbage soon after. */
+export function sortLines(lines: Lines): { readonly count: number; readonly sorted: Iterable<Line> } {
+  const bytes = Buffer.from(lines.buffer);
+  const [starts, ranks]: [number[], number[]] = [[], []];
+  for (let start = 0; start < bytes.length; start = bytes.indexOf(0x0a, start + keyLength) + 1 || bytes.length) {
+    // Seven digits of each key are first compared as a number, which is several times faster than comparing bytes.
     let rank = 0;
-    for (let at = 3; at < 10; at++) rank = 16 * rank + digitAt(line, at);
-    return { key: line.slice(0, keyLength), text: line.slice(keyLength), rank };
+    for (let at = start + prefixLength; at < start + prefixLength + 7; at++)
+      rank = 16 * rank + digitOf(bytes[at] as number);
+    starts.push(start);
+    ranks.push(rank);
+  }
+  const lineAt = (at: number): Buffer => bytes.subarray(starts[at], starts[at + 1]);
+  const order = [...starts.keys()].sort(
+    (a, b) => (ranks[a] as number) - (ranks[b] as number) || lineAt(a).compare(lineAt(b)),
+  );
+  const sorted = order.values().map((at) => {
+    const line = bytes.toString("utf8", starts[at], (starts[at + 1] ?? bytes.length) - 1);
+    return { key: line.slice(0, keyLength), text: line.slice(keyLength) };
   });
-  return ranked.sort((a, b) => a.rank - b.rank || (a.key < b.key ? -1 : 1));
+  return { count: order.length, sorted };
 }
 
 /** Frees a buffer now. The garbage collector would let tens of megabytes of them pile up first. */

@@ -36,8 +36,8 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
     return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
   } catch (error) {
     await close();
-    // ENOSPC means that the guard's own disk is full, so it is not reported as a failure of the source.
-    throw (error as NodeJS.ErrnoException).code === "ENOSPC" ? error : translate(error);
+    // A full disk is the guard's own, so it is not reported as a failure of the source.
+    throw ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "") ? error : translate(error);
   }
 }
 

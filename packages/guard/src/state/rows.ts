@@ -10,7 +10,7 @@ import {
   branchesTo,
   hashRows,
   hashStoredRows,
-  leavesOf,
+  leafOf,
   prefixes,
   prefixLength,
   rootOf,
@@ -197,5 +197,5 @@ export function readRow(
   const version = versions.find((one) => one.key === key);
   if (version === undefined) return undefined;
   const leaf = { key: Buffer.from(key, "hex"), valueHash: Buffer.from(sha256(mapValueOf(version.cells)), "latin1") };
-  return { version, path: { leaf, branches: [...branchesTo(leavesOf(versions), key), ...branchesTo(buckets, key)] } };
+  return { version, path: { leaf, branches: [...branchesTo(versions.map(leafOf), key), ...branchesTo(buckets, key)] } };
 }

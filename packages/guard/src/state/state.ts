@@ -118,7 +118,7 @@ export function useJournal({ db }: State, mode: "WAL" | "DELETE"): void {
 function translate(cause: unknown, folder: string): unknown {
   const { errcode = 0, code } = cause as { errcode?: number; code?: string };
   if ([corrupt, notADatabase].includes(errcode & 255)) return damaged("state.db is damaged");
-  if (![ioError, full].includes(errcode & 255) && code !== "ENOSPC") return cause;
+  if (![ioError, full].includes(errcode & 255) && code !== "ENOSPC" && code !== "EDQUOT") return cause;
   const message = `${folder} cannot be written: its disk is full, or fails. Make room; nothing was lost.`;
   return new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
 }

@@ -27,26 +27,30 @@ function hashLeaf(key: string, value: Uint8Array): Hash {
   return sha256(leafInput);
 }
 
-type Rows = readonly { readonly key: string; readonly cells: Buffer }[];
+/** A row's key in the map, and its cells. */
+export interface KeyedCells {
+  readonly key: string;
+  readonly cells: Buffer;
+}
 
-export function leavesOf(rows: Rows): Subtree[] {
-  return rows.map(({ key, cells }) => ({ key, hash: hashLeaf(key, mapValueOf(cells)) }));
+export function leafOf({ key, cells }: KeyedCells): Subtree {
+  return { key, hash: hashLeaf(key, mapValueOf(cells)) };
 }
 
 /** The hash of a bucket with these rows, which are in order. An empty bucket has none. */
-export function hashRows(rows: Rows): Hash | undefined {
-  return rows.length === 0 ? undefined : hashSubtrees(leavesOf(rows));
+export function hashRows(rows: readonly KeyedCells[]): Hash | undefined {
+  return rows.length === 0 ? undefined : hashSubtrees(rows.map(leafOf));
 }
 
 /** A bucket's hash, or `false` if a row's salts are not those that the hash covers. */
 export type StoredHash = Hash | undefined | false;
 
-export function hashStoredRows(rows: Rows): StoredHash {
+export function hashStoredRows(rows: readonly KeyedCells[]): StoredHash {
   return rows.every(({ cells }) => hasOwnSalts(cells)) && hashRows(rows);
 }
 
 /** The hash of the subtrees from `from` up to `to`, of which there is at least one. */
-function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
+export function hashSubtrees(sorted: readonly Subtree[], from = 0, to: number = sorted.length): Hash {
   if (to - from === 1) return (sorted[from] as Subtree).hash;
   const { position, middle } = split(sorted, from, to);
   const left = hashSubtrees(sorted, from, middle);
@@ -90,7 +94,11 @@ function split(sorted: readonly Subtree[], from: number, to: number): { position
 
 /** The value of a hexadecimal digit. */
 export function digitAt(key: string, at: number): number {
-  const code = key.charCodeAt(at);
+  return digitOf(key.charCodeAt(at));
+}
+
+/** The same, from the digit's character code. */
+export function digitOf(code: number): number {
   return code > 57 ? code - 87 : code - 48;
 }
 
