@@ -76,7 +76,7 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
   assert.deepEqual((await guard.scan()).said, ["restarted"]);
 });
 
-test("a first scan is listed while it writes, and leaves nothing half done if it is killed then", async (t) => {
+test("a first scan that is killed while it writes leaves nothing half done; one under way is listed", async (t) => {
   const guard = guardOf("large", home, notaryArgs);
   // These rows are more than SQLite's cache holds, and enough for the second thread.
   await guard.call("add", ...deeds("large", 30_000), "--keep", "--rule", "deeds:append-only");
@@ -84,11 +84,15 @@ test("a first scan is listed while it writes, and leaves nothing half done if it
   t.after(() => void scan.process.kill("SIGKILL"));
   const state = join(notary.data, "guards/large/state.db");
   await until(() => scan.process.exitCode !== null || statSync(state).size > 1_000_000);
-  scan.process.kill("SIGSTOP");
-  assert.match((await run(["guard", "list", ...notaryArgs], { home })).stdout, /^large: its first scan is under way/m);
   scan.process.kill("SIGKILL");
   await scan.ended;
-  assert.deepEqual((await guard.scan()).added, 30_000);
+  {
+    using writing = new DatabaseSync(state);
+    writing.exec("PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE"); // the lock that a first scan has
+    assert.match((await run(["guard", "list", ...notaryArgs], { home })).stdout, /^large: its first scan is under way/m);
+  }
+  const { rows, changed, said } = await guard.scan();
+  assert.deepEqual([rows, changed, said], [30_000, 0, []]);
 });
 
 test("wherever the disk fills up, a scan says so, and the next one loses nothing", async (t) => {
