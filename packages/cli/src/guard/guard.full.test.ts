@@ -89,7 +89,10 @@ test("a first scan that is killed while it writes leaves nothing half done; one 
   {
     using writing = new DatabaseSync(state);
     writing.exec("PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE"); // the lock that a first scan has
-    assert.match((await run(["guard", "list", ...notaryArgs], { home })).stdout, /^large: its first scan is under way/m);
+    assert.match(
+      (await run(["guard", "list", ...notaryArgs], { home })).stdout,
+      /^large: its first scan is under way/m,
+    );
   }
   const { rows, changed, said } = await guard.scan();
   assert.deepEqual([rows, changed, said], [30_000, 0, []]);

@@ -19,6 +19,9 @@ import type { EntryWords } from "./context.ts";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
 
+/** Core's `scanContentType`, copied because importing it would add the rows' code to the page. */
+const guardScan = "application/vnd.attestry.guard-scan+json";
+
 export function Page({ words, route }: PageProps<EntryWords>): VNode {
   const index = Number(route.parts["index"]);
   const { state, compare, refresh } = useEntry(index);
@@ -94,9 +97,17 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   // A revocation carries the revoked record's number and hash. With the file, `verify()` reports "revoked"; without the
   // file, the page must too.
   const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
+  // The proof of a row is not the file that its scan registered, so comparing it here would call it altered.
+  const isScan = outcome === "registered" && report?.statement?.contentType === guardScan;
+  const headline = isScan && { title: words.scan.title, sentence: words.scan.sentence };
   return (
     <>
-      <Verdict words={verdicts} outcome={outcome} vouchedBy={report?.vouchedBy} heading={heading}>
+      <Verdict words={verdicts} outcome={outcome} {...headline} vouchedBy={report?.vouchedBy} heading={heading}>
+        {isScan && (
+          <p>
+            <a href="/">{words.scan.verify}</a>
+          </p>
+        )}
         {reason !== undefined && reason.name !== "content" && <p>{verdicts.checks[reason.status][reason.name]}</p>}
         {relation && (
           <p class="verdict__reason">
@@ -108,7 +119,7 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
         ))}
       </Verdict>
       <Summary words={verdicts} answer={answer} file={file} proofName={`entry-${index}.proof`} />
-      {report?.statement !== undefined && (
+      {report?.statement !== undefined && !isScan && (
         <FileDrop
           label={file ? words.another : words.compare}
           action={words.choose}
@@ -117,7 +128,7 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
           onFiles={onFiles}
         />
       )}
-      {(outcome === "registered" || outcome === "altered") && <Paper words={words.paper} />}
+      {(outcome === "registered" || outcome === "altered") && !isScan && <Paper words={words.paper} />}
       {report !== undefined && (
         <Panel title={verdicts.summary.details} name="details">
           {report.statement !== undefined && <Facts words={verdicts.facts} report={report} record={record} />}

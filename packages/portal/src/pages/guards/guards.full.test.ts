@@ -70,8 +70,13 @@ test("the proof of a row verifies without the notary, and shows its columns only
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const text = await inventRowProof(server, { id: "42", owner: "<b>Ada</b> Moreau", lien: null });
-  const page = await openPage(t, server.url, { serviceWorker: true });
+  // The scan's own page, to which a certificate leads, does not offer to compare the proof as if it were the scan.
+  const page = await openPage(t, `${server.url}/entry/0`, { serviceWorker: true });
   assert.ok(page);
+  await page.getByRole("heading", { name: "A database’s scan is registered" }).waitFor();
+  assert.equal(await page.locator(".file-drop").count(), 0);
+  await look(page, "entry-scan");
+  await page.getByRole("link", { name: "Verify the proof of a row" }).click();
   async function verdictOn(content: string, title: string): Promise<void> {
     const file = { name: "row.json", mimeType: "application/json", buffer: Buffer.from(content) };
     await page?.locator(".file-drop input").first().setInputFiles(file);

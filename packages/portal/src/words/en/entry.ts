@@ -15,6 +15,11 @@ export const words = {
   compare: "Drop the file that you were given here, or",
   choose: "choose from this device",
   compareHint: "It is compared with this registration and stays on your device.",
+  scan: {
+    title: "A database’s scan is registered",
+    sentence: "A guard registered the state of a database here. Its rows stay with the agency.",
+    verify: "Verify the proof of a row",
+  },
   another: "Compare another file: drop it here, or",
   hashing: (name: string): string => `Computing the digital fingerprint of ${name}`,
   keptBy: (index: number, agency: string): string => `${agency}, registration ${index}`,

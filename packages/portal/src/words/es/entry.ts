@@ -16,6 +16,11 @@ export const words: typeof en = {
   compare: "Suelte aquí el archivo que recibió, o",
   choose: "elíjalo en este dispositivo",
   compareHint: "Se compara con este asiento y no sale de su dispositivo.",
+  scan: {
+    title: "La revisión de una base de datos está registrada",
+    sentence: "Un vigilante registró aquí el estado de una base de datos. Sus filas no salen del organismo.",
+    verify: "Verificar la prueba de una fila",
+  },
   another: "Comparar otro archivo: suéltelo aquí, o",
   hashing: (name) => `Tomando la huella digital de ${name}`,
   keptBy: (index, agency) => `${agency}, asiento ${index}`,
