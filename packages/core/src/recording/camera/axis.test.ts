@@ -139,6 +139,10 @@ test("an Axis camera's certificate is named only if its secure element vouches f
     (await look(elementary(film({ more })), [maker.der]))?.detail ?? "",
     /which your trust file vouches for/,
   );
+  const statusAt = async (day: string) =>
+    (await findCameraSignature(contentOf(elementary(film({ more }))), { roots: [], at: noon(day) }))?.status;
+  const statuses = await Promise.all(["1990-01-01", "2026-06-01", "2200-01-01"].map(statusAt));
+  assert.deepEqual(statuses, ["open", "good", "open"], "it counts only while it is valid");
   const borrowed = await look(elementary(film({ more, keys: newKey() })), [maker.der]);
   assert.match(borrowed?.detail ?? "", /No certificate vouches for its key/);
 });

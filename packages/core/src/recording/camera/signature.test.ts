@@ -28,6 +28,9 @@ test("a camera's signature is reported, and so is a changed frame", {
     (await findCameraSignature(contentOf(video as Buffer), { ...options, roots }))?.detail ?? "",
     /vouches for\.$/,
   );
+  const late = await findCameraSignature(contentOf(video as Buffer), { roots, at: Date.parse("2026-01-01") / 1000 });
+  assert.equal(late?.status, "open");
+  assert.match(late.detail, /^256 of 256 .* But one of the camera's certificates was valid only from .* to 2025-11-13/);
   const changed = Buffer.from(video as Buffer);
   const offset = changed.indexOf("mdat") + 40_000;
   changed[offset] = (changed[offset] ?? 0) ^ 1;

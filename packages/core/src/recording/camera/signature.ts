@@ -5,9 +5,10 @@
 
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import type { Certificate } from "../../x509/certificate.ts";
 import type { Content } from "../content.ts";
 import { checkCredentials } from "./c2pa/credentials.ts";
-import { type CameraOptions, type CameraSignature, describeSigner, type Finding } from "./report.ts";
+import { type CameraOptions, type CameraSignature, dayOf, describeSigner, type Finding } from "./report.ts";
 import { checkSignedVideo, type SignedVideo } from "./signed-video.ts";
 import { readVideo } from "./video/read.ts";
 
@@ -20,12 +21,20 @@ export async function findCameraSignature(
   const found = video && (await checkSignedVideo(video));
   if (found === undefined) return checkCredentials(content, options);
   const { standard, signer } = found;
-  const { status, detail } = judge(found);
+  const { status, detail } = withValidity(judge(found), signer?.chain ?? [], options.at);
   const name =
     signer === undefined || signer.chain.length > 0
       ? await describeSigner(signer?.chain ?? [], options)
       : `No certificate vouches for its key, whose SHA-256 is ${encodeHex(sha256(signer.key.spki))}.`;
   return { standard, status, detail: `${detail} ${name}` };
+}
+
+/** A signature is not good unless its certificates were valid at the proven time: the camera's own clock proves nothing. */
+function withValidity(finding: Finding, chain: readonly Certificate[], at: number): Finding {
+  const invalid = chain.find(({ notBefore, notAfter }) => at < notBefore || at > notAfter);
+  if (finding.status !== "good" || invalid === undefined) return finding;
+  const validity = `valid only from ${dayOf(invalid.notBefore)} to ${dayOf(invalid.notAfter)}`;
+  return { status: "open", detail: `${finding.detail} But one of the camera's certificates was ${validity}.` };
 }
 
 function judge(found: SignedVideo): Finding {
