@@ -9,9 +9,11 @@ import { openVideo, readerOf } from "../../core/src/media/open.ts";
 import { contentOf } from "../../core/test-kit/recording.ts";
 import { signVideo } from "../../core/test-kit/video.ts";
 
+const version = spawnSync("ffmpeg", ["-version"], { encoding: "utf8" });
+const timing = /^ffmpeg version n?([0-4]\.|5\.0)/.test(version.stdout ?? "") ? "-vsync" : "-fps_mode";
+
 /** The `skip` option of a test that needs ffmpeg. */
-export const withoutFfmpeg: string | false =
-  spawnSync("ffmpeg", ["-version"]).status !== 0 && "ffmpeg is not installed";
+export const withoutFfmpeg: string | false = version.status !== 0 && "ffmpeg is not installed";
 
 export interface Camera {
   readonly container: "mp4" | "mov" | "ts";
@@ -29,7 +31,10 @@ export function ffmpeg(...args: readonly string[]): string {
   return execFileSync("ffmpeg", ["-loglevel", "error", "-nostdin", "-xerror", "-y", ...args], { encoding: "utf8" });
 }
 
-/** Ten pictures a second, each different; a variable rate leaves out some of them. */
+/**
+ * Ten pictures a second, each different; a variable rate leaves out some of them. With most seeds the rate is slightly
+ * higher, so that times are not whole milliseconds, as at 29.97 pictures a second.
+ */
 export function film(path: string, camera: Camera, seconds: number, seed = 1): void {
   const { container, codec, keys, hasBFrames, isVariable, sound } = camera;
   const dropped = isVariable ? `,select='not(mod(n,5))+gt(mod(n*n*${seed}+n,7),1)'` : "";
@@ -37,7 +42,7 @@ export function film(path: string, camera: Camera, seconds: number, seed = 1): v
     "-f",
     "lavfi",
     "-i",
-    `testsrc2=s=64x64:r=10:d=${seconds},noise=alls=9:allf=t:all_seed=${seed}${dropped}`,
+    `testsrc2=s=64x64:r=${seed % 5 < 2 ? 10 : 10.064}:d=${seconds},noise=alls=9:allf=t:all_seed=${seed}${dropped}`,
   ];
   const noise = ["-f", "lavfi", "-i", `anoisesrc=d=${seconds}:r=32000:a=0.3:seed=${seed}`];
   const reordered = hasBFrames ? 3 : 0;
@@ -58,7 +63,7 @@ export function film(path: string, camera: Camera, seconds: number, seed = 1): v
     sound === "aac" ? ["aac", "-aac_coder", "fast"] : [{ mp4: "libmp3lame", mov: "pcm_s16le", ts: "mp2" }[container]];
   ffmpeg(
     ...[...picture, ...(sound === "none" ? [] : [...noise, "-c:a", ...soundCodec])],
-    ...["-threads", "1", "-preset", "superfast", "-c:v", ...encoder, "-pix_fmt", "yuv420p", "-vsync", "vfr"],
+    ...["-threads", "1", "-preset", "superfast", "-c:v", ...encoder, "-pix_fmt", "yuv420p", timing, "vfr"],
     path,
   );
 }
@@ -71,7 +76,7 @@ export interface Decoded {
 
 /** The pictures that ffmpeg shows. The sound is decoded too, and must have no error. */
 export function decode(path: string): Decoded[] {
-  const options = ["-vsync", "passthrough", "-enc_time_base:v", "1:1000", "-f", "framemd5", "-"];
+  const options = [timing, "passthrough", "-enc_time_base:v", "1:1000", "-f", "framemd5", "-"];
   const lines = ffmpeg("-copyts", "-threads", "1", "-i", path, "-map", "0:v:0", "-map", "0:a?", ...options).split("\n");
   const pictures = lines.filter((line) => line.startsWith("0,")).map((line) => line.split(/, */));
   return pictures.map((fields) => ({
@@ -98,12 +103,12 @@ export function keyFrames(path: string): number[] {
   return times.map((time) => Math.round(1000 * (time - (times[0] ?? 0))) / 1000);
 }
 
-/** The file with one bit changed, near the end of the picture at that second. */
+/** The file with one bit changed, in the last byte of the picture at that second. */
 export async function withChangedFrame(path: string, time: number): Promise<Uint8Array> {
   const content = contentOf(readFileSync(path));
   const [{ times, ends } = assert.fail()] = await hashFrames((await openVideo(readerOf(content))) ?? assert.fail());
   const at =
-    (ends[times.findIndex((one) => Math.abs(one - Math.min(...times) - 1000 * time) < 5)] ?? assert.fail()) - 3;
+    (ends[times.findIndex((one) => Math.abs(one - Math.min(...times) - 1000 * time) < 5)] ?? assert.fail()) - 1;
   return content.bytes.with(at, (content.bytes[at] as number) ^ 16);
 }
 

@@ -72,6 +72,27 @@ export function openGroupsOf(frames: readonly Frame[]): Uint8Array {
   return written(pictures, transportWriter([36]));
 }
 
+/** The pictures in Matroska, with a projection that turns them by these degrees (RFC 9559 §15.2). */
+export function matroskaOf(pictures: readonly Frame[], pose: { yaw?: number; roll?: number }): Uint8Array {
+  const { yaw = 0, roll = 0 } = pose;
+  const element = (id: string, ...parts: Uint8Array[]): Uint8Array =>
+    concatBytes(Buffer.from(id, "hex"), numbers(4, [2 ** 28 + concatBytes(...parts).length]), ...parts);
+  const float = (id: string, value: number): Uint8Array =>
+    element(id, new Uint8Array(Float32Array.of(value).buffer).reverse());
+  const one = Uint8Array.of(1);
+  const track = [
+    ...[element("d7", one), element("83", one), element("86", text("V_MPEG4/ISO/AVC"))],
+    element("63a2", configuration.subarray(8)),
+    element("e0", element("7670", float("7673", yaw), float("7675", roll))),
+  ];
+  const blocks = pictures.map(({ time, units }) => {
+    const body = units.flatMap((unit) => [numbers(4, [unit.length]), unit]);
+    return element("a3", Uint8Array.of(0x81), numbers(2, [time / 90]), Uint8Array.of(0), ...body);
+  });
+  const segment = [element("1654ae6b", element("ae", ...track)), element("1f43b675", ...blocks)];
+  return concatBytes(element("1a45dfa3"), element("18538067", ...segment));
+}
+
 const unread = {
   flaws: { isDamaged: false, hasExtras: false },
   frames: (): never => assert.fail("a writer reads no frames"),
@@ -122,15 +143,15 @@ const mp4Tracks: Mp4["tracks"] = [
   },
 }));
 
-/** The proof that a device makes of a finished video, without a receipt. */
-export async function signVideo(bytes: Uint8Array): Promise<ProofFile> {
+/** The proof that a device makes of a video, without a receipt. @param unit `bytes` if it was signed while it grew */
+export async function signVideo(bytes: Uint8Array, unit: "seconds" | "bytes" = "seconds"): Promise<ProofFile> {
   const video = await indexVideo(readerOf(contentOf(bytes)));
   assert.equal(video?.isDamaged, false, "the video can be read");
   const [digest, step] = [sha256(bytes), Math.max(512, Math.ceil(bytes.length / 64))];
   const digests = Array.from({ length: bytes.length / step }, (_, at) => sha256(bytes.subarray(0, (at + 1) * step)));
   const frames = frameTreeOf(video.marks(3_000_000, { step, digests }));
   const marks: Mark[] = [
-    { kind: "start", time: 0, unit: "seconds", evidence: "none" },
+    { kind: "start", time: 0, unit, evidence: "none" },
     { kind: "segment", from: 0, duration: video.duration, offset: 0, length: bytes.length, fingerprint: 0, digest },
     { kind: "end", from: video.duration, offset: bytes.length, reason: "input" },
   ];

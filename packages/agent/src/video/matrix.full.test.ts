@@ -76,6 +76,16 @@ function assertNamed(report: SegmentsReport | undefined, kind: string, from: num
   assert.equal(report?.isRemux, false);
 }
 
+/** The file of ffmpeg with edit lists that show only `length` seconds from `from` on, as a phone trims a video. */
+function trimmed(file: Buffer, from: number, length: number): Buffer {
+  for (let at = file.indexOf("elst", file.lastIndexOf("moov")); at > 0; at = file.indexOf("elst", at + 1)) {
+    const timescale = file.readUInt32BE(file.indexOf("mdhd", at) + 16);
+    file.writeUInt32BE(1000 * length, at + 12);
+    file.writeUInt32BE(file.readUInt32BE(at + 16) + Math.round(from * timescale), at + 16);
+  }
+  return file;
+}
+
 describe("videos of every kind", { skip: withoutFfmpeg }, () => {
   for (const camera of process.env["ATTESTRY_TEST_MATRIX"] === "all" ? cameras : coveringSample()) {
     const seed = 1 + cameras.indexOf(camera);
@@ -121,9 +131,9 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
       // pictures are reordered over half a second.
       const isDelayed = camera.container === "ts" || (camera.isVariable && camera.hasBFrames);
       const adts = camera.sound === "aac" ? ["-bsf:a", "aac_adtstoasc"] : [];
-      // Uncompressed and MP2 sound is remuxed only into the same container: MP4 cannot hold uncompressed sound, and
-      // other containers divide both kinds into different frames.
-      const others = camera.sound === "other" ? [camera.container] : ["mp4", "ts", "mkv", "fragments.mp4"];
+      // MP4 cannot hold uncompressed sound, and a transport stream joins several frames of MP2 and MP3 into one.
+      const few = camera.container === "ts" ? ["ts"] : [camera.container, "mkv"];
+      const others = camera.sound === "other" ? few : ["mp4", "ts", "mkv", "fragments.mp4"];
       const remuxes = others.flatMap((other) => [
         ...(other === "fragments.mp4"
           ? ["-movflags", `frag_keyframe+empty_moov${isDelayed ? "+delay_moov" : ""}`, ...adts]
@@ -178,6 +188,29 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         JSON.stringify([a, c, spans]),
       );
       assert.ok(isAllNamed(a, b) || isAllNamed(b, c), JSON.stringify([a, b, c, spans]));
+    });
+  }
+
+  for (const sound of ["aac", "other"] as const) {
+    test(`a trimmed video with ${sound} sound may lose its hidden frames in a remux, and no clip has them`, async (context) => {
+      const folder = temporaryFolder(context);
+      const [original, shorter] = [join(folder, "original.mov"), join(folder, "shorter.mov")];
+      film(original, { container: "mov", codec: "h264", keys: 1, hasBFrames: true, isVariable: false, sound }, 9);
+      writeFileSync(original, trimmed(readFileSync(original), 2.53, 3.315));
+      const proof = await signFile(original);
+      const remuxes = ["remux.mov", "remux.mkv"].map((name) => join(folder, name));
+      ffmpeg("-i", original, ...remuxes.flatMap((path) => ["-c", "copy", path]), "-c", "copy", "-t", "3.1", shorter);
+      for (const path of remuxes) {
+        const report = await compareFile(proof, path);
+        assert.equal(report?.isRemux, true, `${path}: ${JSON.stringify(report)}`);
+      }
+      assert.equal((await compareFile(proof, shorter))?.isRemux, false);
+      const clip = await clipFile(proof, original, { from: 2 }, shorter);
+      assert.equal((await compareFile(clip.parsed, shorter))?.isIntact, true);
+      assert.ok(
+        clip.parts.every(({ to }) => to < 3.8),
+        JSON.stringify(clip.parts),
+      );
     });
   }
 });

@@ -2,9 +2,6 @@
  * Searches a video for the signed frames, wherever they are in the file, and reports what differs, in seconds of the
  * original recording.
  */
-import { equalBytes } from "../bytes.ts";
-import { createSha256 } from "../crypto/index.ts";
-import type { Content } from "../recording/content.ts";
 import {
   type Differences,
   type Found,
@@ -61,7 +58,7 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
       return toSpans([interval], isAlone ? undefined : channel)[0] as Span;
     };
     const differences = nameDifferences(
-      [...unneeded(runs, found), ...found],
+      [...unneeded(runs, found), ...withTrimmed(runs, found, track)],
       runs.map(({ times }) => times.length),
       spanOf,
     );
@@ -100,6 +97,18 @@ function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] 
   const needed = runs.findLastIndex(({ entry, from }) => entry === "clean" && from <= 0);
   const count = found.reduce((least, { segment = least }) => Math.min(least, segment), Math.max(0, needed));
   return runs.slice(0, count).map(({ times }, segment) => ({ segment, length: times.length }));
+}
+
+/** Adds the last runs to what was found, where the file lacks them and the recording hides them. */
+function withTrimmed(runs: readonly SignedRun[], found: readonly Match[], track: HashedTrack | undefined): Found[] {
+  // Uncompressed sound can end within a frame. That rest, of less than ten milliseconds, cannot be compared.
+  const [before, last] = [found.at(-2), found.at(-1)];
+  const hasRest = track?.track.pcm !== undefined && last?.segment === undefined && last?.length === 1;
+  const next = ((hasRest ? before : last)?.segment ?? runs.length) + 1;
+  const isCutShort = hasRest && runs[next]?.times.length === 1 && runs[next + 1]?.isTrimmed === true;
+  if (!(runs[next]?.isTrimmed || isCutShort)) return [...found];
+  const absent = runs.slice(next).map(({ times }, at) => ({ segment: next + at, length: times.length }));
+  return [...(hasRest ? found.slice(0, -1) : found), ...absent];
 }
 
 function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: HashedTrack): PlaybackChange[] {
@@ -164,23 +173,4 @@ function retimed(track: HashedTrack, runs: readonly SignedRun[], found: readonly
     usual = shift;
     return follows && !isLengthened && segment !== undefined ? [segment] : [];
   });
-}
-
-/**
- * For a file whose frames cannot be read: uses the milestones to find up to which second it equals the signed file.
- * @param length the signed file's length in bytes
- */
-export async function findBreak(signed: SignedFrames, content: Content, length: number): Promise<SegmentsReport> {
-  let from = 0;
-  const hashed = createSha256();
-  let offset = 0;
-  for (const { length: end, time, digest } of signed.milestones) {
-    if (end > content.size) break;
-    for (; offset < end; offset = Math.min(end, offset + 2 ** 20))
-      hashed.update(await content.read(offset, Math.min(end, offset + 2 ** 20)));
-    if (!equalBytes(hashed.soFar().subarray(0, 16), digest)) break;
-    from = time;
-  }
-  const rest = toSpans([{ from, to: signed.duration }]);
-  return { ...reportOf(signed), ...(content.size < length && from > 0 ? { missing: rest } : { altered: rest }) };
 }

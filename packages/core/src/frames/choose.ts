@@ -35,7 +35,9 @@ export function chooseRuns(signed: SignedFrames, choice: ClipChoice): (readonly 
     to: 1000 * to,
   }));
   const offered = signed.runs.map((runs, at) =>
-    choice.channels?.includes(at + 1) === false || wanted.from >= wanted.to ? [] : runs,
+    choice.channels?.includes(at + 1) === false || wanted.from >= wanted.to
+      ? []
+      : runs.filter(({ isTrimmed }) => !isTrimmed),
   );
   const pictures = offered.map((runs, at) =>
     signed.tracks[at]?.kind === "picture" && runs.length > 0 ? choosePictures(runs, wanted, cuts, signed) : undefined,

@@ -193,7 +193,9 @@ async function* clippedFrames(
       if (run === undefined || at < 0) continue;
       if (at === run.times.length - 1) state.next += 1;
       const ticks = track.timescale / 1000;
-      const time = frame.time + (shiftOf(signed.layout, run.from) - shiftOf(layout, run.from)) * ticks;
+      const moved = frame.time + (shiftOf(signed.layout, run.from) - shiftOf(layout, run.from)) * ticks;
+      // Signed times are rounded. A frame that fell just before time 0 for that reason would be hidden.
+      const time = (run.times[at] as number) >= 0 ? Math.max(0, moved) : moved;
       const replacement = replacements.get(run);
       if (state.pending?.of !== replacement) {
         if (state.pending !== undefined) yield* state.pending.until(Number.POSITIVE_INFINITY);

@@ -21,7 +21,11 @@ export async function compareContent(
 ): Promise<SegmentsReport | undefined> {
   const { statement, recording, source } = proof;
   const isSame = equalBytes(digest, statement.digest);
-  if (isSame && recording !== undefined && isWhole(recording)) return compareRecording(recording, undefined);
+  if (isSame && recording !== undefined && isWhole(recording)) {
+    const report = await compareRecording(recording, undefined);
+    if (report.unit === "seconds" || proof.frames === undefined) return report;
+    return (await import("./compare.ts")).inSeconds({ ...proof, recording }, report);
+  }
   if (content === undefined) return undefined;
   if (recording !== undefined) return (await import("./compare.ts")).compareVideo({ ...proof, recording }, content);
   if (source === undefined || !isSame) return undefined;

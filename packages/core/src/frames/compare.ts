@@ -6,7 +6,9 @@ import type { Content } from "../recording/content.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { segmentsOf } from "../recording/recording.ts";
 import type { SourceProof } from "../statement/proof-file.ts";
-import { findBreak, findChanges } from "./changes.ts";
+import { withAlignedSound } from "./align-sound.ts";
+import { findChanges } from "./changes.ts";
+import { findBreak } from "./cut-bytes.ts";
 import { hashFrames } from "./hashes.ts";
 import { endOf, parseFrames, type SignedFrames } from "./marks.ts";
 import { checkClip, checkRedacted, type Examined, joined, partsOf } from "./part.ts";
@@ -17,8 +19,8 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
   const { recording, frames } = proof;
   const signed = signedOf(proof);
   if (signed === undefined) return frames?.layout ? undefined : compareRecording(recording, content);
-  const file = await examine(content);
   if (frames?.layout !== undefined) {
+    const file = await examine(content);
     const listed = signed.runs.map((runs, at) => ({
       channel: at + 1,
       original: joined(runs.map((run) => ({ from: run.from, to: endOf(run) }))),
@@ -26,22 +28,44 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
     return checkClip(signed, file) ?? { ...findChanges(signed, file), parts: partsOf(signed, listed) };
   }
   const [first, second] = segmentsOf(recording);
-  const hasFrames = file.tracks.some(({ times }) => times.length > 0);
-  if (!hasFrames && second === undefined) return findBreak(signed, content, first?.length ?? 0);
+  const file = await examine(content, signed);
+  const hasFrames = hasAnyFrame(file);
+  const byBytes = (): Promise<SegmentsReport> =>
+    findBreak(signed, content, first?.length ?? 0, async (restored) => {
+      const other = await examine(restored);
+      return hasAnyFrame(other) ? findChanges(signed, other) : undefined;
+    });
+  if (!hasFrames && second === undefined) return byBytes();
   const { gaps, unit } = await compareRecording(recording, undefined);
   const report = { ...findChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
+  if (file.isMp4 && second === undefined && !report.isRemux && content.size !== first?.length) {
+    const located = await byBytes();
+    if (lost(located) < lost(report) && lost(located) < signed.duration - 1) return located;
+  }
   const isEnough = report.isRemux || second === undefined || (hasFrames && (!file.isMp4 || unit === "bytes"));
   if (isEnough) return report;
   // A recorded stream has signed segments as well as signed frames. Segments can be found anywhere in the file, even
   // after damage that stops the MP4 reader, so they may give the more precise report.
   const bySegments = await compareRecording(recording, content);
-  const lost = ({ missing, altered }: SegmentsReport): number =>
-    joined(
-      [...missing, ...altered]
-        .map(({ from, to }) => ({ from: 1000 * from, to: 1000 * to }))
-        .sort((a, b) => a.from - b.from),
-    ).reduce((sum, { from, to }) => sum + to - from, 0);
   return !hasFrames || lost(bySegments) <= lost(report) + 250 ? bySegments : report;
+}
+
+/** The milliseconds in which any track is missing or altered. */
+function lost({ missing, altered }: SegmentsReport): number {
+  const intervals = [...missing, ...altered].map(({ from, to }) => ({ from: 1000 * from, to: 1000 * to }));
+  return joined(intervals.sort((a, b) => a.from - b.from)).reduce((sum, { from, to }) => sum + to - from, 0);
+}
+
+function hasAnyFrame({ tracks }: Examined): boolean {
+  return tracks.some(({ times }) => times.length > 0);
+}
+
+/**
+ * The report on the whole of a video that was signed while it grew: its segments count bytes, but its frames give its
+ * seconds. A pause of the recorder lost nothing of such a file.
+ */
+export function inSeconds(proof: Recorded, report: SegmentsReport): SegmentsReport {
+  return signedOf(proof) === undefined ? report : { ...report, unit: "seconds", gaps: [] };
 }
 
 /**
@@ -77,8 +101,13 @@ function signedOf({ frames }: Recorded): SignedFrames | undefined {
   }
 }
 
-async function examine(content: Content): Promise<Examined & { readonly isMp4?: boolean }> {
+/** @param remuxOf the recording, if the content may be a remux of it */
+async function examine(content: Content, remuxOf?: SignedFrames): Promise<Examined & { readonly isMp4?: boolean }> {
   const video = await openVideo(readerOf(content));
   if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasExtras: true } };
-  return { tracks: await hashFrames(video), flaws: video.flaws, isMp4: video.container === "mp4" };
+  return {
+    tracks: await hashFrames(remuxOf ? withAlignedSound(video, remuxOf) : video),
+    flaws: video.flaws,
+    isMp4: video.container === "mp4",
+  };
 }

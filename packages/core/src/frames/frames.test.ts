@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { contentOf } from "../../test-kit/recording.ts";
 import { positions } from "../../test-kit/runs.ts";
-import { framesOf, openGroupsOf, signVideo, videoOf } from "../../test-kit/video.ts";
+import { framesOf, matroskaOf, openGroupsOf, signVideo, videoOf } from "../../test-kit/video.ts";
 import {
   compareContent,
   encodeProofFile,
@@ -12,7 +12,7 @@ import {
   type SegmentsReport,
   sha256,
 } from "../index.ts";
-import type { Frame } from "../media/media.ts";
+import { type Frame, numbers } from "../media/media.ts";
 import { readerOf } from "../media/open.ts";
 import { selectLeaves } from "../recording/tree.ts";
 import { compareRelease } from "./compare.ts";
@@ -66,6 +66,13 @@ function patched(mp4: Uint8Array, which: "first" | "last", type: string, at: num
 
 const original = videoOf(frames);
 const proof = await signVideo(original);
+
+const mdat = Buffer.from(original).indexOf("mdat") - 4;
+const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
+const free = Buffer.concat([movie.subarray(0, 4), Buffer.from("free"), new Uint8Array(movie.length - 8)]);
+/** With the index at the end, where cameras have it. A box of its length keeps the offsets right. */
+const indexLast = Buffer.concat([original.subarray(0, 16), free, data, movie]);
+const offsetOf = (seconds: number): number => Math.round(mdat + (seconds / 10) * data.length);
 
 describe("a changed video", () => {
   test("each kind of change is named with its seconds and its track", async () => {
@@ -155,14 +162,45 @@ describe("a changed video", () => {
   });
 
   test("without its index, it is known up to which second the file is the signed one", async () => {
-    const mdat = Buffer.from(original).indexOf("mdat") - 4;
-    const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
-    // The index moves to the end, where cameras have it. A box of its length keeps the offsets right.
-    const free = Buffer.concat([movie.subarray(0, 4), Buffer.from("free"), new Uint8Array(movie.length - 8)]);
-    const camera = Buffer.concat([original.subarray(0, 16), free, data, movie]);
-    const report = await compare(await signVideo(camera), camera.subarray(0, mdat + 0.65 * data.length));
+    const report = await compare(await signVideo(indexLast), indexLast.subarray(0, offsetOf(6.5)));
     const [{ from = 0, to = 0 } = {}, ...more] = report?.missing ?? [];
     assert.ok(from > 5.4 && from <= 6.5 && to === 10 && more.length === 0, JSON.stringify(report));
+  });
+
+  test("bytes that were cut from its middle, or put in, are named by both of their ends", async () => {
+    for (const bytes of [original, indexLast]) {
+      const own = await signVideo(bytes);
+      for (const [from, to, added, expected] of [
+        [3.2, 5.5, 0, ["missing 1 3-6", "missing 2 3-6"]],
+        [6.1, 6.3, 0, ["missing 1 6-7", "missing 2 6-7"]],
+        [4.3, 4.5, 5000, ["altered 1 4-5", "altered 2 4-5"]],
+      ] as const) {
+        const parts = [bytes.subarray(0, offsetOf(from)), new Uint8Array(added), bytes.subarray(offsetOf(to))];
+        const report = await compare(own, Buffer.concat(parts));
+        assert.deepEqual([differences(report), report?.isIntact, report?.isRemux ?? false], [expected, false, false]);
+      }
+    }
+  });
+
+  test("in Matroska, it is a remux only if its projection turns the picture as the recording does", async () => {
+    const pictures = frames.filter(({ track }) => track === 0);
+    const upright = videoOf(pictures);
+    // The matrix of a phone that is held upright, which turns the picture clockwise.
+    const turned = patched(upright, "first", "tkhd", 52, ...numbers(4, [0, 65_536, 0, -65_536, 0]));
+    const mirrored = patched(upright, "first", "tkhd", 52, 255, 255);
+    const poses = [{}, { roll: -90 }, { roll: 90 }, { yaw: 180 }];
+    for (const [bytes, expected] of [
+      [upright, 0],
+      [turned, 1],
+      [mirrored, 3],
+    ] as const) {
+      const own = await signVideo(bytes);
+      const reports = await Promise.all(poses.map((pose) => compare(own, matroskaOf(pictures, pose))));
+      assert.deepEqual(
+        reports.map((report) => report?.isRemux || report?.playback?.[0]?.change),
+        poses.map((_, at) => at === expected || "turned"),
+      );
+    }
   });
 
   for (const container of ["mp4", "transport"] as const) {
@@ -189,6 +227,15 @@ describe("a clip", () => {
     const report = await compare(clip.parsed, clip.content);
     assert.deepEqual([report?.isIntact, report?.parts], [true, parts]);
     assert.equal((await clipOf(proof, original, { from: 2, to: 5 })).isWidened, false);
+  });
+
+  test("shows its first key frame at 29.97 pictures a second, where signed times are rounded", async () => {
+    const bytes = videoOf(frames.map((frame) => ({ ...frame, time: frame.time * (1.001 / 3) })));
+    const own = await signVideo(bytes);
+    for (const from of [0.7, 1.4, 2.1]) {
+      const clip = await clipOf(own, bytes, { from });
+      assert.equal((await compare(clip.parsed, clip.content))?.isIntact, true, `from ${from}`);
+    }
   });
 
   test("has nothing of what was left out, and can be clipped again", async () => {

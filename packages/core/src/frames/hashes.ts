@@ -1,7 +1,7 @@
 /** The hash and time of each frame of a video. Signing, comparing and clipping all begin with them. */
 import { concatBytes } from "../bytes.ts";
 import { createSha256, type Hasher, sha256 } from "../crypto/index.ts";
-import type { Entry, Frame, Interval, Media, Track } from "../media/media.ts";
+import { type Entry, type Frame, type Interval, type Media, numberAt, type Track } from "../media/media.ts";
 import { withoutCut } from "../media/nal.ts";
 
 /** A track's frames in decoding order. Times are the file's own, in milliseconds. */
@@ -70,6 +70,11 @@ function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): voi
       return sha256(concatBytes(...parts));
     },
   };
+}
+
+/** What `HashedTrack.fingerprintAt` gives for such a frame of sound. */
+export function fingerprintOfFrame({ settings, units }: Pick<Frame, "settings" | "units">): number {
+  return numberAt(hashUnits(hashUnits([], settings), units), 0, 4);
 }
 
 /** A buffer that collects short inputs, since each call of the hash function costs as much as hashing two kilobytes. */

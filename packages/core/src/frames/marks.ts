@@ -1,6 +1,6 @@
 /**
- * The leaves of the tree of a video's frames (docs/format/recording.md, "Frames"): its head, its runs, and its
- * milestones. Times are whole milliseconds since the video's first picture.
+ * The leaves of the tree of a video's frames (docs/format/recording.md, "Frames"): its head, its runs, its
+ * milestones, and where its tracks are trimmed. Times are whole milliseconds since the video's first picture.
  */
 import { asArray, asBytes, asInteger, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
@@ -46,6 +46,8 @@ export interface Milestone {
 export interface SignedRun extends Run {
   /** Its number in the tree. */
   readonly index: number;
+  /** Whether the recording hides it, since its track's edit list ends before it. */
+  readonly isTrimmed: boolean;
 }
 
 export interface SignedFrames extends Head {
@@ -84,6 +86,11 @@ export function encodeRun(run: Run): Uint8Array {
 
 export function encodeMilestones(milestones: readonly Milestone[]): Uint8Array {
   return encodeCbor([2, milestones.map(({ length, time, digest }) => [length, time, digest])]);
+}
+
+/** @param firsts the first trimmed run of each channel that has one */
+export function encodeTrimmed(firsts: readonly Run[]): Uint8Array {
+  return encodeCbor([3, firsts.map(({ channel, number }) => [channel, number])]);
 }
 
 function evenTimes(from: number, duration: number, count: number): number[] {
@@ -128,15 +135,19 @@ export function parseFrames({ leaves, layout }: FrameTree): SignedFrames {
   if (kind !== 0 || tracks.length > maxTracks || layout?.channels.some((one) => one > tracks.length)) refuse();
   const runs = tracks.map((): SignedRun[] => []);
   const budget = { frames: maxFrames };
+  const listOfKind = (wanted: number): CborValue[][] =>
+    list(marks.find(({ fields }) => fields[0] === wanted)?.fields[1] ?? []).map(list);
+  const trimmed = new Map(listOfKind(3).map(([channel, number]) => [whole(channel), whole(number)]));
   for (const { index, fields } of marks) {
     if (fields[0] !== 1) continue;
     const run = parseRun(fields, budget);
     const own = runs[run.channel - 1];
     if (own === undefined || run.number <= (own.at(-1)?.number ?? -1)) refuse();
-    own.push({ ...run, index });
+    const isAfterEnd = run.number > 0 && run.from >= whole(duration) && tracks[run.channel - 1]?.kind !== "data";
+    const first = trimmed.get(run.channel);
+    own.push({ ...run, index, isTrimmed: first === undefined ? isAfterEnd : run.number >= first });
   }
-  const milestones = list(marks.find(({ fields }) => fields[0] === 2)?.fields[1] ?? []).map((one) => {
-    const [length, time, digest] = list(one);
+  const milestones = listOfKind(2).map(([length, time, digest]) => {
     return { length: whole(length), time: whole(time), digest: asBytes(digest, "A milestone's hash", code, 16) };
   });
   const own = { channels: tracks.map((_, at) => at + 1), pieces: [{ file: whole(origin), source: 0 }] };
@@ -173,6 +184,11 @@ export interface SignedTrack {
   /** The track's number in the recording, starting at 1. */
   readonly channel: number;
   readonly kind: Track["kind"];
+}
+
+/** How long the recording plays, in seconds. @throws MALFORMED_PROOF_FILE */
+export function durationOf(frames: FrameTree): number {
+  return parseFrames({ ...frames, leaves: frames.leaves.slice(0, 1) }).duration / 1000;
 }
 
 /** The tracks of the file that the proof is for, in its order. @throws MALFORMED_PROOF_FILE */

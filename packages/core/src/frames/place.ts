@@ -53,7 +53,9 @@ export function hasRun(track: HashedTrack, position: number, run: Run, shift: nu
 
 /** Whether the file hides a frame of the run that the recording shows. @param duration of the recording */
 export function hidesFrames(track: HashedTrack, { run, position }: PlacedRun, duration: number): boolean {
-  return run.times.some((time, at) => time >= 0 && time < duration && track.isHiddenAt(position + at));
+  return (
+    !run.isTrimmed && run.times.some((time, at) => time >= 0 && time < duration && track.isHiddenAt(position + at))
+  );
 }
 
 /** Whether the run is also there a few frames later, closer to its time. That happens where frames repeat, as in silence. */

@@ -6,7 +6,15 @@ import type { FrameTree } from "../recording/frame-tree.ts";
 import type { RecordingHead } from "../recording/head.ts";
 import { rootOf } from "../recording/tree.ts";
 import { type HashedTrack, hashFrames } from "./hashes.ts";
-import { encodeHead, encodeMilestones, encodeRun, type Milestone, type Run } from "./marks.ts";
+import {
+  encodeHead,
+  encodeMilestones,
+  encodeRun,
+  encodeTrimmed,
+  type Milestone,
+  type Run,
+  type SignedRun,
+} from "./marks.ts";
 
 /** A video whose frames were read. */
 export interface IndexedVideo {
@@ -33,8 +41,10 @@ const second = 1010;
 const maxReordered = 600;
 /** Milliseconds of sound that an encoder hides at the beginning. Remuxers keep them. */
 const longestPriming = 200;
-/** Of the hidden frames of sound, those that are signed singly: over two seconds of AAC. ffmpeg keeps about one. */
+/** Of the hidden frames at either end, those that are signed singly: over two seconds of AAC. ffmpeg keeps about one. */
 const mostHidden = 128;
+/** Of the hidden key frames at the end, those that are signed singly. ffmpeg ends with the first or the second. */
+const mostHiddenKeys = 4;
 
 /**
  * Reads an MP4, a QuickTime file or an MPEG transport stream once. Undefined for other content, and for a video without
@@ -51,14 +61,14 @@ export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> 
   const origin = Math.max(0, Math.round(main.times.reduce((least, time) => Math.min(least, time))));
   const duration = Math.max(0, ...tracks.map((one) => Math.round(shownUntil(one) - origin)));
   const head = { origin, duration, tracks: video.tracks.map((track) => ({ ...track, view: sha256(track.view) })) };
-  const runsOf = (longest: number): Run[] => {
+  const runsOf = (longest: number): OwnRun[] => {
+    const runsFrom = (one: HashedTrack, at: number, starts: readonly number[]): OwnRun[] =>
+      toRuns(one, at + 1, origin, withTrimmedStarts(one, cuts[at] ?? [], starts));
     const pictures = tracks.map((one, at) =>
-      one.track.kind === "picture"
-        ? toRuns(one, at + 1, origin, pictureStarts(one, cuts[at] ?? [], longest))
-        : undefined,
+      one.track.kind === "picture" ? runsFrom(one, at, pictureStarts(one, cuts[at] ?? [], longest)) : undefined,
     );
     const bounds = pictures[tracks.indexOf(main)]?.map(({ from }) => from + origin) ?? [];
-    return tracks.flatMap((one, at) => pictures[at] ?? toRuns(one, at + 1, origin, otherStarts(one, bounds, longest)));
+    return tracks.flatMap((one, at) => pictures[at] ?? runsFrom(one, at, otherStarts(one, bounds, longest)));
   };
   return {
     isDamaged: video.flaws.isDamaged,
@@ -66,8 +76,10 @@ export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> 
     marks(room, prefixes) {
       const milestones = prefixes && encodeMilestones(milestonesOf(tracks, prefixes, origin, duration));
       for (let longest = second; ; longest *= 2) {
-        const runs = inOrder(runsOf(longest)).map(encodeRun);
-        const marks = [encodeHead(head), ...runs, ...(milestones === undefined ? [] : [milestones])];
+        const runs = runsOf(longest);
+        const firsts = runs.filter(({ isTrimmed }, at) => isTrimmed && !runs[at - 1]?.isTrimmed);
+        const last = [milestones, firsts.length > 0 ? encodeTrimmed(firsts) : undefined].flatMap((mark) => mark ?? []);
+        const marks = [encodeHead(head), ...inOrder(runs).map(encodeRun), ...last];
         if (marks.reduce((sum, { length }) => sum + length + 3, 0) <= room) return marks;
         if (longest > duration) return [];
       }
@@ -167,7 +179,31 @@ function firstHeard({ track, times, isHiddenAt }: HashedTrack): number {
   return first > 0 && (times[first] as number) - (times[0] as number) > longestPriming ? first : 0;
 }
 
-function toRuns(track: HashedTrack, channel: number, origin: number, starts: readonly number[]): Run[] {
+/** The position from which an edit list hides all of a track's frames; their number if the last one is shown. */
+function firstTrimmed({ track, times, isHiddenAt }: HashedTrack): number {
+  const lastShown = track.kind === "data" ? -1 : times.findLastIndex((_, at) => !isHiddenAt(at));
+  return lastShown < 0 ? times.length : lastShown + 1;
+}
+
+/** Adds the positions at which a remuxer may end a track whose last frames are hidden. */
+function withTrimmedStarts(track: HashedTrack, cuts: readonly Cut[], starts: readonly number[]): readonly number[] {
+  const [first, count] = [firstTrimmed(track), track.times.length];
+  if (first === count) return starts;
+  const isPicture = track.track.kind === "picture";
+  // Uncompressed sound may also end within its last frame that is heard.
+  const from = track.track.pcm === undefined ? first : first - 1;
+  const possible = (isPicture ? cuts.map(({ position }) => position) : [...track.times.keys()]).filter(
+    (at) => at >= from,
+  );
+  const afterKeys = possible.filter((at) => isPicture && track.entryAt(at - 1) !== "none");
+  const all = [...starts, ...possible.slice(0, mostHidden), ...afterKeys.slice(0, mostHiddenKeys)];
+  return [...new Set(all)].sort((a, b) => a - b);
+}
+
+type OwnRun = Omit<SignedRun, "index">;
+
+function toRuns(track: HashedTrack, channel: number, origin: number, starts: readonly number[]): OwnRun[] {
+  const trimmed = firstTrimmed(track);
   const groups = starts.map((start, at) => {
     const times = track.times.slice(start, starts[at + 1]).map((time) => Math.round(time - origin));
     return { start, times, from: times.reduce((least, time) => Math.min(least, time)) };
@@ -188,6 +224,7 @@ function toRuns(track: HashedTrack, channel: number, origin: number, starts: rea
       fingerprint,
       digest,
       times,
+      isTrimmed: start >= trimmed,
     };
   });
 }

@@ -8,6 +8,7 @@ import {
   numberAt,
   type Payload,
   type Playback,
+  pcmOf,
   type Read,
   type Track,
   turnOf,
@@ -31,6 +32,7 @@ const ids = {
   ...{ segment: 0x1853_8067, info: 0x1549_a966, scale: 0x2a_d7b1, tracks: 0x1654_ae6b, cluster: 0x1f43_b675 },
   ...{ entry: 0xae, number: 0xd7, type: 0x83, codec: 0x86, settings: 0x63a2, encodings: 0x6d80 },
   ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
+  ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264 },
   ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
 const codecs = new Map<string, Track["codec"]>([
@@ -48,10 +50,11 @@ export function openMatroska(read: Read): Matroska {
     let [timescale, time] = [1000, 0];
     const addTrack = (fields: ReadonlyMap<number, Uint8Array>): void => {
       const [type, track] = [numberIn(fields.get(ids.type)), decoders.size];
-      const codec = codecs.get(String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64))) ?? "other";
+      const name = String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64));
+      const [codec, pcm] = [codecs.get(name) ?? "other", name.startsWith("A_PCM/") ? findPcm(fields) : undefined];
       if (fields.has(ids.encodings) || track >= maxTracks) throw new Unreadable();
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
-      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback: playbackOf(fields) };
+      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback: playbackOf(fields), pcm };
       const decode = createDecoder(codec, Uint8Array.from(fields.get(ids.settings) ?? []));
       decoders.set(numberIn(fields.get(ids.number)), { track, decode });
     };
@@ -71,9 +74,9 @@ export function openMatroska(read: Read): Matroska {
         }
         const body = bytes.subarray(at + header, end);
         if (id === ids.time) time = numberIn(body);
-        if (id === ids.info) timescale = 1e9 / (numberIn(new Map(childrenOf(body)).get(ids.scale)) || 1e6);
+        if (id === ids.info) timescale = 1e9 / (numberIn(fieldsIn(body).get(ids.scale)) || 1e6);
         if (id === ids.tracks)
-          for (const [one, entry] of childrenOf(body)) if (one === ids.entry) addTrack(new Map(childrenOf(entry)));
+          for (const [one, entry] of childrenOf(body)) if (one === ids.entry) addTrack(fieldsIn(entry));
         if (id === ids.block || id === ids.simpleBlock) {
           // §10.1: the track, the time since the cluster's, and flags. Several frames in one block are not read.
           const [decoder, flags] = [decoders.get(numberAt(body, 0, 1) - 128), numberAt(body, 3, 1)];
@@ -96,10 +99,21 @@ export function openMatroska(read: Read): Matroska {
   return { container: "matroska", tracks, flaws, frames: () => untilDamage(batches(), flaws) };
 }
 
+/** §5.1.4.1.29. Undefined for values that no real sound has. */
+function findPcm(fields: ReadonlyMap<number, Uint8Array>): Track["pcm"] {
+  const audio = fieldsIn(fields.get(ids.audio));
+  const rate = floatIn(audio.get(ids.rate)) || 8000;
+  const size = (numberIn(audio.get(ids.channels)) || 1) * Math.ceil(numberIn(audio.get(ids.depth)) / 8);
+  return rate >= 1000 && rate <= 1e6 && size > 0 && size <= 1024 ? pcmOf(rate, size) : undefined;
+}
+
+function fieldsIn(body: Uint8Array = new Uint8Array()): Map<number, Uint8Array> {
+  return new Map(childrenOf(body));
+}
+
 /** §15.2: a picture is turned by the roll of its projection, and mirrored by a yaw of 180 degrees. */
 function playbackOf(fields: ReadonlyMap<number, Uint8Array>): Playback {
-  const within = (body: Uint8Array | undefined) => new Map(childrenOf(body ?? new Uint8Array()));
-  const pose = within(within(fields.get(ids.video)).get(ids.projection));
+  const pose = fieldsIn(fieldsIn(fields.get(ids.video)).get(ids.projection));
   const turn = turnOf(floatIn(pose.get(ids.roll)), Math.abs(floatIn(pose.get(ids.yaw))) > 90);
   const enabled = fields.get(ids.enabled);
   return { turn, isOff: enabled !== undefined && enabled.length > 0 && numberIn(enabled) === 0 };

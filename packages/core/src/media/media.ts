@@ -23,6 +23,21 @@ export interface Track {
   /** All that the container tells a player about the track, such as its size and rotation. */
   readonly view: Uint8Array;
   readonly playback: Playback;
+  /** Set for uncompressed sound, whose samples are too small to be frames themselves. */
+  readonly pcm?: Pcm | undefined;
+}
+
+export interface Pcm {
+  /** Samples a second. */
+  readonly rate: number;
+  /** Of all channels together. */
+  readonly bytesPerSample: number;
+  readonly samplesPerFrame: number;
+}
+
+/** Uncompressed sound is grouped into frames of 10 milliseconds. */
+export function pcmOf(rate: number, bytesPerSample: number): Pcm {
+  return { rate, bytesPerSample, samplesPerFrame: Math.ceil(rate / 100) };
 }
 
 /** The part of a track's view that can be compared between containers. */

@@ -2,7 +2,7 @@
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";
-import { numberAt, numbers, type Playback, type Track, turnOf, Unreadable } from "./media.ts";
+import { numberAt, numbers, type Playback, pcmOf, type Track, turnOf, Unreadable } from "./media.ts";
 import { parseConfiguration } from "./nal.ts";
 
 export interface Mp4Track extends Track {
@@ -11,8 +11,6 @@ export interface Mp4Track extends Track {
   readonly settings: readonly Uint8Array[];
   /** For H.264 and H.265: bytes of each unit's length. */
   readonly lengthSize: number;
-  /** For uncompressed sound: how its samples, which are too small to be frames themselves, are grouped into frames. */
-  readonly pcm: { readonly bytesPerSample: number; readonly samplesPerFrame: number } | undefined;
   /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
   /** The body of `stbl`. */
@@ -91,7 +89,7 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
       description,
     ),
     playback: playbackOf(kind, flags, layout, movieHeader),
-    pcm: kind === "sound" ? pcmOf(entry, tables, timescale) : undefined,
+    pcm: kind === "sound" ? findPcm(entry, tables, timescale) : undefined,
     // The header of a fragmented file is written before its length is known.
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
     header: { flags, layout, language, handler, mediaHeader, description },
@@ -179,18 +177,17 @@ function parseStream(body: Uint8Array): { readonly objectType?: number; readonly
   return { objectType, config: body.subarray(at, at + Math.max(0, length)) };
 }
 
-/** Detects uncompressed sound, whose samples are grouped into frames of 10 milliseconds. Undefined for other tracks. */
-function pcmOf({ body }: Box, tables: Uint8Array, timescale: number): Mp4Track["pcm"] {
+/** Undefined unless the track is uncompressed sound. */
+function findPcm({ body }: Box, tables: Uint8Array, timescale: number): Mp4Track["pcm"] {
   const [durations, size] = [onlyBox(tables, "stts"), numberAt(onlyBox(tables, "stsz"), 4, 4)];
   if (size === 0 || numberAt(durations, 4, 4) !== 1 || numberAt(durations, 12, 4) !== 1) return undefined;
-  const samplesPerFrame = Math.ceil(timescale / 100);
-  if (size > 1) return { bytesPerSample: size, samplesPerFrame };
+  if (size > 1) return pcmOf(timescale, size);
   // Old QuickTime files give 1 as the size, and the true one in the description.
   const isExtended = numberAt(body, 8, 2) === 1;
   const bytesPerSample = isExtended ? numberAt(body, 36, 4) : (numberAt(body, 16, 2) * numberAt(body, 18, 2)) / 8;
   if ((isExtended && numberAt(body, 28, 4) !== 1) || !Number.isInteger(bytesPerSample) || bytesPerSample < 1)
     unreadable();
-  return { bytesPerSample, samplesPerFrame };
+  return pcmOf(timescale, bytesPerSample);
 }
 
 const plainBoxes: ReadonlyMap<string, RegExp> = new Map([

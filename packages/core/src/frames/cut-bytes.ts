@@ -1,0 +1,79 @@
+/**
+ * Locates damage in an MP4 whose index is lost, or no longer fits because bytes were cut out or put in. The milestones
+ * tell where the file stops being the signed one.
+ */
+import { concatBytes, equalBytes } from "../bytes.ts";
+import { createSha256 } from "../crypto/index.ts";
+import type { Content } from "../recording/content.ts";
+import type { SegmentsReport, Span } from "../recording/differences.ts";
+import type { SignedFrames } from "./marks.ts";
+import { reportOf, toSpans } from "./part.ts";
+
+/**
+ * Reports the seconds from the damage to where the frames are the signed ones again, or else to the end.
+ * @param length the signed file's length in bytes
+ * @param compare compares other content with the recording by frames; undefined if it has none
+ */
+export async function findBreak(
+  signed: SignedFrames,
+  content: Content,
+  length: number,
+  compare: (content: Content) => Promise<SegmentsReport | undefined>,
+): Promise<SegmentsReport> {
+  const count = await countMilestones(signed, content);
+  const [last, next] = [signed.milestones[count - 1], signed.milestones[count]];
+  const kind = content.size < length && last !== undefined ? "missing" : "altered";
+  const rest = { ...reportOf(signed), [kind]: toSpans([{ from: last?.time ?? 0, to: signed.duration }]) };
+  if (last === undefined || content.size === length) return rest;
+  // The damage begins between the two milestones. With the length restored at the first, the frames after the damage
+  // are where the index expects them; with the length restored at the second, those before it are.
+  const early = await compare(resized(content, last.length, length));
+  if (early === undefined) return rest;
+  const late = next && (await compare(resized(content, next.length, length)));
+  const lost = late === undefined ? lostIn(early) : lostIn(early).flatMap((span) => within(span, lostIn(late)));
+  const named = lost.length > 0 ? lost : lostIn(early);
+  return named.length > 0 ? { ...reportOf(signed), [kind]: named } : rest;
+}
+
+/** How many of the milestones, from the first on, the content matches. */
+async function countMilestones({ milestones }: SignedFrames, content: Content): Promise<number> {
+  const hashed = createSha256();
+  let offset = 0;
+  for (const [count, { length: end, digest }] of milestones.entries()) {
+    if (end > content.size) return count;
+    for (; offset < end; offset = Math.min(end, offset + 2 ** 20))
+      hashed.update(await content.read(offset, Math.min(end, offset + 2 ** 20)));
+    if (!equalBytes(hashed.soFar().subarray(0, 16), digest)) return count;
+  }
+  return milestones.length;
+}
+
+/** The content with zeros put in at an offset, or with bytes left out there, so that it has `size` bytes. */
+function resized(content: Content, offset: number, size: number): Content {
+  const added = size - content.size;
+  const start = Math.min(offset, size, content.size);
+  const end = start + Math.max(0, added);
+  const part = async (from: number, to: number): Promise<Uint8Array> =>
+    from < to ? content.read(from, to) : new Uint8Array();
+  return {
+    size,
+    read: async (from, to) =>
+      concatBytes(
+        await part(from, Math.min(to, start)),
+        new Uint8Array(Math.max(0, Math.min(to, end) - Math.max(from, start))),
+        await part(Math.max(from, end) - added, to - added),
+      ),
+  };
+}
+
+function lostIn({ missing, altered }: SegmentsReport): Span[] {
+  return [...missing, ...altered].sort((a, b) => (a.channel ?? 0) - (b.channel ?? 0) || a.from - b.from);
+}
+
+/** The parts of a span that the other spans of its channel cover. */
+function within(span: Span, others: readonly Span[]): Span[] {
+  return others
+    .filter(({ channel }) => channel === span.channel)
+    .map(({ from, to }) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }))
+    .filter(({ from, to }) => from < to);
+}
