@@ -21,6 +21,7 @@ import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { logTime, piecesOf, type TestDevice, testDevice } from "../test-kit/device.ts";
 import { killRecorders } from "../test-kit/kill-recorders.ts";
 import { timeTransport } from "./sources/transport.ts";
+import { openSpool } from "./spool.ts";
 
 const running = new AbortController().signal;
 
@@ -193,6 +194,19 @@ test("a file of any length is one recording", async (t) => {
   await finish(made);
   const { segments } = await readRecording(folder);
   assert.ok(segments.isIntact && segments.total > 40_000 && segments.total < 50_000);
+});
+
+test("an existing file of which an interrupted run had signed nothing is left to be signed afresh", async (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, "A.MP4");
+  writeFileSync(path, videoOf(framesOf(2)));
+  const spool = openSpool(join(folder, ".cam.spool"));
+  spool.begin({ path, subject: "cam/A.MP4", contentType: "video/mp4" });
+  spool.close();
+  const made = testDevice({ folder });
+  assert.deepEqual(await made.device.resume(), []);
+  await finish(made);
+  assert.ok(!readdirSync(folder).includes("A.MP4.proof"));
 });
 
 test("a file that its camera rewrites on finishing gets the newer proof and keeps its position in the chain", async (t) => {

@@ -204,6 +204,9 @@ export function openDevice(options: DeviceOptions): Device {
    */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
+  // An existing file of which nothing was signed is signed afresh: resuming it would sign bytes, and no frames.
+  for (const { id, subject, statement } of spool.list())
+    if (statement === undefined && parseFileSubject(subject) !== undefined) forget(id);
   const left: readonly Spooled[] = spool.list(); // recordings that earlier runs left open
   return {
     interrupted: () => left.map(({ path }) => path),

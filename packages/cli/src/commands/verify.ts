@@ -1,7 +1,7 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
 
 import { existsSync, statSync } from "node:fs";
-import { basename, resolve } from "node:path";
+import { basename, join, resolve, sep } from "node:path";
 import { AttestryError, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
 import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import type { Command } from "commander";
@@ -105,7 +105,7 @@ function proofLocations(
   option: string | undefined,
 ): (file: FoundFile | undefined) => ProofLocation | undefined {
   if (option === undefined || isKind(option, "folder"))
-    return (file) => file && { path: orExported(proofPathFor(file)), required: false, folder: option };
+    return (file) => file && { path: orExported(proofAmong(option, file)), required: false, folder: option };
   if (paths.length > 1 || isKind(paths[0], "folder")) {
     if (!existsSync(option)) throw new AttestryError("USAGE", `--proof: there is no folder ${resolve(option)}.`);
     throw new AttestryError(
@@ -114,6 +114,16 @@ function proofLocations(
     );
   }
   return () => ({ path: option, required: true });
+}
+
+/** A folder of proofs has the subfolders of what was signed, also when only one file from deep in it is verified. */
+function proofAmong(folder: string | undefined, file: FoundFile): string {
+  const usual = proofPathFor(file);
+  if (folder === undefined || existsSync(orExported(usual))) return usual;
+  const names = resolve(file.path).split(sep);
+  const below = file.relative.split(/[\\/]/).length;
+  const deeper = names.slice(1, -below).map((_, at) => `${join(folder, ...names.slice(-below - 1 - at))}.proof`);
+  return deeper.find((path) => existsSync(path)) ?? usual;
 }
 
 function isKind(path: string | undefined, kind: "file" | "folder"): boolean {

@@ -1,7 +1,7 @@
 /** Recording from an address: a broker's topics, a polled feed, or a stream that ffmpeg reads. */
 
 import { extname } from "node:path";
-import { fetchFeed, kindOf, openStream, parseTopics, peek, readTopics, type Topics } from "@attestry/agent";
+import { fetchFeed, kindOf, openStream, type Piece, parseTopics, peek, readTopics, type Topics } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
 import { mediaType } from "../files/media-type.ts";
@@ -43,7 +43,7 @@ async function recordStream(address: string, recording: Recording): Promise<void
     const { head, pieces } = await peek(stream, stop);
     if (head.length > 0) {
       onTrouble(undefined);
-      const parts = fragmentsOf(pieces, false, recording);
+      const parts = withHvc1(fragmentsOf(pieces, false, recording));
       await device.record({ pieces: parts, segment, longest, ...kindOf(head) }, stop);
       failures = 0;
     }
@@ -51,5 +51,18 @@ async function recordStream(address: string, recording: Recording): Promise<void
     if (stop.aborted || (why === undefined && !endless.test(address))) return;
     onTrouble(`the stream was interrupted: ${plain(why ?? "the camera ended it")}`);
     await pause(backOff(failures + 1, firstWait, longestWait), { signal: stop });
+  }
+}
+
+/**
+ * ffmpeg calls H.265 `hev1`, which Apple's players refuse. Asked for `hvc1`, it refuses H.264 and removes the parameter
+ * sets from the frames. So only the name is changed, if the header has all three kinds of them (ISO 14496-15 §8.4.1).
+ */
+async function* withHvc1(pieces: AsyncIterable<Piece>): AsyncGenerator<Piece> {
+  for await (const piece of pieces) {
+    const header = piece.isHeader ? Buffer.from(piece.bytes) : undefined;
+    for (const { index, 1: kinds = "" } of header?.toString("latin1").matchAll(/hev1.{82}hvcC.{22}(.)/gs) ?? [])
+      if (kinds.charCodeAt(0) >= 3) header?.write("hvc1", index, "latin1");
+    yield header === undefined ? piece : { ...piece, bytes: header };
   }
 }

@@ -147,8 +147,9 @@ describe("video", { skip }, () => {
     assert.deepEqual(hashes("handed-out.mp4"), hashes("blurred.mp4"));
   });
 
-  test("an address is read through ffmpeg until it ends", async () => {
-    ffmpeg("-f", "lavfi", "-i", "testsrc=size=160x120:rate=10", "-t", "2", "camera.mkv");
+  test("an address is read through ffmpeg until it ends, and its H.265 is named as Apple's players want it", async () => {
+    const encoder = ["-c:v", "libx265", "-preset", "ultrafast", "-x265-params", "log-level=none"];
+    ffmpeg("-f", "lavfi", "-i", "testsrc=size=64x64:rate=10", "-t", "2", ...encoder, "camera.mkv");
     const address = pathToFileURL(join(home, "camera.mkv")).href;
     const folder = join(home, "streamed");
     const { code, stderr } = await run(["record", address, "--name", "cam", "--out", folder, ...notaryArgs], { home });
@@ -156,6 +157,8 @@ describe("video", { skip }, () => {
     const [name = ""] = readdirSync(folder).filter((file) => file.endsWith("Z.mp4"));
     const { values } = await runJson(["verify", join(folder, name), "--offline", "--data", notary.data], { home });
     assert.equal(values[0].verdict, "verified");
+    assert.deepEqual(readFileSync(join(folder, name), "latin1").match(/hvc1|hev1/g), ["hvc1"]);
+    assert.equal(ffmpeg("-i", join(folder, name), "-f", "framemd5", "-").match(/^0,/gm)?.length, 20);
   });
 });
 

@@ -201,6 +201,11 @@ test("a watched folder signs each complete file once, even under a reused name, 
   writeFileSync(at("REUSED.SRT"), "1\n00:00:00,000 --> 00:00:01,000\n");
   writeFileSync(at("SLOW.tlog"), flightLog(2));
   writeFileSync(at("CUT.MP4"), video(3).subarray(0, 2_000_000));
+  const stream = videoOf(
+    framesOf(10).filter(({ track }) => track === 0),
+    "transport",
+  );
+  writeFileSync(at("SLOW.ts"), stream.subarray(0, 1000));
   writeFileSync(at("NEXT.MP4.part"), video(4));
   mkdirSync(join(card, "System Volume Information"));
   writeFileSync(join(card, "System Volume Information/WPSettings.dat"), "written by Windows");
@@ -217,7 +222,8 @@ test("a watched folder signs each complete file once, even under a reused name, 
     });
   await hears(/NEXT\.MP4\.part is passed over/);
   appendFileSync(at("SLOW.tlog"), flightLog(4).subarray(32));
-  await hears(/EDITED\.MP4\.proof/, /REUSED\.MP4\.proof/, /REUSED\.SRT\.proof/, /SLOW\.tlog\.proof/);
+  appendFileSync(at("SLOW.ts"), stream.subarray(1000));
+  await hears(/EDITED\.MP4\.proof/, /REUSED\.MP4\.proof/, /REUSED\.SRT\.proof/, /SLOW\.tlog\.proof/, /SLOW\.ts\.proof/);
   assert.equal(existsSync(proofOf("CUT.MP4")), false);
 
   const firstProofs = ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name)));
@@ -236,8 +242,10 @@ test("a watched folder signs each complete file once, even under a reused name, 
 
   const { values } = await runJson(["verify", card, "--proof", out, "--exclude", "*.part", ...notaryArgs], { home });
   const verdicts = values.map(({ file, verdict }) => `${file.split("/").at(-1)} ${verdict}`);
-  const others = ["REUSED.MP4", "REUSED.SRT", "SLOW.tlog"].map((name) => `${name} verified`);
+  const others = ["REUSED.MP4", "REUSED.SRT", "SLOW.tlog", "SLOW.ts"].map((name) => `${name} verified`);
   assert.deepEqual(verdicts.sort(), ["CUT.MP4 verified", "EDITED.MP4 altered", ...others]);
+  const slow = values.find(({ file }) => file === at("SLOW.ts"));
+  assert.deepEqual([slow.segments.unit, /as bytes/.test(slow.summary)], ["seconds", false]);
   const reused = values.find(({ file }) => file === at("REUSED.MP4"));
   assert.match(
     reused.summary,
@@ -255,7 +263,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   assert.match(found.summary, /whether more followed\..*earlier, as unit-12\//, "without its proof");
   assert.equal(emptied.verdict, "incomplete");
   writeFileSync(at("SLOW.tlog"), flightLog(4).fill(7, 60));
-  const { segments } = await verified(at("SLOW.tlog"), "--proof", proofOf("SLOW.tlog"));
+  const { segments } = await verified(at("SLOW.tlog"), "--proof", out);
   assert.deepEqual(segments.altered, [{ from: 2, to: 3 }]);
 });
 

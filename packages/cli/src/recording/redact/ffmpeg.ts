@@ -23,6 +23,12 @@ export async function outputOf({ output, ended }: Running): Promise<Buffer> {
   return bytes;
 }
 
+/** The option that says how frames are timed. ffmpeg 5.1 renamed it, and the newest versions refuse the old name. */
+export async function timingOption(path: string): Promise<"-vsync" | "-fps_mode"> {
+  const version = await outputOf(startFfmpeg(path, [], ["-version"]));
+  return /^ffmpeg version n?([0-4]\.|5\.0)/.test(version.toString()) ? "-vsync" : "-fps_mode";
+}
+
 /** What ffprobe says of a track. */
 export interface Probed {
   readonly codec_type: string;

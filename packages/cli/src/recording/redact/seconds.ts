@@ -8,7 +8,7 @@ import { AttestryError, type Content, type Span } from "@attestry/core";
 import { type Change, containerOf, type Redacting, type SignedTrack } from "@attestry/core/frames";
 import { fileError } from "../../errors.ts";
 import { contentOf } from "../../verify/segments.ts";
-import { outputOf, type Probed, probeTracks, startFfmpeg } from "./ffmpeg.ts";
+import { outputOf, type Probed, probeTracks, startFfmpeg, timingOption } from "./ffmpeg.ts";
 import { checkEdit } from "./likeness.ts";
 import { hashTracks } from "./tracks.ts";
 
@@ -91,7 +91,9 @@ export async function redactSeconds(given: SecondsToRedact, content: Content): P
     const file = join(folder, `${channel}-${from}`);
     const options = [
       ...["-map", `0:${letters[kind]}:${isEdited ? taken : own}`, "-filter", filters.join(",")],
-      ...(kind === "picture" ? pictureEncoder(original) : ["-c:a", original.codec_name ?? "aac"]),
+      ...(kind === "picture"
+        ? pictureEncoder(original, await timingOption(path))
+        : ["-c:a", original.codec_name ?? "aac"]),
       ...["-map_metadata", "-1", "-map_chapters", "-1", "-f", format, `file:${file}`],
     ];
     // Seek to 30 seconds earlier: a transport stream has no index, so ffmpeg could otherwise miss the key frame before
@@ -159,10 +161,10 @@ function pictureFilters(
   ];
 }
 
-function pictureEncoder({ codec_name: codec = "h264", pix_fmt: format = "yuv420p" }: Probed): string[] {
+function pictureEncoder({ codec_name: codec = "h264", pix_fmt: format = "yuv420p" }: Probed, option: string): string[] {
   const quality = codec === "h264" || codec === "hevc" ? ["-crf", "18", "-preset", "veryfast"] : ["-q:v", "2"];
   const own = codec === "hevc" ? ["-x265-params", "log-level=error:bframes=0:open-gop=0"] : [];
-  const timing = ["-vsync", "passthrough", "-enc_time_base", "1:60000"];
+  const timing = [option, "passthrough", "-enc_time_base", "1:60000"];
   return ["-c:v", codec, "-pix_fmt", format, "-bf", "0", ...quality, ...own, ...timing];
 }
 
