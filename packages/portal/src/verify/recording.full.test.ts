@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
-import { isAttestryError, sha256 } from "@attestry/core";
+import { encodeProofFile, isAttestryError, sha256 } from "@attestry/core";
+import { framesOf, signVideo, videoOf } from "../../../core/test-kit/video.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { registerRecording } from "../../test-kit/recordings.ts";
 import type { TestFile } from "../../test-kit/records.ts";
@@ -46,6 +47,16 @@ test("no recording details are shown for an untrusted proof or an unreadable fil
   Object.setPrototypeOf(lost, Blob.prototype);
   const reading = findRecording(proof.buffer, sha256(new Uint8Array(5000)).toHex(), lost as unknown as Blob);
   await assert.rejects(reading, (error) => isAttestryError(error) && error.code === "USAGE_FILE");
+});
+
+test("a video that was signed while it grew is shown in seconds, whole or cut", async () => {
+  const pictures = framesOf(6).filter(({ track }) => track === 0);
+  const whole = videoOf(pictures, "transport");
+  const proof = encodeProofFile({ ...(await signVideo(whole, "bytes")), receipts: [] });
+  for (const bytes of [whole, videoOf(pictures.slice(20), "transport")]) {
+    const found = await findRecording(proof, sha256(bytes).toHex(), new Blob([new Uint8Array(bytes)]));
+    assert.deepEqual([found?.unit, found?.extent, found?.isIntact], ["seconds", { from: 0, to: 6 }, bytes === whole]);
+  }
 });
 
 test("a missing channel is named, and the lengths of a part's channels are not added together", async (t) => {

@@ -26,6 +26,8 @@ export interface RecordingFound extends SegmentsReport {
   readonly name: string;
   /** When the device began to sign it, by its own clock: milliseconds of Unix time. */
   readonly began: number;
+  /** Whether it is a video that was signed as bytes, as a damaged one is. */
+  readonly lacksFrames?: boolean | undefined;
   /** The recording's span, in its unit. For a part of a recording: from that part's first position to its last. */
   readonly extent: Span;
   /**
@@ -70,7 +72,15 @@ export async function findRecording(
   if (report === undefined) return undefined;
   const { statement, source } = parsed;
   const { subject: name, issuer: recordedBy } = source?.proof.statement ?? statement;
-  const found = { ...report, name, began: startOf(recording).time };
+  const { time: began, unit } = startOf(recording);
+  const isVideo = statement.contentType?.startsWith("video/") === true;
+  const found = { ...report, name, began, ...(isVideo && report.unit === "bytes" && { lacksFrames: true }) };
+  if (parsed.frames !== undefined && report.unit !== unit && report.parts === undefined) {
+    // A video that was signed while it grew has segments in bytes. Its frames give its seconds.
+    const extent = { from: 0, to: (await import("@attestry/core/frames")).durationOf(parsed.frames) };
+    const length = segmentsOf(recording).reduce((sum, segment) => sum + segment.length, 0);
+    return { ...found, extent, pieces: report.isIntact ? [{ ...extent, start: 0, length }] : [] };
+  }
   if (source === undefined)
     return { ...found, extent: extentOf(recording, report), pieces: piecesOf(recording, report) };
   return {

@@ -7,6 +7,7 @@ import {
   type Span,
   segmentsOf,
   selectMarks,
+  startOf,
 } from "@attestry/core";
 
 /** How far before the start of a clip to look for its key frame, in milliseconds. */
@@ -20,7 +21,9 @@ const lookBack = 120_000;
  */
 export function around(whole: ProofFile, content: Content, range: Span): readonly [ProofFile, Content] {
   const { frames, ...proof } = whole;
-  const hasGap = proof.recording?.marks.some(({ mark }) => mark.kind === "gap" && mark.from < range.to * 1000);
+  const isTimed = proof.recording !== undefined && startOf(proof.recording).unit === "seconds";
+  const hasGap =
+    isTimed && proof.recording?.marks.some(({ mark }) => mark.kind === "gap" && mark.from < range.to * 1000);
   if (proof.recording === undefined || (frames !== undefined && !hasGap)) return [whole, content];
   const isNear = ({ offset, from, duration }: SegmentMark): boolean =>
     offset === 0 || (from <= range.to * 1000 && from + duration >= range.from * 1000 - lookBack);

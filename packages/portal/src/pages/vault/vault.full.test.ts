@@ -190,6 +190,13 @@ test("videos and pictures are displayed; types that may contain scripts are only
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "vault-video-desktop");
+  const onlySound = page.getByText("This browser plays only its sound.");
+  assert.equal(await onlySound.count(), 0);
+  const blind = await server.store(createWav(1), { subject: "Bodycam 8", type: "video/mp4" });
+  await page.goto(`${server.url}/vault/${blind.id}`);
+  await purpose(page).fill("review");
+  await page.getByRole("button", { name: "Play here" }).click();
+  await onlySound.waitFor();
 
   await page.goto(`${server.url}/vault/${picture.id}`);
   await purpose(page).fill("review");

@@ -47,7 +47,9 @@ export function Result({ words, subject, answer, heading }: ResultProps): VNode 
         heading={heading}
       >
         <Beside words={words} answer={answer} />
-        {answer.recording && report?.statement && <Namesakes statement={report.statement} />}
+        {(answer.recording ?? report?.statement?.isRecording) && report?.statement && (
+          <Namesakes statement={report.statement} />
+        )}
         {file !== undefined && answer.revisionLength !== undefined && (
           <Revision words={words} file={file.content} length={answer.revisionLength} />
         )}

@@ -36,7 +36,7 @@ export function RecordingPieces({ words, recording, player }: RecordingPiecesPro
   const summary = !isIntact
     ? otherwise
     : parts === undefined
-      ? words[unit === "bytes" ? "wholeBytes" : "whole"](capital(write.span(extent)))
+      ? words[recording.lacksFrames ? "wholeBytes" : "whole"](capital(write.span(extent)))
       : words.part(parts.map(write.span).join(", "), name);
   return (
     <section class="recording" aria-labelledby="recording" data-intact={isIntact}>

@@ -134,6 +134,7 @@ export const words = {
       "The copy is incomplete. Nothing was saved. If it happens again, have the vault audited: the stored data may be damaged.",
     tooLarge: "This browser has no room for a copy of this size. Use the command",
     again: "Save it again",
+    noPicture: "This browser plays only its sound. If it has a picture, export it to watch it with another program.",
     noSound: "This browser cannot play its sound. An export has the sound.",
     playFailed: "This browser cannot play or show it. Export a copy, and open it with another program.",
   },

@@ -136,6 +136,7 @@ export const words: typeof en = {
       "La copia se cortó antes del final. No se guardó nada. Si vuelve a ocurrir, pida una auditoría de la bóveda: lo guardado puede estar dañado.",
     tooLarge: "Este navegador no tiene sitio para una copia de este tamaño. Use la orden",
     again: "Guardarla otra vez",
+    noPicture: "Este navegador solo reproduce su sonido. Si tiene imagen, expórtelo para verlo con otro programa.",
     noSound: "Este navegador no puede reproducir su sonido. La exportación sí lo incluye.",
     playFailed: "Este navegador no puede reproducirlo ni mostrarlo. Exporte una copia y ábrala con otro programa.",
   },

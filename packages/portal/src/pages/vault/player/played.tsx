@@ -62,6 +62,7 @@ function Player(props: PlayerProps): VNode {
   const words = context.words.use;
   const element = useRef<HTMLMediaElement>(null);
   const [time, setTime] = useState({ at: 0, length: 0 });
+  const [lacksPicture, setLacksPicture] = useState(false);
   const note = ({ currentTarget: { currentTime, duration } }: { readonly currentTarget: HTMLMediaElement }): void =>
     setTime({ at: currentTime, length: Number.isFinite(duration) ? duration : 0 });
   useEffect(() => {
@@ -93,7 +94,11 @@ function Player(props: PlayerProps): VNode {
     ...(source === "address" && { src: addressOf(object, purpose) }),
     "aria-label": words.player(recordName(object, context.words)),
     onError: () => onError(),
-    onLoadedMetadata: onUsed,
+    onLoadedMetadata(): void {
+      // A browser that cannot decode the picture, as often with H.265, plays the sound alone and reports no error.
+      setLacksPicture(element.current instanceof HTMLVideoElement && element.current.videoWidth === 0);
+      onUsed();
+    },
     onTimeUpdate: note,
     onSeeking: note,
     onDurationChange: note,
@@ -108,6 +113,7 @@ function Player(props: PlayerProps): VNode {
       ) : (
         <audio {...playing} ref={element as { current: HTMLAudioElement | null }} />
       )}
+      {lacksPicture && !isUnplayable && <p role="status">{words.noPicture}</p>}
       {source !== "address" && source.lacksSound && <p role="status">{words.noSound}</p>}
       <Seconds {...{ context, object, purpose, list, tracks, onUsed }} follow={isUnplayable ? undefined : follow} />
     </>
