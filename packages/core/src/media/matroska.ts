@@ -28,11 +28,18 @@ interface Element {
   readonly length: number;
 }
 
+interface Decoder {
+  readonly track: number;
+  /** Ticks that are subtracted from each of the track's times (§5.1.4.1.25). */
+  readonly delay: number;
+  decode(bytes: Uint8Array): Payload;
+}
+
 const ids = {
   ...{ segment: 0x1853_8067, info: 0x1549_a966, scale: 0x2a_d7b1, tracks: 0x1654_ae6b, cluster: 0x1f43_b675 },
   ...{ entry: 0xae, number: 0xd7, type: 0x83, codec: 0x86, settings: 0x63a2, encodings: 0x6d80 },
   ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
-  ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264 },
+  ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264, delay: 0x56aa },
   ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
 const codecs = new Map<string, Track["codec"]>([
@@ -46,7 +53,7 @@ export function openMatroska(read: Read): Matroska {
   const flaws: Flaws = { isDamaged: false, hasExtras: true };
   const tracks: Track[] = [];
   async function* batches(): AsyncGenerator<readonly Frame[]> {
-    const decoders = new Map<number, { readonly track: number; decode(bytes: Uint8Array): Payload }>();
+    const decoders = new Map<number, Decoder>();
     let [timescale, time] = [1000, 0];
     const addTrack = (fields: ReadonlyMap<number, Uint8Array>): void => {
       const [type, track] = [numberIn(fields.get(ids.type)), decoders.size];
@@ -56,7 +63,8 @@ export function openMatroska(read: Read): Matroska {
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
       tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback: playbackOf(fields), pcm };
       const decode = createDecoder(codec, Uint8Array.from(fields.get(ids.settings) ?? []));
-      decoders.set(numberIn(fields.get(ids.number)), { track, decode });
+      const delay = (numberIn(fields.get(ids.delay)) * timescale) / 1e9;
+      decoders.set(numberIn(fields.get(ids.number)), { track, delay, decode });
     };
     for (let [offset, wanted] = [0, block]; ; ) {
       const bytes = await read(offset, offset + wanted, true);
@@ -81,7 +89,11 @@ export function openMatroska(read: Read): Matroska {
           // §10.1: the track, the time since the cluster's, and flags. Several frames in one block are not read.
           const [decoder, flags] = [decoders.get(numberAt(body, 0, 1) - 128), numberAt(body, 3, 1)];
           if (decoder === undefined || flags & 6) throw new Unreadable();
-          const placed = { time: time + ((numberAt(body, 1, 2) << 16) >> 16), duration: 0, end: offset + end };
+          const placed = {
+            time: time + ((numberAt(body, 1, 2) << 16) >> 16) - decoder.delay,
+            duration: 0,
+            end: offset + end,
+          };
           frames.push({
             track: decoder.track,
             ...placed,

@@ -126,7 +126,7 @@ test("the verdict links to another recording with the same file name, even witho
     .waitFor();
   assert.equal(await verdict.getByText("Later,").count(), 0);
   await again();
-  await drop(page, first.file); // without its proof
+  await page.locator(".verify > .file-drop input").setInputFiles([first.file] as never); // without its proof
   await verdict
     .getByText("Later, the device signed other")
     .getByRole("link", { name: "unit-12#2/DCIM/1.MP4" })
