@@ -80,7 +80,7 @@ function assertNamed(report: SegmentsReport | undefined, kind: string, from: num
 function trimmed(file: Buffer, from: number, length: number): Buffer {
   for (let at = file.indexOf("elst", file.lastIndexOf("moov")); at > 0; at = file.indexOf("elst", at + 1)) {
     const timescale = file.readUInt32BE(file.indexOf("mdhd", at) + 16);
-    file.writeUInt32BE(1000 * length, at + 12);
+    file.writeUInt32BE(Math.round(length * file.readUInt32BE(file.lastIndexOf("mvhd") + 16)), at + 12);
     file.writeUInt32BE(file.readUInt32BE(at + 16) + Math.round(from * timescale), at + 16);
   }
   return file;
@@ -117,7 +117,7 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
         assert.ok(!expected.some(({ time }) => isIn(choice.without ?? [], time)), "nothing of a cut is shown");
         const begins = parts[0]?.from ?? Number.NaN;
         assert.ok(
-          keys.includes(begins) &&
+          keys.some((key) => Math.abs(key - begins) < 0.0015) && // both are rounded to milliseconds
             begins <= choice.from &&
             begins > (keys.findLast((key) => key <= choice.from) ?? 0) - 1,
           `it begins at a key frame shortly before: ${begins}`,
