@@ -100,7 +100,7 @@ test("opening a record under a number that is in use is refused with advice to c
 
 test("where one of several approvals is enough, the answer says so", () => {
   const missing = [{ as: "holder", party: ben }, { as: "order" }, { as: "officer" }];
-  assert.equal(listMissing(missing, rules.steps["lift"] as StepRule), "holder or order, officer");
+  assert.equal(listMissing(missing, rules.steps["lift"] as StepRule), "whoever holds the entry or a court, officer");
 });
 
 test("nobody can transfer a larger share than they hold", () => {
