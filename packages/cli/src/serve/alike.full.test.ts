@@ -138,6 +138,11 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     openId.account = { sub: "ada", groups: ["Admins"] };
     await browser.follow(`${url}/auth/agency/login`);
     assert.deepEqual(await thrice(isSignedIn), [true, true, true]);
+    // While the database does not answer, the session is unknown, not ended.
+    const role = new URL(database).username;
+    await server.sql(database, `REVOKE SELECT ON attestry.access_session FROM ${role}`);
+    assert.equal((await browser.fetch(`${url}/v1/session`)).status, 503);
+    await server.sql(database, `GRANT SELECT ON attestry.access_session TO ${role}`);
     const [visitor, link] = [createBrowser(), url + (await access.makePortalLink())];
     assert.equal((await visitor.fetch(link)).status, 303);
     for (const status of await thrice(async () => (await fetch(link, { redirect: "manual" })).status))

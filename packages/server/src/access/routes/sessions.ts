@@ -109,7 +109,13 @@ async function signOut(request: FastifyRequest, reply: FastifyReply, access: Acc
 }
 
 async function describeSession(request: FastifyRequest, access: Access): Promise<SessionJson> {
-  const { principal } = request;
+  // On an open route, credentials that could not be checked count as none. Here that would ask people to sign in again.
+  const principal =
+    request.principal ??
+    (await access.identify(request).catch((error: unknown) => {
+      if (isAttestryError(error) && error.code === "UNAVAILABLE_STORAGE") throw error;
+      return undefined;
+    }));
   const providers = access.signIn.providers.map(({ id, label }) => ({ id, label, path: `/auth/${id}/login` }));
   if (principal === undefined) return { signedIn: false, roles: [], permissions: [], providers };
   const { name, kind, roles } = principal;
