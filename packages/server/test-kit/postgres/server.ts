@@ -64,7 +64,7 @@ export async function startPostgres(): Promise<Running | undefined> {
 }
 
 /** The folder with `postgres` and `initdb`: of PATH, or where Debian puts the newest. */
-function findBinaries(): string | undefined {
+export function findBinaries(): string | undefined {
   const debian = globSync("/usr/lib/postgresql/*/bin").sort((a, b) => version(b) - version(a));
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), ...debian];
   const found = folders.find((folder) => ["postgres", "initdb"].every((name) => existsSync(join(folder, name))));
@@ -215,7 +215,7 @@ async function run(cluster: Cluster): Promise<Running> {
 }
 
 /** PostgreSQL refuses to run as root. */
-function unprivilegedUser(): { uid: number; gid: number } | undefined {
+export function unprivilegedUser(): { uid: number; gid: number } | undefined {
   if (process.getuid?.() !== 0) return undefined;
   const id = (flag: string, name: string): number => Number(execFileSync("id", [flag, name], { stdio: "pipe" }));
   for (const name of ["postgres", "nobody"]) {

@@ -1,58 +1,45 @@
-// The failover drills, on real processes: several notaries over PostgreSQL, whose primary dies, once with a delayed
-// standby and once with a synchronous one that becomes unreachable. Prints each step and whether each guarantee held;
-// the exit code is 1 if one did not.
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+/**
+ * Drills of a failover by hand: several notaries over PostgreSQL, whose primary dies, once with a delayed standby and
+ * once with a synchronous one that becomes unreachable.
+ */
+import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type RunningNotary, run, type Scope, start, startNotary } from "../packages/cli/test-kit/program.ts";
+import { type RunningNotary, run, start, startNotary } from "../../packages/cli/test-kit/program.ts";
 import {
   postgresWanted,
   type Running,
   type Standby,
   startPostgres,
-} from "../packages/server/test-kit/postgres/server.ts";
-import { until } from "../packages/server/test-kit/postgres/until.ts";
+} from "../../packages/server/test-kit/postgres/server.ts";
+import { until } from "../../packages/server/test-kit/postgres/until.ts";
+import { type Drill, promise, type Stage, step } from "./drill.ts";
 
-process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // a drill runs the real binary
-
-let broken = 0;
-const step = (what: string): void => console.log(`  · ${what}`);
-
-function promise(what: string, holds: boolean, instead = ""): void {
-  if (!holds) broken += 1;
-  console.log(`  ${holds ? "✓" : "✗"} ${what}${holds || instead === "" ? "" : `: ${instead}`}`);
-}
-
-/** The environment of a drill. Everything ends with it. */
-interface Scene extends Scope {
-  readonly folder: string;
+interface Scene extends Stage {
   readonly primary: Running;
   readonly standby: Standby;
   /** The address of the log's database on the primary. */
   readonly database: string;
 }
 
-async function drill(title: string, play: (scene: Scene) => Promise<void>): Promise<void> {
-  console.log(title);
-  const ends: (() => void | Promise<void>)[] = [];
-  const after: Scope["after"] = (done) => void ends.unshift(done);
-  try {
-    const folder = mkdtempSync(join(tmpdir(), "attestry-drill-"));
-    after(() => rmSync(folder, { recursive: true, force: true }));
-    const primary = await startPostgres();
-    if (primary === undefined) throw new Error(postgresWanted);
-    after(() => primary.stop());
-    const database = await primary.createDatabase();
-    const standby = await primary.addStandby();
-    after(() => standby.stop());
-    step("a primary, a standby that receives from it, and three notaries with the same keys");
-    await play({ after, folder, primary, standby, database });
-  } catch (error) {
-    promise("the drill came to its end", false, error instanceof Error ? error.message : String(error));
-  } finally {
-    for (const end of ends) await end();
-  }
+function withStandby(title: string, play: (scene: Scene) => Promise<void>): Drill {
+  return {
+    title,
+    needs: ["postgres"],
+    async play(stage) {
+      const primary = await startPostgres();
+      if (primary === undefined) throw new Error(postgresWanted);
+      stage.after(() => primary.stop());
+      const database = await primary.createDatabase();
+      const standby = await primary.addStandby();
+      stage.after(() => standby.stop());
+      step("a primary, a standby that receives from it, and three notaries with the same keys");
+      await play({ ...stage, primary, standby, database });
+    },
+  };
 }
+
+export const laggingDrill: Drill = withStandby("A standby that lags behind takes over", lagging);
+export const synchronousDrill: Drill = withStandby("A synchronous standby goes away", synchronous);
 
 /**
  * Starts the notary `name`; the first one's keys are copied for the others.
@@ -197,14 +184,3 @@ async function synchronous(scene: Scene): Promise<void> {
     promise(`notary ${name} goes on`, refusal === undefined, refusal);
   }
 }
-
-const probe = await startPostgres();
-await probe?.stop();
-if (probe === undefined) {
-  console.error(`The drills need a real database: ${postgresWanted}.`);
-  process.exit(1);
-}
-await drill("A standby that lags behind takes over", lagging);
-await drill("A synchronous standby goes away", synchronous);
-console.log(broken === 0 ? "Every promise held." : `${broken} of the promises did not hold.`);
-process.exitCode = broken === 0 ? 0 : 1;

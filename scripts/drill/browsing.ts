@@ -1,0 +1,46 @@
+/** A clerk who signs in once, and then keeps opening the vault's page in a real browser. */
+import { chromium } from "playwright-core";
+import { createAccessClient } from "../../packages/core/src/client/index.ts";
+import { AttestryError } from "../../packages/core/src/index.ts";
+import { messageOf, type Stage } from "./drill.ts";
+import { pathOf } from "./programs.ts";
+import type { Site } from "./site.ts";
+import type { Work } from "./worker.ts";
+
+export async function browsing({ after }: Stage, { url, token }: Site): Promise<Work> {
+  // Debian's Chromium cannot start its sandbox as root.
+  const args = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
+  const ownSignals = { handleSIGINT: false, handleSIGTERM: false, handleSIGHUP: false };
+  const browser = await chromium.launch({ executablePath: pathOf("chromium"), args, ...ownSignals });
+  after(() => browser.close());
+  // The balancer's certificate is the drill's own.
+  const page = await browser.newPage({ ignoreHTTPSErrors: true, serviceWorkers: "block", reducedMotion: "reduce" });
+  await page.goto(url + (await createAccessClient({ url, token }).makePortalLink()));
+  const signedOut: string[] = [];
+  let visits = 0;
+
+  /** Only somebody who is signed in is sent the list of records, and is offered to sign out. */
+  async function visit(): Promise<void> {
+    const answerTo = (path: string) =>
+      page.waitForResponse((response) => new URL(response.url()).pathname === path, { timeout: 20_000 });
+    const [session, records] = [answerTo("/v1/session"), answerTo("/v1/objects")];
+    for (const answer of [session, records]) answer.catch(() => {}); // a failure before it leaves it unread
+    if (!(await page.goto(`${url}/vault`))?.ok() || !(await session).ok()) throw new Error("The page did not load.");
+    const { signedIn } = (await (await session).json()) as { signedIn: boolean };
+    if (!signedIn) signedOut.push(`visit ${visits + 1} was not signed in`);
+    else if (!(await records).ok()) throw new Error("The page got no list of records.");
+    else await page.getByText("Sign out").first().waitFor({ state: "attached" });
+    visits += 1;
+  }
+
+  return {
+    name: "the signed-in browser",
+    rest: 4000,
+    // People answer a page that fails by loading it again.
+    round: (insist) =>
+      insist(() =>
+        visit().catch((error: unknown) => Promise.reject(new AttestryError("UNAVAILABLE_SERVER", messageOf(error)))),
+      ),
+    check: async () => ({ count: visits, lost: signedOut }),
+  };
+}

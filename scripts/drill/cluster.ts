@@ -1,0 +1,107 @@
+/** The drill of a whole site: while clients are at work, each notary, the primary and the object store are killed in turn. */
+import { createNotaryClient } from "../../packages/core/src/client/index.ts";
+import { browsing } from "./browsing.ts";
+import { type Drill, messageOf, promise, type Stage, step, waitFor } from "./drill.ts";
+import { type NotaryMachine, type Site, startSite } from "./site.ts";
+import { officeWork } from "./work.ts";
+import { startWorker, type Worker } from "./worker.ts";
+
+export const clusterDrill: Drill = {
+  title: "Each notary, the primary and the object store are killed in turn",
+  needs: ["postgres", "patroni", "etcd", "haproxy", "weed", "chromium", "openssl", "pgrep"],
+  play,
+};
+
+const mostSeconds = 30;
+
+async function play(stage: Stage): Promise<void> {
+  const site = await startSite(stage);
+  const workers = [...(await officeWork(site)), await browsing(stage, site)].map(startWorker);
+  for (const { abort } of workers) stage.after(abort);
+  await awaitRounds(workers, 0);
+  step(`at work: ${workers.map(({ name }) => name).join(", ")}`);
+
+  for (const left = new Set(site.notaries); left.size > 0; ) {
+    const leader = await waitFor("a notary that leads", () => findLeader(site));
+    const [victim = leader] = left.has(leader) ? [] : left;
+    left.delete(victim);
+    step(`${victim.name}${victim === leader ? ", which leads," : ""} is killed, and its folder is lost`);
+    await observe(site, workers, victim.kill);
+    await victim.start();
+  }
+
+  const primary = await site.databases.settled();
+  step(`${primary.name}, the primary, is killed with its Patroni`);
+  await observe(site, workers, primary.kill);
+  primary.start();
+  const successor = await site.databases.settled();
+  promise(`${successor.name} is the primary, and ${primary.name} has returned as a standby`, successor !== primary);
+
+  step("the object store is killed, and started again once an upload has failed and a file was notarized without it");
+  await observe(site, workers, async () => {
+    const killedAt = performance.now();
+    await site.s3.kill();
+    const [notarizing, uploads] = workers;
+    await waitFor("an upload to fail", () => (uploads?.failed.at ?? 0) > killedAt);
+    await waitFor("a file to be notarized", () => (notarizing?.rounds.at(-1) ?? 0) > killedAt);
+    await site.s3.restart();
+  });
+
+  await checkNothingLost(site, workers);
+}
+
+async function findLeader({ notaries }: Site): Promise<NotaryMachine | undefined> {
+  for (const notary of notaries)
+    if ((await createNotaryClient({ url: notary.url }).status()).leader?.isThisNotary) return notary;
+  return undefined;
+}
+
+/** Waits until every client has finished two rounds that began after that time. */
+async function awaitRounds(workers: readonly Worker[], since: number): Promise<void> {
+  for (const worker of workers)
+    await waitFor(worker.name, () => {
+      if (worker.rounds.filter((began) => began > since).length >= 2) return true;
+      throw new Error(worker.errors.at(-1) ?? worker.failed.reason);
+    });
+}
+
+/** Kills something, and reports how long after that the clients were last kept waiting, and the log was anchored again. */
+async function observe({ url }: Site, workers: readonly Worker[], kill: () => Promise<void>): Promise<void> {
+  const killedAt = performance.now();
+  await kill();
+  const seconds = (until: number): number => Math.max(0, Math.ceil((until - killedAt) / 100) / 10);
+  const [anchoredAt] = await Promise.all([awaitAnchor(url).catch(messageOf), awaitRounds(workers, killedAt)]);
+  const waits = workers.map(({ name, troubledUntil }) => ({ name, wait: seconds(troubledUntil) }));
+  const told = waits.filter(({ wait }) => wait > 0).map(({ name, wait }) => `${name} after ${wait} s`);
+  const isInTime = waits.every(({ wait }) => wait <= mostSeconds);
+  promise(`service is back within ${mostSeconds} s: ${told.join(", ") || "no client was interrupted"}`, isInTime);
+  const isAnchored = typeof anchoredAt === "number";
+  const anchor = isAnchored ? `a newer entry is final on the ledger after ${seconds(anchoredAt)} s` : anchoredAt;
+  promise(`anchors go on: ${anchor}`, isAnchored);
+}
+
+/** Returns when a final anchor first covered an entry that was registered after this call. */
+async function awaitAnchor(url: string): Promise<number> {
+  const notary = createNotaryClient({ url });
+  const { treeSize } = await waitFor("a notary that registers", () => notary.checkReady().then(notary.status));
+  await waitFor("an anchor", async () =>
+    (await notary.anchors(5)).some(({ state, size }) => state === "final" && size > treeSize),
+  );
+  return performance.now();
+}
+
+async function checkNothingLost(site: Site, workers: readonly Worker[]): Promise<void> {
+  const results = await Promise.all(workers.map(async (worker) => ({ worker, ...(await worker.finish()) })));
+  const visits = results.pop();
+  for (const { worker, count, lost } of results)
+    promise(`${worker.name}: all ${count} that were acknowledged are there`, lost.length === 0, lost.join(", "));
+  promise(
+    `nobody signs in again: one session for ${visits?.count} visits`,
+    visits?.lost.length === 0,
+    visits?.lost.join(", "),
+  );
+  const errors = workers.flatMap(({ name, errors }) => errors.map((error) => `${name}: ${error}`));
+  promise("every error was one that a client waits out", errors.length === 0, errors.join("; "));
+  const audit = await site.attestry("audit", "--data", site.notaries[0]?.data ?? "");
+  promise("an audit of log, vault, registers and anchors finds nothing", audit.code === 0, audit.stdout + audit.stderr);
+}

@@ -1,0 +1,133 @@
+/** Three servers of PostgreSQL under Patroni, and three members of etcd, from deploy/cluster/patroni.yml. */
+import type { ChildProcess } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { freePorts } from "../../packages/server/test-kit/free-ports.ts";
+import { unprivilegedUser } from "../../packages/server/test-kit/postgres/server.ts";
+import { type Stage, waitFor } from "./drill.ts";
+import { fromTemplate, kill, killFamily, pathOf, startLogged } from "./programs.ts";
+
+export interface DatabaseServer {
+  readonly name: string;
+  readonly port: number;
+  /** Of Patroni's own API. */
+  readonly apiPort: number;
+  /** Whether Patroni answers 200 for this role. */
+  is(role: "primary" | "replica" | "synchronous"): Promise<boolean>;
+  /** Patroni and PostgreSQL die at once, and give up nothing in good order. */
+  kill(): Promise<void>;
+  start(): void;
+}
+
+export interface Databases {
+  readonly servers: readonly DatabaseServer[];
+  /** Of the role attestry_owner. */
+  readonly password: string;
+  /** The primary, once it has a synchronous standby and a second one. */
+  settled(): Promise<DatabaseServer>;
+}
+
+/** @param tls a certificate that is its own authority, and its key */
+export async function startDatabases(stage: Stage, tls: Record<"cert" | "key", string>): Promise<Databases> {
+  const etcd = await startEtcd(stage);
+  const password = randomBytes(16).toString("hex");
+  const servers: DatabaseServer[] = [];
+  for (const name of ["db-1", "db-2", "db-3"]) {
+    const server = await prepareServer(stage, name, { etcd, password, ...tls });
+    server.start();
+    // The first creates the cluster, and the others copy it.
+    if (servers.push(server) === 1) await waitFor("the first database", () => server.is("primary"));
+  }
+  const having = async (role: Parameters<DatabaseServer["is"]>[0]): Promise<DatabaseServer[]> =>
+    (await Promise.all(servers.map(async (server) => ((await server.is(role)) ? [server] : [])))).flat();
+  const settled = (): Promise<DatabaseServer> =>
+    waitFor("a primary with two standbys", async () => {
+      const isWhole = (await having("synchronous")).length === 1 && (await having("replica")).length === 2;
+      return isWhole && (await having("primary"))[0];
+    });
+  return { servers, password, settled };
+}
+
+/** Returns the members' addresses for clients. */
+async function startEtcd({ folder, after }: Stage): Promise<string[]> {
+  const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
+  const members = [0, 1, 2].map((at) => ({ name: `etcd-${at + 1}`, client: addresses[at], peer: addresses[at + 3] }));
+  const cluster = members.map(({ name, peer }) => `${name}=http://${peer}`).join(",");
+  for (const { name, client, peer } of members) {
+    const child = startLogged(join(folder, `${name}.log`), "etcd", [
+      ...[`--name=${name}`, `--data-dir=${join(folder, name)}`, `--initial-cluster=${cluster}`],
+      ...[`--listen-client-urls=http://${client}`, `--advertise-client-urls=http://${client}`],
+      ...[`--listen-peer-urls=http://${peer}`, `--initial-advertise-peer-urls=http://${peer}`],
+      ...["--heartbeat-interval=300", "--election-timeout=3000"], // all of the drill shares one disk
+    ]);
+    after(() => kill(child));
+  }
+  await waitFor("etcd", async () => (await fetch(`http://${addresses[0]}/health`)).ok);
+  return addresses.slice(0, 3);
+}
+
+interface Shared extends Record<"password" | "cert" | "key", string> {
+  readonly etcd: readonly string[];
+}
+
+async function prepareServer(stage: Stage, name: string, shared: Shared): Promise<DatabaseServer> {
+  const [port = 0, apiPort = 0] = await freePorts(2);
+  const [home, user] = [join(stage.folder, name), unprivilegedUser()];
+  const settings = fromTemplate("patroni.yml", [
+    ...shared.etcd.map((address, at) => [`etcd-${at + 1}:2379`, address] as const),
+    ["0.0.0.0:5432", `127.0.0.1:${port}`],
+    ["0.0.0.0:8008", `127.0.0.1:${apiPort}`],
+    ["/etc/attestry", home],
+    ["/var/lib/postgresql", home],
+  ]);
+  const files = {
+    ...{ "patroni.yml": settings, "database.sql": fromTemplate("database.sql", []) },
+    ...{ "db-ca.pem": shared.cert, "db-cert.pem": shared.cert, "db-key.pem": shared.key },
+  };
+  mkdirSync(home, { mode: 0o700 });
+  for (const [file, content] of Object.entries(files)) writeFileSync(join(home, file), content, { mode: 0o600 });
+  if (user !== undefined)
+    for (const file of ["", ...Object.keys(files)]) chownSync(join(home, file), user.uid, user.gid);
+  const env = {
+    HOME: home,
+    PATRONI_NAME: name,
+    PATRONI_POSTGRESQL_CONNECT_ADDRESS: `127.0.0.1:${port}`,
+    PATRONI_RESTAPI_CONNECT_ADDRESS: `127.0.0.1:${apiPort}`,
+    PATRONI_POSTGRESQL_BIN_DIR: pathOf("postgres"),
+    PATRONI_SUPERUSER_PASSWORD: `superuser-${shared.password}`,
+    PATRONI_REPLICATION_PASSWORD: `replication-${shared.password}`,
+    PATRONI_RESTAPI_USERNAME: "patroni",
+    PATRONI_RESTAPI_PASSWORD: `api-${shared.password}`,
+    ATTESTRY_OWNER_PASSWORD: shared.password,
+  };
+  let patroni: ChildProcess | undefined;
+
+  /** @param endPostgres is given the id of PostgreSQL's first process, which does not end with Patroni */
+  async function end(endPostgres: (pid: number) => void): Promise<void> {
+    const [running, pidFile] = [patroni, join(home, "attestry/postmaster.pid")];
+    if (running === undefined) return;
+    patroni = undefined;
+    const ended = kill(running);
+    const pid = existsSync(pidFile) ? Number.parseInt(readFileSync(pidFile, "utf8"), 10) : 0;
+    if (pid > 0) endPostgres(pid);
+    await ended;
+  }
+
+  // After SIGQUIT it frees its shared memory.
+  stage.after(() => end((pid) => process.kill(pid, "SIGQUIT")));
+  return {
+    name,
+    port,
+    apiPort,
+    is: (role) =>
+      fetch(`http://127.0.0.1:${apiPort}/${role}`, { method: "OPTIONS" }).then(
+        ({ ok }) => ok,
+        () => false,
+      ),
+    kill: () => end(killFamily),
+    start() {
+      patroni = startLogged(`${home}.log`, "patroni", ["patroni.yml"], { ...user, cwd: home, env });
+    },
+  };
+}

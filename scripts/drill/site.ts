@@ -1,0 +1,166 @@
+/** A whole site on loopback: the databases, S3, a ledger, and three notaries behind deploy/cluster/haproxy.cfg. */
+import { execFileSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { createWriteStream, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setDefaultCACertificates } from "node:tls";
+import { type Json, type Ran, type RunningNotary, run, startNotary } from "../../packages/cli/test-kit/program.ts";
+import { startChain } from "../../packages/ledger/test-kit/chain.ts";
+import { buildIfNeeded } from "../../packages/portal/build.ts";
+import { freePorts } from "../../packages/server/test-kit/free-ports.ts";
+import { type Seaweed, startSeaweed } from "../../packages/server/test-kit/s3/seaweedfs.ts";
+import { type Stage, step, waitFor } from "./drill.ts";
+import { type Databases, startDatabases } from "./patroni.ts";
+import { fromTemplate, kill, pathOf, startLogged } from "./programs.ts";
+
+export interface NotaryMachine {
+  readonly name: string;
+  /** Its own address, which the balancer hides. */
+  readonly url: string;
+  readonly data: string;
+  /** SIGKILL; its data folder is lost with it. */
+  kill(): Promise<void>;
+  /** Starts a notary on an empty folder, which joins the others. */
+  start(): Promise<void>;
+}
+
+export interface Site {
+  /** The balancer's. */
+  readonly url: string;
+  /** An administrator's. */
+  readonly token: string;
+  readonly notaries: readonly NotaryMachine[];
+  readonly databases: Databases;
+  readonly s3: Seaweed;
+  /** Runs a command in the drill's folder, with the site's settings. */
+  attestry(...args: readonly string[]): Promise<Ran>;
+}
+
+export async function startSite(stage: Stage): Promise<Site> {
+  const { folder } = stage;
+  await buildIfNeeded();
+  const tls = makeCertificate(folder);
+  setDefaultCACertificates([tls.cert]);
+  const databases = await startDatabases(stage, tls);
+  mkdirSync(join(folder, "s3"), { mode: 0o700 });
+  const s3 = await startSeaweed(join(folder, "s3"));
+  stage.after(s3.kill);
+  await s3.addBucket("records", 1);
+  await databases.settled();
+  step("three PostgreSQL servers under Patroni and etcd; a bucket with Object Lock on SeaweedFS");
+
+  const [port = 0, databasePort = 0, ...notaryPorts] = await freePorts(5);
+  startBalancer(stage, databases, { port, databasePort, notaryPorts });
+  const url = `https://127.0.0.1:${port}`;
+  const verified = `sslmode=verify-full&sslrootcert=${join(folder, "cert.pem")}`;
+  const env = {
+    ATTESTRY_DATABASE: `postgres://attestry_owner:${databases.password}@127.0.0.1:${databasePort}/attestry?${verified}`,
+    ATTESTRY_PASSPHRASE: randomBytes(16).toString("hex"),
+    AWS_ACCESS_KEY_ID: s3.env.AWS_ACCESS_KEY_ID,
+    AWS_SECRET_ACCESS_KEY: s3.env.AWS_SECRET_ACCESS_KEY,
+    AWS_SESSION_TOKEN: "",
+    AWS_REGION: "us-east-1",
+    NODE_EXTRA_CA_CERTS: join(folder, "cert.pem"),
+  };
+  const attestry: Site["attestry"] = (...args) => run(args, { home: folder, env });
+  const common = ["--public-url", url, "--trust-proxy", "127.0.0.1", "--audit-every", "off"];
+
+  // The first start creates the log and its keys.
+  const data = join(folder, "first/notary");
+  mkdirSync(data, { recursive: true, mode: 0o700 });
+  const objects = { kind: "s3", url: "s3://records/vault", endpoint: s3.env.AWS_ENDPOINT_URL };
+  writeFileSync(join(data, "vault.json"), JSON.stringify({ objects }));
+  const first = await startNotary(stage, join(folder, "first"), [...common, "--no-ledger"], env);
+  const ledger = await startLedger(stage, attestry, first);
+  await first.stop();
+  const joinFile = join(folder, "notary.join");
+  await answerOf(attestry("join", "--export", joinFile, "--data", data, "--json"));
+
+  const notaries = notaryPorts.map((own, at) =>
+    notaryMachine(stage, `notary-${at + 1}`, own, [...common, ...ledger, "--join", joinFile], env),
+  );
+  for (const notary of notaries) await notary.start();
+  await waitFor("the balancer", async () => (await fetch(`${url}/readyz`)).ok);
+  step(`three notaries have joined behind HAProxy at ${url}, and anchor on one ledger`);
+  const token = readFileSync(join(data, "admin.token"), "utf8").trim();
+  return { url, token, notaries, databases, s3, attestry };
+}
+
+async function answerOf(running: Promise<Ran>): Promise<Json> {
+  const { code, stdout, stderr } = await running;
+  if (code !== 0) throw new Error(stdout + stderr);
+  return JSON.parse(stdout);
+}
+
+/** One for the balancer and the databases, which is its own authority. */
+function makeCertificate(folder: string): Record<"cert" | "key", string> {
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -keyout key.pem -out cert.pem";
+  const names = ["-subj", "/CN=drill", "-addext", "subjectAltName=IP:127.0.0.1"];
+  execFileSync(pathOf("openssl"), [...request.split(" "), ...names], { cwd: folder, stdio: "pipe" });
+  const [cert = "", key = ""] = ["cert.pem", "key.pem"].map((name) => readFileSync(join(folder, name), "utf8"));
+  writeFileSync(join(folder, "cert-and-key.pem"), cert + key, { mode: 0o600 });
+  return { cert, key };
+}
+
+interface Ports extends Record<"port" | "databasePort", number> {
+  readonly notaryPorts: readonly number[];
+}
+
+function startBalancer({ folder, after }: Stage, { servers }: Databases, ports: Ports): void {
+  const settings = fromTemplate("haproxy.cfg", [
+    ["bind :443", `bind 127.0.0.1:${ports.port}`],
+    ["bind :5432", `bind 127.0.0.1:${ports.databasePort}`],
+    ...servers.map(
+      ({ name, port, apiPort }) => [`${name}:5432 port 8008`, `127.0.0.1:${port} port ${apiPort}`] as const,
+    ),
+    ...ports.notaryPorts.map((port, at) => [`notary-${at + 1}:8080`, `127.0.0.1:${port}`] as const),
+    ["/etc/attestry", folder],
+    ["maxconn 4000", "maxconn 400"], // within a user's usual limit of open files
+    // There are no names to look up.
+    ["resolvers system\n    parse-resolv-conf\n", ""],
+    [" resolvers system", ""],
+  ]);
+  writeFileSync(join(folder, "haproxy.cfg"), settings);
+  const child = startLogged(join(folder, "haproxy.log"), "haproxy", ["-db", "-f", join(folder, "haproxy.cfg")]);
+  after(() => kill(child));
+}
+
+/** A chain apart from the notaries, with the log's contract. Returns the notaries' options for it. */
+async function startLedger(
+  { after }: Stage,
+  attestry: Site["attestry"],
+  { url, data }: RunningNotary,
+): Promise<string[]> {
+  const chain = await startChain(["--block-time", "1"]);
+  after(chain.close);
+  const { account } = await answerOf(attestry("ledger", "account", "--data", data, "--json"));
+  await chain.control("anvil_setBalance", account, "0x56bc75e2d63100000"); // 100 ether
+  const deploying = attestry("ledger", "deploy", "--ledger", chain.url, "--notary", url, "--data", data, "--json");
+  const { contract } = await answerOf(deploying);
+  return ["--ledger", chain.url, "--contract", contract, "--finality", "1", "--anchor-every", "3"];
+}
+
+function notaryMachine(
+  stage: Stage,
+  name: string,
+  port: number,
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+): NotaryMachine {
+  const home = join(stage.folder, name);
+  let running: RunningNotary | undefined;
+  return {
+    name,
+    url: `http://127.0.0.1:${port}`,
+    data: join(home, "notary"),
+    async kill() {
+      await running?.kill();
+      rmSync(home, { recursive: true });
+    },
+    async start() {
+      mkdirSync(home, { mode: 0o700 });
+      running = await startNotary(stage, home, [...args, "--port", String(port)], env);
+      running.process.stderr?.pipe(createWriteStream(`${home}.log`, { flags: "a" }));
+    },
+  };
+}
