@@ -45,8 +45,16 @@ export function encodeHex(bytes: Uint8Array): string {
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
   if (text.length % 2 === 1 || /[^0-9a-f]/.test(text))
     throw new AttestryError(code, "The text is not lower-case hexadecimal.");
-  if (hasNativeCodecs) return Uint8Array.fromHex(text);
-  return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+  // V8 keeps up to 64 bytes in its heap, but `fromHex` always allocates outside of it, which takes several times as long.
+  if (hasNativeCodecs && text.length > 128) return Uint8Array.fromHex(text);
+  const bytes = new Uint8Array(text.length / 2);
+  for (let at = 0; at < bytes.length; at++) bytes[at] = 16 * hexDigitAt(text, 2 * at) + hexDigitAt(text, 2 * at + 1);
+  return bytes;
+}
+
+function hexDigitAt(text: string, at: number): number {
+  const unit = text.charCodeAt(at);
+  return unit <= 0x39 ? unit - 0x30 : unit - 0x57; // "0" is 0x30, and "a" is 0x61
 }
 
 export function encodeBase64(bytes: Uint8Array): string {
