@@ -49,19 +49,7 @@ export async function importTable(
   options: ImportOptions,
   output: Output,
 ): Promise<ExitCode> {
-  const bytes = readBytes(path);
-  // By default the heap grows to several times its live data, which for a county's parcels is hundreds of megabytes.
-  if (bytes.length > largeFile) setFlagsFromString("--heap-growing-percent=15");
-  const named = options.mapping === undefined ? undefined : parseMapping(readText(options.mapping), options.mapping);
-  if (options.on !== undefined && options.parcels === undefined)
-    throw new AttestryError("USAGE", "--on joins two files. Name the second one with --parcels.");
-  const read = await readFiles(bytes, {
-    ...options,
-    mapping: named,
-    separator: options.separator === "tab" ? "\t" : options.separator,
-    parcels: options.parcels === undefined ? undefined : readBytes(options.parcels),
-    openDatabase,
-  });
+  const { read, named, source } = await readGiven(path, options);
   const { table } = read;
   const token = bearerToken(options, "a token with the role registrar");
   const client = createRegisterClient({ url: serverUrl(options.server), token, timeout: 120_000 });
@@ -73,7 +61,7 @@ export async function importTable(
   const plan = await planImport(read, mapping, { hasHolders, decimal: decimalMark(options.decimal), crs });
   const progress = createProgress(dryRun ? "Looking" : "Importing", !output.json, "records");
   progress.setTotal(plan.records.length, 0);
-  const sending = { source: encodeHex(sha256(bytes)), dryRun, onSent: progress.addFiles };
+  const sending = { source, dryRun, onSent: progress.addFiles };
   const done = await sendRecords(client, register, plan, sending).finally(progress.end);
   const { leftOut, warnings, notes } = plan;
   const accepted = dryRun ? acceptedOf(plan, done) : [];
@@ -87,6 +75,24 @@ export async function importTable(
   for (const note of notes) output.note(plain(note));
   if (leftOut.length > 0) output.note(plain(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
   return done.refused.length === 0 ? 0 : 1;
+}
+
+/** Returns the file's hash instead of its bytes, so that they take no memory during the import. */
+async function readGiven(path: string, options: ImportOptions) {
+  const bytes = readBytes(path);
+  // By default the heap grows to several times its live data, which for a county's parcels is hundreds of megabytes.
+  if (bytes.length > largeFile) setFlagsFromString("--heap-growing-percent=15 --semi-space-growth-factor=1");
+  const named = options.mapping === undefined ? undefined : parseMapping(readText(options.mapping), options.mapping);
+  if (options.on !== undefined && options.parcels === undefined)
+    throw new AttestryError("USAGE", "--on joins two files. Name the second one with --parcels.");
+  const read = await readFiles(bytes, {
+    ...options,
+    mapping: named,
+    separator: options.separator === "tab" ? "\t" : options.separator,
+    parcels: options.parcels === undefined ? undefined : readBytes(options.parcels),
+    openDatabase,
+  });
+  return { read, named, source: encodeHex(sha256(bytes)) };
 }
 
 function decimalMark(given: string | undefined): DecimalMark | undefined {

@@ -1,6 +1,6 @@
 /** Finds outlines that cross themselves or overlap others. Shared borders and tiny overlaps from surveying do not count. */
 import Flatbush from "flatbush";
-import type { Point, Polygon } from "./polygons.ts";
+import { isInDegrees, type Point, type Polygon } from "./polygons.ts";
 
 /** In meters: how far an edge must cross another edge, or reach into another outline, to count as a fault. */
 const tolerance = { crossed: 0.01, overlap: 0.25 };
@@ -13,51 +13,78 @@ export interface Fault {
   readonly other?: number;
 }
 
+/** A polygon's rings, each as x and y of one point after another. That takes a fifth of the memory of `Polygon`. */
+type Rings = readonly (readonly number[])[];
 type Edge = readonly [from: Point, to: Point];
 type Box = [west: number, south: number, east: number, north: number];
 
 /**
  * Each outline is reported at most once for overlapping, together with one earlier outline that it overlaps.
- * @param outlineAt is called again and again, so that not all outlines are in memory at once
+ * @param given is read one at a time. An outline without polygons has no faults.
  */
-export function findFaults(count: number, outlineAt: (at: number) => readonly Polygon[], inDegrees: boolean): Fault[] {
-  if (count === 0) return [];
-  const boxes = Array.from({ length: count }, (_, at) => boxOf(outlineAt(at).flat(2)));
-  const index = new Flatbush(count);
-  for (const box of boxes) index.add(...box);
+export function findFaults(given: Iterable<readonly Polygon[]>): Fault[] {
+  const drawn: { readonly at: number; readonly polygons: readonly Rings[] }[] = [];
+  let [count, inDegrees] = [0, false];
+  for (const polygons of given) {
+    if (drawn.length === 0) inDegrees = isInDegrees(polygons);
+    if (polygons.length > 0) drawn.push({ at: count, polygons: polygons.map((rings) => rings.map(flatten)) });
+    count += 1;
+  }
+  if (drawn.length === 0) return [];
+  const index = new Flatbush(drawn.length);
+  for (const { polygons } of drawn) index.add(...boxOf(polygons));
   index.finish();
   const perY = inDegrees ? metersPerDegree : 1;
-  return boxes.flatMap(([west, south, east, north], at): Fault[] => {
+  return drawn.flatMap(({ at, polygons }, place): Fault[] => {
+    const [west, south, east, north] = boxOf(polygons);
     const perX = inDegrees ? perY * Math.cos((south * Math.PI) / 180) : 1;
-    const inMeters = ([x, y]: Point): Point => [(x - west) * perX, (y - south) * perY];
-    const edgesAt = (which: number): Edge[][] =>
-      outlineAt(which).map((rings) => rings.flatMap((ring) => edgesOf(ring.map(inMeters))));
-    const own = edgesAt(at);
+    const inMeters = (x: number, y: number): Point => [(x - west) * perX, (y - south) * perY];
+    const own = edgesOf(polygons, inMeters);
+    const parts = polygons.length === 1 ? [own] : polygons.map((rings) => edgesOf([rings], inMeters));
     const [dx, dy] = [tolerance.overlap / perX, tolerance.overlap / perY];
     const other = index
-      .search(west + dx, south + dy, east - dx, north - dy, (one) => one < at)
+      .search(west + dx, south + dy, east - dx, north - dy, (one) => one < place)
       .sort((a, b) => a - b)
-      .find((one) => overlap(own.flat(), edgesAt(one).flat()));
+      .map((one) => drawn[one] as (typeof drawn)[number])
+      .find((one) => overlap(own, edgesOf(one.polygons, inMeters)));
     return [
-      ...(own.some((edges) => anyCross(edges, edges, tolerance.crossed)) ? [{ code: "crossed", at } as const] : []),
-      ...(other === undefined ? [] : [{ code: "overlap", at, other } as const]),
+      ...(parts.some((edges) => anyCross(edges, edges, tolerance.crossed)) ? [{ code: "crossed", at } as const] : []),
+      ...(other === undefined ? [] : [{ code: "overlap", at, other: other.at } as const]),
     ];
   });
 }
 
-function boxOf(points: readonly Point[]): Box {
+function flatten(ring: readonly Point[]): number[] {
+  const flat = new Array<number>(2 * ring.length);
+  for (let at = 0; at < flat.length; at++) flat[at] = (ring[at >> 1] as Point)[at & 1] as number;
+  return flat;
+}
+
+function boxOf(polygons: readonly Rings[]): Box {
   const box: Box = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const [x, y] of points) {
-    box[0] = Math.min(box[0], x);
-    box[1] = Math.min(box[1], y);
-    box[2] = Math.max(box[2], x);
-    box[3] = Math.max(box[3], y);
-  }
+  for (const rings of polygons)
+    for (const ring of rings)
+      for (let at = 0; at < ring.length; at += 2) {
+        box[0] = Math.min(box[0], ring[at] as number);
+        box[1] = Math.min(box[1], ring[at + 1] as number);
+        box[2] = Math.max(box[2], ring[at] as number);
+        box[3] = Math.max(box[3], ring[at + 1] as number);
+      }
   return box;
 }
 
-function edgesOf(ring: readonly Point[]): Edge[] {
-  return ring.slice(1).map((to, at) => [ring[at] as Point, to]);
+function edgesOf(polygons: readonly Rings[], pointOf: (x: number, y: number) => Point): Edge[] {
+  const edges: Edge[] = [];
+  for (const rings of polygons)
+    for (const ring of rings) {
+      let from: Point | undefined;
+      for (let at = 0; at < ring.length; at += 2) {
+        const to = pointOf(ring[at] as number, ring[at + 1] as number);
+        if (from !== undefined) edges.push([from, to]);
+        from = to;
+      }
+    }
+  return edges;
 }
 
 function overlap(a: readonly Edge[], b: readonly Edge[]): boolean {
@@ -69,29 +96,37 @@ function overlap(a: readonly Edge[], b: readonly Edge[]): boolean {
  * detects identical outlines.
  */
 function reachesInto(a: readonly Edge[], b: readonly Edge[]): boolean {
-  const isWithin = (point: Point): boolean =>
-    crossingsAt(point[1], b).filter((x) => x > point[0]).length % 2 === 1 &&
-    b.every((edge) => distance(point, edge) > tolerance.overlap);
-  const [, south, , north] = boxOf(a.map(([from]) => from));
-  const [left = Number.NaN, right = Number.NaN] = crossingsAt((south + north) / 2, a).sort((x, y) => x - y);
-  return (
-    isWithin([(left + right) / 2, (south + north) / 2]) ||
-    a.some(([from, to]) => isWithin(from) || isWithin([(from[0] + to[0]) / 2, (from[1] + to[1]) / 2]))
-  );
+  let [south, north] = [Infinity, -Infinity];
+  for (const edge of a) {
+    const [from, to] = [edge[0], edge[1]];
+    if (isWithin(from[0], from[1], b) || isWithin((from[0] + to[0]) / 2, (from[1] + to[1]) / 2, b)) return true;
+    south = Math.min(south, from[1]);
+    north = Math.max(north, from[1]);
+  }
+  const y = (south + north) / 2;
+  const crossings = a.map((edge) => crossingAt(y, edge)).filter((x) => !Number.isNaN(x));
+  const [left = Number.NaN, right = Number.NaN] = crossings.sort((one, other) => one - other);
+  return isWithin((left + right) / 2, y, b);
 }
 
-/** Where a line from west to east meets the edges. */
-function crossingsAt(y: number, edges: readonly Edge[]): number[] {
-  const found: number[] = [];
-  for (const [from, to] of edges)
-    if (from[1] > y !== to[1] > y) found.push(from[0] + ((y - from[1]) / (to[1] - from[1])) * (to[0] - from[0]));
-  return found;
+/** Whether the point is inside the outline, and farther from its edges than the tolerance. */
+function isWithin(x: number, y: number, edges: readonly Edge[]): boolean {
+  let isInside = false;
+  for (const edge of edges) if (crossingAt(y, edge) > x) isInside = !isInside;
+  return isInside && edges.every((edge) => squaredDistance(x, y, edge) > tolerance.overlap ** 2);
 }
 
-function distance([x, y]: Point, [[x1, y1], [x2, y2]]: Edge): number {
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const along = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy) || 0));
-  return Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
+/** Where a line from west to east meets the edge; NaN if it does not. */
+function crossingAt(y: number, edge: Edge): number {
+  const [from, to] = [edge[0], edge[1]];
+  return from[1] > y === to[1] > y ? Number.NaN : from[0] + ((y - from[1]) / (to[1] - from[1])) * (to[0] - from[0]);
+}
+
+function squaredDistance(x: number, y: number, edge: Edge): number {
+  const [from, to] = [edge[0], edge[1]];
+  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+  const along = Math.max(0, Math.min(1, ((x - from[0]) * dx + (y - from[1]) * dy) / (dx * dx + dy * dy) || 0));
+  return (x - from[0] - along * dx) ** 2 + (y - from[1] - along * dy) ** 2;
 }
 
 function anyCross(a: readonly Edge[], b: readonly Edge[], by: number): boolean {

@@ -2,7 +2,7 @@
 import { type OpenOptions, openTable } from "../files/open.ts";
 import { convertOutlines } from "../outline/column.ts";
 import { findFaults } from "../outline/faults.ts";
-import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
+import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { type Joined, joinParcels } from "./join.ts";
 import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
@@ -91,19 +91,19 @@ function hasBareAmounts({ records }: Gathered): boolean {
 }
 
 function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {
-  const polygonsOf = (one: GatheredRecord | undefined): readonly Polygon[] => {
-    const shape = readShape(one?.record.fields?.[field] ?? "");
-    return shape.kind === "area" ? shape.polygons : [];
-  };
-  const about = (one: GatheredRecord | undefined) => ({ row: one?.rows[0] ?? 0, number: one?.record.number ?? "" });
-  const { drawn = [], blank = [] } = Object.groupBy(records, (one) => (polygonsOf(one).length > 0 ? "drawn" : "blank"));
-  const faults = findFaults(drawn.length, (at) => polygonsOf(drawn[at]), isInDegrees(polygonsOf(drawn[0])));
-  return [
-    ...faults.map(({ code, at, other }) => ({
-      code,
-      ...about(drawn[at]),
-      ...(other !== undefined && { other: about(drawn[other]).number }),
-    })),
-    ...(isExpected ? blank.map((one) => ({ code: "no-outline" as const, ...about(one) })) : []),
-  ];
+  const about = (at: number) => ({ row: records[at]?.rows[0] ?? 0, number: records[at]?.record.number ?? "" });
+  const blank: ImportWarning[] = [];
+  function* readOutlines(): Generator<readonly Polygon[]> {
+    for (const [at, { record }] of records.entries()) {
+      const shape = readShape(record.fields?.[field] ?? "");
+      if (shape.kind !== "area" && isExpected) blank.push({ code: "no-outline", ...about(at) });
+      yield shape.kind === "area" ? shape.polygons : [];
+    }
+  }
+  const faults = findFaults(readOutlines()).map(({ code, at, other }) => ({
+    code,
+    ...about(at),
+    ...(other !== undefined && { other: about(other).number }),
+  }));
+  return [...faults, ...blank];
 }

@@ -8,7 +8,8 @@ export function isGeoJson(text: string): boolean {
 
 interface Feature {
   readonly properties?: Readonly<Record<string, unknown>> | null;
-  readonly geometry?: unknown;
+  /** As text, which takes a fraction of the memory of its points. */
+  readonly geometry: string;
 }
 
 /** @throws USAGE_FILE */
@@ -23,7 +24,7 @@ export function readFeatures(text: string): {
   const columns = [...names, "geometry"];
   const rows = features.map(({ properties, geometry }, at) => ({
     row: at + 1,
-    cells: [...[...names].map((name) => asText(properties?.[name])), asText(geometry)],
+    cells: [...[...names].map((name) => asText(properties?.[name])), geometry],
   }));
   const numeric = [...names].filter((name) =>
     features.every(({ properties }) => typeof properties?.[name] !== "string"),
@@ -31,28 +32,53 @@ export function readFeatures(text: string): {
   return { columns, rows, crs, numeric };
 }
 
+/** Parses one feature at a time: all of a county's at once would take ten times the file's size in memory. */
 function parse(text: string): { readonly features: readonly Feature[]; readonly crs: string | undefined } {
-  let value: unknown;
+  const cuts = findFeatures(text);
+  const rest = cuts.length === 0 ? text : text.slice(0, (cuts[0] as number) + 1) + text.slice(cuts.at(-1));
+  const { type, features: uncut, crs } = parseJson(rest) as { type?: unknown; features?: unknown; crs?: Feature };
+  if (type !== "FeatureCollection" || !Array.isArray(uncut)) throw noCollection();
+  const pieces = cuts.slice(1).map((end, at) => text.slice((cuts[at] as number) + 1, end));
+  const isEmpty = pieces.length === 1 && pieces[0]?.trim() === "";
+  const features = isEmpty ? [] : pieces.map((piece) => featureOf(parseJson(piece)));
+  return { features: features.concat(uncut.map(featureOf)), crs: asText(crs?.properties?.["name"]) || undefined };
+}
+
+/** The positions of the brackets of the list `features`, and of the commas between its items. None if it is not found. */
+function findFeatures(text: string): number[] {
+  const opening = /"features"\s*:\s*\[/y;
+  const cuts: number[] = [];
+  for (let at = 0, depth = 0; at < text.length; at++) {
+    const character = text[at];
+    if (character === '"') {
+      opening.lastIndex = at;
+      if (depth === 1 && opening.test(text)) cuts.push(opening.lastIndex - 1);
+      for (at++; at < text.length && text[at] !== '"'; ) at += text[at] === "\\" ? 2 : 1;
+    } else if (character === "{" || character === "[") depth++;
+    else if (character === "}" || character === "]") {
+      if (--depth === 1 && cuts.length > 0) return [...cuts, at];
+    } else if (character === "," && depth === 2 && cuts.length > 0) cuts.push(at);
+  }
+  return [];
+}
+
+function parseJson(text: string): unknown {
   try {
-    value = JSON.parse(text);
+    return JSON.parse(text);
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", "The file looks like GeoJSON but is truncated or damaged.", { cause });
   }
-  const { type, features, crs } = value as {
-    readonly type?: unknown;
-    readonly features?: unknown;
-    readonly crs?: Feature;
-  };
-  if (type === "FeatureCollection" && Array.isArray(features) && features.every(isObject))
-    return { features, crs: asText(crs?.properties?.["name"]) || undefined };
-  throw new AttestryError(
-    "USAGE_FILE",
-    "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.",
-  );
 }
 
-function isObject(value: unknown): value is Feature {
-  return typeof value === "object" && value !== null;
+function featureOf(value: unknown): Feature {
+  if (typeof value !== "object" || value === null) throw noCollection();
+  const { properties = null, geometry } = value as Omit<Feature, "geometry"> & { readonly geometry?: unknown };
+  return { properties, geometry: asText(geometry) };
+}
+
+function noCollection(): AttestryError {
+  const message = "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.";
+  return new AttestryError("USAGE_FILE", message);
 }
 
 function asText(value: unknown): string {

@@ -67,6 +67,23 @@ test("an ambiguous or unreadable file gives an error that says what to specify o
   refused(new Uint8Array(500_000_001), /exceeds 500 MB\. Split it/);
 });
 
+test("GeoJSON is cut into its features, whatever their texts and the other members contain", () => {
+  const read = (text: string) => readTable(utf8(text), { wanted: [] });
+  const cellsOf = (text: string): unknown[] => read(text).rows.map(({ cells }) => cells);
+  const names = ['a "features": [1, 2], }', "ends with \\"];
+  const geometry = { type: "Point", coordinates: [1, 2] };
+  const features = names.map((name) => ({ properties: { name }, geometry, features: [1, 2] }));
+  const crs = { properties: { name: "EPSG:2272" }, features: [3, 4] };
+  const text = JSON.stringify({ name: "features", bbox: [1, 2], crs, features, type: "FeatureCollection" }, null, 1);
+  const expected = names.map((name) => [name, JSON.stringify(geometry)]);
+  assert.deepEqual([cellsOf(text), read(text).crs], [expected, "EPSG:2272"]);
+  assert.deepEqual(cellsOf(text.replace('\n "features"', '"\\u0066eatures"')), expected);
+  assert.deepEqual(cellsOf('{"type":"FeatureCollection","features":[ ]}'), []);
+  for (const list of ["[{},]}", "[{}{}]}", "[,]}", "[{}}}", "[{}]", "[{},{"])
+    assert.throws(() => read(`{"type":"FeatureCollection","features":${list}`), /truncated or damaged/, list);
+  assert.throws(() => read('{"type":"FeatureCollection","features":[1]}'), /not a GeoJSON FeatureCollection/);
+});
+
 test("shares are read as people write them, and never by guessing", () => {
   for (const [text, share] of [
     ["1/2", [1, 2]],
