@@ -1,5 +1,7 @@
 // Casework over HTTP, tested with the least privileged role that is needed, and as a stranger.
 import assert from "node:assert/strict";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
@@ -78,16 +80,21 @@ test("search accepts informal input, and finds names only for those who may see 
   assert.equal(await found(registrar, "births", "Diaz"), "");
 });
 
-test("a large register is indexed in the background, and the answer says so until then", async (t) => {
+test("a large import is whole, and is indexed in the background; the answer says so until then", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
+  const birth = (number: string, name: string): OldRecord => ({ number, holders: [], fields: { name } });
+  const records = Array.from({ length: 2100 }, (_, at) => birth(`B${at}`, at % 2 === 0 ? "Li Wei" : `Child ${at}`));
   const mother = person();
-  const records = Array.from({ length: 2100 }, (_, at): OldRecord => ({ number: `B${at}`, holders: [] }));
-  await registrar.importRecords("births", {
-    records: [
-      ...records,
-      { number: "Z", holders: [], fields: { name: "Ana Diaz" }, entries: [{ kind: "entitled", key: mother.party }] },
-    ],
-  });
+  const entries = [{ kind: "entitled", key: mother.party }];
+  records.push(birth("B7", "Somebody Else"), { ...birth("Z", "Ana Diaz"), entries });
+  const { imported, refused } = await registrar.importRecords("births", { records });
+  assert.deepEqual([imported, refused.map(({ at, reason }) => [at, reason])], [2101, [[2100, "EXISTS"]]]);
+  const again = await registrar.importRecords("births", { records: records.slice(1000, 2100) });
+  assert.deepEqual(again, { imported: 0, unchanged: 1100, refused: [] });
+  using database = new DatabaseSync(join(server.data, "registers.db"), { readOnly: true });
+  const stored = database.prepare("SELECT count(*) AS hashes, count(DISTINCT look_up) AS names FROM secrets").get();
+  assert.deepEqual({ ...stored }, { hashes: 2101, names: 1052 }, "equal names have different hashes");
+
   assert.deepEqual(await anybody.lookUp("births", "Diaz"), { records: [] });
   let answer = await registrar.lookUp("births", "Diaz");
   assert.deepEqual(answer, { records: [], incomplete: true });
@@ -98,6 +105,8 @@ test("a large register is indexed in the background, and the answer says so unti
     answer.records.map(({ number }) => number),
     ["Z"],
   );
+  assert.equal((await registrar.search("births", "Li Wei")).length, 50);
+  assert.equal(await found(registrar, "births", "C. 1501"), "B1501");
 });
 
 test("an applicant cannot slip another title into an identification", async (t) => {

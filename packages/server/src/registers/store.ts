@@ -84,10 +84,11 @@ export async function openRegisterStore(storage: Storage, options: OpenOptions =
   return sharedStore(tables, storage.database.share());
 }
 
-function embeddedStore({ db, dialect, transaction, durably, purge, close }: Tables<RegisterTables>): RegisterStore {
+function embeddedStore(tables: Tables<RegisterTables>): RegisterStore {
+  const { db, dialect, transaction, bulkTransaction: writeBulk, durably, purge, close } = tables;
   const writeAnytime: StoreContext["write"] = (change) => durably(() => transaction(change));
   return {
-    ...storeMethods({ db, dialect, durably, write: transaction, writeAnytime, droppedUntil: 0 }),
+    ...storeMethods({ db, dialect, durably, write: transaction, writeBulk, writeAnytime, droppedUntil: 0 }),
     ...{ location: "registers.db", isShared: false, durably, purge, close },
     withWriteLock: (change) => change(),
   };
@@ -98,8 +99,9 @@ function sharedStore(tables: Tables<RegisterTables>, database: Database): Regist
   const { db, dialect, durably, purge } = tables;
   const writeLock = createWriteLock(database, db);
   const write = createWriteGroup(tables, { begin: writeLock.check, doubt: writeLock.doubt });
+  const writeAnytime = createWriteGroup(tables);
   return {
-    ...storeMethods({ db, dialect, durably, write, writeAnytime: createWriteGroup(tables), droppedUntil: 0 }),
+    ...storeMethods({ db, dialect, durably, write, writeBulk: write, writeAnytime, droppedUntil: 0 }),
     ...{ location: "the database", isShared: true, durably, purge },
     withWriteLock: writeLock.withWriteLock,
     close: () => tables.close().finally(database.close),

@@ -48,18 +48,20 @@ export async function prepareTables(database: Database, schema: Schema, options:
 export function sharedTables<DB>(database: Database, schema: Schema<DB>, timeout?: number): Tables<DB> {
   const dialect = database.kind === "postgres" ? postgres : sqlServer;
   const db = createKysely<DB>(schema, dialect, createSharedDriver(database, schema, timeout));
+  const transaction: Tables<DB>["transaction"] = async (change) => {
+    for (let left = mostRuns - 1; ; left--) {
+      try {
+        return await db.transaction().execute((within) => change({ db: within, dialect }));
+      } catch (error) {
+        if (left === 0 || !database.errors.isUndone(error)) throw error;
+      }
+    }
+  };
   return {
     db,
     dialect,
-    async transaction(change) {
-      for (let left = mostRuns - 1; ; left--) {
-        try {
-          return await db.transaction().execute((within) => change({ db: within, dialect }));
-        } catch (error) {
-          if (left === 0 || !database.errors.isUndone(error)) throw error;
-        }
-      }
-    },
+    transaction,
+    bulkTransaction: transaction,
     durably: (act) => act(), // each write resolves once it is durable
     purge: async () => {}, // docs/databases.md says what becomes of overwritten data
     check: async () => [],

@@ -117,6 +117,11 @@ export interface Tables<DB> extends Sql<DB> {
    */
   transaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
   /**
+   * Like `transaction`, for thousands of rows: SQLite writes them on another thread. `change` must do all its reading
+   * before its first write, and gets no results from its writes.
+   */
+  bulkTransaction<T>(change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
+  /**
    * Resolves once `act` has resolved and all writes so far are synced.
    * @throws If some writes could not be synced and are lost.
    */

@@ -1,7 +1,7 @@
 /** A schema's tables in their SQLite file (`node:sqlite`), opened with durable settings and migrated. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
@@ -9,10 +9,13 @@ import { sqlite } from "../sql/dialect.ts";
 import { createKysely } from "../sql/kysely.ts";
 import { isReadable, migrate, readVersion } from "../sql/migrate.ts";
 import type { AnyTables, OpenOptions, Schema, Tables } from "../sql/schema.ts";
+import { type BulkFile, createBulkWriter } from "./bulk.ts";
 import { cannotBeUsed, folderInUse, toStorageError } from "./database.ts";
 import { createSqliteDriver } from "./driver.ts";
 import { openReadOnly } from "./read-only.ts";
 import { groupedTransactions, singleTransactions } from "./write-group.ts";
+
+const checked = "PRAGMA cell_size_check = ON;";
 
 /** FULL: a commit returns after its fsync. */
 const durable = `
@@ -37,16 +40,18 @@ export async function openSqliteTables<DB>(
   let database: DatabaseSync | undefined;
   try {
     database = readOnly ? openReadOnly(path) : new DatabaseSync(path, { timeout: schema.file?.isExclusive ? 0 : 5000 });
-    database.exec("PRAGMA cell_size_check = ON");
+    database.exec(checked);
     if (schema.file?.isExclusive) database.exec("PRAGMA locking_mode = EXCLUSIVE");
     checkApplication(database, schema, path);
-    const tables = sqliteTables<AnyTables>(database, schema);
+    const settings = checked + durable + (schema.file?.settings ?? "");
+    const bulkFile = readOnly || schema.file?.isExclusive ? undefined : { path: resolve(path), settings };
+    const tables = sqliteTables<AnyTables>(database, schema, bulkFile);
     const found = await readVersion(schema, tables);
     if (readOnly && found === 0)
       throw new AttestryError("FATAL_CORRUPT", `${schema.title} is empty. Restore it from a backup.`);
     if (readOnly && !isReadable(schema, found)) return await openMigratedCopy(database, schema);
     if (!readOnly) {
-      database.exec(durable + (schema.file?.settings ?? ""));
+      database.exec(settings);
       // An exclusive file is locked from its first transaction on.
       if (found < version || schema.file?.isExclusive) await tables.durably(() => migrate(schema, tables, { version }));
       if (isNew) syncFolderSync(dirname(path));
@@ -58,19 +63,25 @@ export async function openSqliteTables<DB>(
   }
 }
 
-/** Wraps an open connection without checking or migrating its tables. Closing the result closes the connection. */
-export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Tables<DB> {
+/**
+ * Wraps an open connection without checking or migrating its tables. Closing the result closes the connection.
+ * @param bulkFile how to open a second connection; without one, bulk transactions are ordinary ones
+ */
+export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>, bulkFile?: BulkFile): Tables<DB> {
   const translated = (error: unknown): unknown => translate(schema, error);
   const transactions = schema.file?.hasGroupCommit
     ? groupedTransactions(database, translated)
     : singleTransactions(database);
   const db = createKysely<DB>(schema, sqlite, createSqliteDriver(database, transactions, translated));
-  /** Runs `act` between transactions. */
-  const alone = <T>(act: () => T): Promise<T> =>
-    db.connection().execute(async () => {
+  const bulk = bulkFile && createBulkWriter(schema, bulkFile);
+  const transaction: Tables<DB>["transaction"] = (change) =>
+    db.transaction().execute((within) => change({ db: within, dialect: sqlite }));
+  /** Runs `act` between transactions. Other statements wait until it has resolved. */
+  const alone = <T>(act: (connection: typeof db) => T | Promise<T>): Promise<T> =>
+    db.connection().execute(async (connection) => {
       try {
         transactions.flush();
-        return act();
+        return await act(connection);
       } catch (error) {
         throw translated(error);
       }
@@ -78,7 +89,9 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Ta
   return {
     db,
     dialect: sqlite,
-    transaction: (change) => db.transaction().execute((within) => change({ db: within, dialect: sqlite })),
+    transaction,
+    bulkTransaction: (change) =>
+      bulk && database.isOpen ? alone((connection) => bulk.write(connection, change)) : transaction(change),
     durably: transactions.durably,
     purge: () => alone(() => database.exec("PRAGMA wal_checkpoint(TRUNCATE)")),
     check: () =>
@@ -86,7 +99,11 @@ export function sqliteTables<DB>(database: DatabaseSync, schema: Schema<DB>): Ta
         const rows = database.prepare("PRAGMA integrity_check(20)").all();
         return rows.map((row) => String(row["integrity_check"])).filter((line) => line !== "ok");
       }),
-    close: () => alone(() => void (database.isOpen && database.close())),
+    close: () =>
+      alone(async () => {
+        await bulk?.close(); // first, since the connection that closes last removes the write-ahead file
+        if (database.isOpen) database.close();
+      }),
   };
 }
 

@@ -30,6 +30,7 @@ import type { ReadContext, RegisterContext, Transaction } from "../state/context
 import { takeOver } from "../state/imported.ts";
 import type { CheckedSecrets } from "../state/values.ts";
 import type { Secret } from "../store.ts";
+import { sealAhead } from "./seal-ahead.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
 
 export interface ImportOptions {
@@ -61,7 +62,9 @@ export interface RefusedRecord {
 /** How many records are decided before yielding to the event loop: about twenty milliseconds of work. */
 const atOnce = 100;
 /** Records that go into the log together. */
-const pieceLength = 700;
+const pieceLength = 500;
+/** For fewer records, starting the thread that encrypts takes longer than it saves. */
+const fewestSealedAhead = 1000;
 
 interface Opened {
   readonly step: Uint8Array;
@@ -85,19 +88,20 @@ export function importRecords(context: RegisterContext, register: string, option
     const open = createOpener(tx, { rules, evaluator, secrets, source: options.source, last });
     const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
     let unchanged = 0;
-    let names: Awaited<ReturnType<typeof openNames>> | undefined;
-    for (const [at, record] of records.entries()) {
-      if (at % pieceLength === 0) names = await lookUp(evaluator, secrets, records.slice(at, at + pieceLength));
-      if (at % atOnce === atOnce - 1) await setImmediate(); // lets other requests run
-      const known = await evaluator.read(record.number);
-      const holding = known && current(known, tx.now());
-      if (holding !== undefined && names !== undefined && isSameRecord(record, oldRecordOf(holding, names(holding)))) {
-        unchanged += 1;
-        continue;
+    for (const { from, names, sealing } of await preparePieces(evaluator, secrets, records)) {
+      const seal = await sealing;
+      for (const [offset, record] of records.slice(from, from + pieceLength).entries()) {
+        if (offset % atOnce === atOnce - 1) await setImmediate(); // lets other requests run
+        const known = await evaluator.read(record.number);
+        const holding = known && current(known, tx.now());
+        if (holding !== undefined && isSameRecord(record, oldRecordOf(holding, names(holding)))) {
+          unchanged += 1;
+          continue;
+        }
+        const result = known === undefined ? await open(record, seal) : existing(known);
+        if ("why" in result) refused.push({ at: from + offset, number: record.number, ...result });
+        else opened.push(result);
       }
-      const result = known === undefined ? await open(record) : existing(known);
-      if ("why" in result) refused.push({ at, number: record.number, ...result });
-      else opened.push(result);
     }
     if (!dryRun && opened.length > 0) {
       await options.announce?.(opened.length);
@@ -107,22 +111,32 @@ export function importRecords(context: RegisterContext, register: string, option
   });
 }
 
-/** The existing records with these numbers, read in one batch. */
-async function lookUp(
-  evaluator: Evaluator,
-  secrets: Secrets,
-  records: readonly OldRecord[],
-): ReturnType<typeof openNames> {
-  const numbers = records.map(({ number }) => number);
-  await evaluator.expect(
-    numbers,
-    records.flatMap(({ parcels = [] }) => parcels.map(({ number }) => number)),
-  );
-  const known = await Promise.all(numbers.map((number) => evaluator.read(number)));
-  return openNames(
-    secrets,
-    known.filter((record) => record !== undefined),
-  );
+/** What is needed to decide `pieceLength` records. */
+interface Piece {
+  /** The position of its first record. */
+  readonly from: number;
+  /** The names in those of its records that exist already. */
+  readonly names: Awaited<ReturnType<typeof openNames>>;
+  readonly sealing: Promise<Secrets["seal"]>;
+}
+
+/** Reads the records that exist, a piece at a time, and starts to encrypt the values of the others. */
+async function preparePieces(evaluator: Evaluator, secrets: Secrets, records: readonly OldRecord[]): Promise<Piece[]> {
+  const pieces: Piece[] = [];
+  for (let from = 0; from < records.length; from += pieceLength) {
+    if (from > 0) await setImmediate(); // lets other requests run
+    const some = records.slice(from, from + pieceLength);
+    const numbers = some.map(({ number }) => number);
+    const parcels = some.flatMap(({ parcels = [] }) => parcels.map(({ number }) => number));
+    await evaluator.expect(numbers, parcels);
+    const known = await Promise.all(numbers.map((number) => evaluator.read(number)));
+    const existing = known.filter((record) => record !== undefined);
+    const ahead = records.length < fewestSealedAhead ? [] : some.filter((_, at) => known[at] === undefined);
+    const sealing = sealAhead(secrets, ahead);
+    sealing.catch(() => {}); // awaited when the piece is decided
+    pieces.push({ from, names: await openNames(secrets, existing), sealing });
+  }
+  return pieces;
 }
 
 type Refusal = Omit<RefusedRecord, "at" | "number">;
@@ -139,11 +153,11 @@ interface OpenerContext {
 function createOpener(
   { notaryParty, now }: ReadContext,
   { rules, evaluator, secrets, source, last }: OpenerContext,
-): (record: OldRecord) => Promise<Opened | Refusal> {
+): (record: OldRecord, seal: Secrets["seal"]) => Promise<Opened | Refusal> {
   const { register } = rules;
   const opensAs = rules.steps[takeOver]?.to;
   const keyNames = new Map<Party, Secret>();
-  return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }) => {
+  return async ({ number, state = opensAs, holders, parcels, entries = [], fields = {} }, seal) => {
     if (state !== opensAs)
       return { reason: "STATE", why: `it is ${state}; only records that are ${opensAs} are imported` };
     const fault =
@@ -156,7 +170,7 @@ function createOpener(
     const sealed: Secret[] = [];
     const change: Change[] = [];
     const addValue = (field: string, value: string): Hash => {
-      const { digest, secret } = secrets.seal(field, tidyText(value));
+      const { digest, secret } = seal(field, tidyText(value));
       sealed.push(secret);
       return digest;
     };

@@ -3,7 +3,7 @@ import { type Grants, isGranted, type Party, partiesOf, type RecordState } from 
 import { compact, hasWords, isLetters, readingsOf, wordsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import { type Depth, depths, type Term } from "../state/word-index.ts";
+import { type Depth, depths, type Term } from "../state/word-keys.ts";
 import { openTexts } from "./texts.ts";
 
 /** The number of candidate records that are checked in one batch. */
@@ -53,24 +53,24 @@ function depthOf(grants: Grants): Depth {
 
 function* listCandidates({ words }: ReadContext, register: string, text: string, depth: Depth): Generator<string> {
   const seen = new Set<string>();
-  const terms = depth === depths.numbers ? [] : readingsOf(text).map(termsOf);
+  const readings = depth === depths.numbers ? [] : readingsOf(text);
+  const withLongWord = readings.filter((typed) => typed.some((word) => isLetters(word) && !isShort(word)));
   const searches: (readonly [readonly Term[], Depth])[] = [
     [/\d/.test(text) ? [{ text: compact(text) }] : [], depths.numbers],
-    ...terms.map((some) => [some.map(({ text }) => ({ text })), depth] as const),
-    ...terms.filter((some) => some.some(({ isBeginning }) => isBeginning)).map((some) => [some, depth] as const),
+    ...readings.map((typed) => [termsOf(typed, isShort), depth] as const),
+    ...withLongWord.map((typed) => [termsOf(typed, isLetters), depth] as const),
   ];
   for (const search of searches)
     for (const number of words.find(register, ...search)) if (seen.size < seen.add(number).size) yield number;
 }
 
-/**
- * The terms to look up in the index. A word of one or two letters may be an initial, and the index has no prefixes that
- * short. So such a word is looked up only if nothing longer was typed.
- */
-function termsOf(typed: readonly string[]): Term[] {
-  const long = typed.filter((word) => !isLetters(word) || word.length > 2);
-  if (long.length > 0) return long.map((text) => ({ text, isBeginning: isLetters(text) }));
-  return [{ text: typed.toSorted((a, b) => b.length - a.length)[0] ?? "" }];
+/** A word of one or two letters may be an initial. */
+const isShort = (word: string): boolean => isLetters(word) && word.length <= 2;
+
+/** The terms to look up in the index. If only short words were typed, the longest of them must match as a whole. */
+function termsOf(typed: readonly string[], isBeginning: (word: string) => boolean): Term[] {
+  const [whole] = typed.every(isShort) ? typed.toSorted((a, b) => b.length - a.length) : [];
+  return [...new Set(typed)].map((text) => ({ text, isBeginning: text !== whole && isBeginning(text) }));
 }
 
 /**

@@ -19,11 +19,13 @@ export async function searchRecords(
   const found = begun.flat().filter((number) => isGranted(grants, "parcels") || isNumber(number));
   const places = (record: RecordState): RecordState["fields"] =>
     placesOf(record).filter(({ name }) => isGranted(grants, "field", name));
+  // A town's name, or its largest owner's, may be in many thousands of records. Some may no longer have it.
+  const mostValues = 4 * limit;
   if (["place", "address"].some((name) => isGranted(grants, "field", name))) {
-    const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(wanted));
+    const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(wanted), mostValues);
     found.push(...(await findByFields(context, register, digests, places)));
   }
-  if (isGranted(grants, "names")) found.push(...(await findByHolder(context, register, wanted, limit)));
+  if (isGranted(grants, "names")) found.push(...(await findByHolder(context, register, wanted, limit, mostValues)));
   const numbers = [...new Set(found)].slice(0, limit);
   const records = new Map(
     (await context.reader.readRecords(register, numbers)).map((record) => [record.number, record]),
@@ -31,15 +33,20 @@ export async function searchRecords(
   return numbers.flatMap((number) => records.get(number) ?? []);
 }
 
-/** Numbers of the records with a holder of that name. */
+/**
+ * Numbers of the records with a holder of that name.
+ * @param mostValues how many stored copies of the name are followed up; by default all
+ */
 export async function findByHolder(
   context: ReadContext,
   register: string,
   name: string,
   limit: number,
+  mostValues?: number,
 ): Promise<string[]> {
   const secrets = await context.secrets();
-  const digests = await context.reader.findSecrets(ordersOf(name).flatMap((one) => secrets.lookUpsOf(one)));
+  const lookUps = ordersOf(name).flatMap((one) => secrets.lookUpsOf(one));
+  const digests = await context.reader.findSecrets(lookUps, mostValues);
   const keys = digests.map((party) => `party:${encodeHex(party)}`);
   const found = await Promise.all([
     context.reader.findRecords(register, keys, limit),

@@ -218,8 +218,8 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       return prover.fitting("record", register, (await store.findPlaces(register, digests)).slice(0, maxPlaces));
     },
     findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
-    async findSecrets(lookUps) {
-      const [digests, opener] = await Promise.all([store.findSecrets(lookUps), secrets()]);
+    async findSecrets(lookUps, most) {
+      const [digests, opener] = await Promise.all([store.findSecrets(lookUps, most), secrets()]);
       const opened = await opener.open(digests.map(encodeHex));
       return digests.filter((digest) => {
         const value = opened(encodeHex(digest))?.value;

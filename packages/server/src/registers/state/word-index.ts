@@ -11,17 +11,7 @@ import { compact, wordedHashesOf, wordsOf } from "../fields/words.ts";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
-
-/** Which kinds of word a search may match, by what its user may see. Each depth includes those before it. */
-export const depths = { numbers: 0, places: 1, values: 2 } as const;
-export type Depth = (typeof depths)[keyof typeof depths];
-
-export interface Term {
-  /** A word, a `compact` number, or the key of an entry's holder. */
-  readonly text: string;
-  /** Whether `text` also matches as a prefix. If so, it must have three letters or more. */
-  readonly isBeginning?: boolean;
-}
+import { addKeys, type Depth, depths, type Pattern, patternOf, seek, type Term } from "./word-keys.ts";
 
 export interface WordIndex {
   /**
@@ -43,7 +33,7 @@ export interface WordIndex {
 interface Page {
   /** The records' numbers, joined by line feeds. That takes a third of the memory of separate strings. */
   readonly numbers: string;
-  readonly keys: Uint32Array;
+  readonly keys: Int32Array;
   /** For each record, the position in `keys` at which its keys end. */
   readonly ends: Uint32Array;
 }
@@ -73,7 +63,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     const keys = records.map((record) => orNone(() => keysOf(record, opened)));
     const ends = new Uint32Array(keys.length);
     for (const [at, { length }] of keys.entries()) ends[at] = (ends[at - 1] ?? 0) + length;
-    pages.push({ numbers: records.map(({ number }) => number).join("\n"), keys: Uint32Array.from(keys.flat()), ends });
+    pages.push({ numbers: records.map(({ number }) => number).join("\n"), keys: Int32Array.from(keys.flat()), ends });
   }
 
   /** Adds one page, and returns whether there may be more. */
@@ -124,7 +114,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
       while (!isClosed && !(await this.catchUp(register))) await byRegister.get(register)?.building;
     },
     *find(register, terms, depth) {
-      const patterns = terms.map(patternOf);
+      const patterns = terms.toSorted((a, b) => b.text.length - a.text.length).map(patternOf);
       for (const page of byRegister.get(register)?.pages ?? []) {
         const found = findIn(page, patterns, depth);
         const listed = found.length === 0 ? [] : page.numbers.split("\n");
@@ -150,38 +140,15 @@ function orNone<T>(read: () => T[]): T[] {
 }
 
 function keysOf(record: RecordState, opened: Openings): number[] {
-  const numbers = [record, ...record.parcels].map(({ number }) => keyOf(compact(number), depths.numbers));
-  const holders = record.entries.flatMap(({ party }) => (party && !isByName(party) ? keyOf(party, depths.values) : []));
-  const words = wordedHashesOf(record).flatMap((hash) => {
+  const keys: number[] = [];
+  for (const { number } of [record, ...record.parcels]) addKeys(keys, compact(number), depths.numbers);
+  for (const { party } of record.entries) if (party && !isByName(party)) addKeys(keys, party, depths.values);
+  for (const hash of new Set(wordedHashesOf(record))) {
     const { field = "", value = "" } = orNone(() => [opened(hash)])[0] ?? {};
     const depth = isPlaceField(field) && record.parcels.length > 0 ? depths.places : depths.values;
-    return wordsOf(value).map((word) => keyOf(word, depth));
-  });
-  return [...new Set([...numbers, ...holders, ...words])];
-}
-
-/** The bits of a key that come from a word's first three letters, and all bits except the two of its depth. */
-const [beginningBits, wordBits] = [0xffff0000, 0xfffffffc];
-
-function keyOf(text: string, depth: Depth): number {
-  const whole = hashOf(text);
-  const beginning = /^\p{L}+$/u.test(text) ? hashOf(text.slice(0, 3)) : whole;
-  return ((beginning & beginningBits) | (whole & wordBits & ~beginningBits) | depth) >>> 0;
-}
-
-/** FNV-1a, with the last round of MurmurHash3. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  return hash ^ (hash >>> 13);
-}
-
-type Pattern = readonly [mask: number, bits: number];
-
-function patternOf({ text, isBeginning = false }: Term): Pattern {
-  const mask = isBeginning ? beginningBits : wordBits;
-  return [mask | 0, keyOf(text, depths.numbers) & mask];
+    for (const word of new Set(wordsOf(value))) addKeys(keys, word, depth);
+  }
+  return keys;
 }
 
 /** The positions of the page's records that have a key for each pattern. */
@@ -198,12 +165,4 @@ function findIn({ keys, ends }: Page, patterns: readonly Pattern[], depth: Depth
     at = seek(keys, end, keys.length, first, depth);
   }
   return found;
-}
-
-function seek(keys: Uint32Array, start: number, end: number, [mask, bits]: Pattern, depth: Depth): number {
-  for (let at = start; at < end; at++) {
-    const key = keys[at] as number;
-    if ((key & mask) === bits && (key & 3) <= depth) return at;
-  }
-  return -1;
 }

@@ -9,6 +9,8 @@ export type RegisterSql = Sql<RegisterTables>;
 export interface StoreContext extends RegisterSql, Pick<Tables<RegisterTables>, "durably"> {
   /** One transaction, under the write lock. It is readable when this resolves, and durable when `durably` does. */
   readonly write: Write<RegisterTables>;
+  /** Like `write`, for thousands of rows, with the limits of `Tables.bulkTransaction`. */
+  readonly writeBulk: Write<RegisterTables>;
   /** One durable transaction, for data unrelated to records and applications; allowed at any time. */
   readonly writeAnytime: Write<RegisterTables>;
   /** The time up to which unsigned applications have been deleted. */

@@ -34,11 +34,9 @@ const firstTables: Readonly<Record<string, TableShape>> = {
     },
     key: ["place"],
   },
-  secrets: {
-    columns: { digest: "digest", sealed: "bytes", look_up: "digest" },
-    key: ["digest"],
-    isCompact: true,
-  },
+  // Not compact: each new value would rewrite a page at a random place in a large table, instead of a small index. Files
+  // of earlier versions have the compact table, which takes the same statements.
+  secrets: { columns: { digest: "digest", sealed: "bytes", look_up: "digest" }, key: ["digest"] },
   secrets_key: { columns: { id: "integer", wrapped: "bytes" }, key: ["id"] },
   applications: {
     columns: {

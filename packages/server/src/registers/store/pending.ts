@@ -7,16 +7,26 @@ import { writeItem } from "./items.ts";
 import { putSecrets, toSecretRow } from "./secret-rows.ts";
 import type { DerivedStep, ItemChange, NewPending, Pending, Secret } from "./values.ts";
 
+/** From this number of items on, writing them on another thread is worth starting that thread. */
+const fewestInBulk = 400;
+
+/** Many steps that change nothing but their records, as those of an import, are written in bulk. */
+function writerFor({ write, writeBulk }: StoreContext, pending: readonly NewPending[]): StoreContext["write"] {
+  const isPlain = ({ kind, changes }: NewPending): boolean => kind === "step" && changes.length === 0;
+  return pending.length >= fewestInBulk && pending.every(isPlain) ? writeBulk : write;
+}
+
 /** Stores items as pending, with the values behind their hashes. */
 export function addPending(
-  { write }: StoreContext,
+  store: StoreContext,
   pending: readonly NewPending[],
   secrets: readonly Secret[],
 ): Promise<readonly Pending[]> {
+  const write = writerFor(store, pending);
   return write(async (on) => {
-    await putSecrets(on, secrets.map((secret) => toSecretRow(on, secret))); // biome-ignore format: one line
     const query = on.db.selectFrom("pending").select(({ fn }) => fn.max("place").as("last"));
     const last = (await query.executeTakeFirst())?.last ?? 0;
+    await putSecrets(on, secrets.map((secret) => toSecretRow(on, secret))); // biome-ignore format: one line
     const added = pending.map((one, at): Pending => ({ ...one, place: last + 1 + at }));
     const rows = added.map(({ place, kind, register, number, statement, body, ...effects }) => {
       return { place, kind, register, number, statement, body, after: encodeEffects(effects) };
@@ -38,12 +48,9 @@ export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> 
 }
 
 /** Marks them as registered at those log entries: they take effect, and erasures are carried out. */
-export function settle(
-  { write }: StoreContext,
-  pending: readonly Pending[],
-  entries: readonly number[],
-): Promise<void> {
+export function settle(store: StoreContext, pending: readonly Pending[], entries: readonly number[]): Promise<void> {
   const logged = pending.map((one, at) => ({ ...one, entry: entries[at] as number }));
+  const write = writerFor(store, pending);
   return write(async (on) => {
     await applyLogged(on, logged);
     await remove(on, pending);

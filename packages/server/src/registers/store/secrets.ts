@@ -32,11 +32,20 @@ export async function readSecrets(
   return found;
 }
 
-/** The hashes that stand for a name, by any of its forms (`Secrets.lookUpsOf`). */
-export async function findSecrets({ db, dialect }: RegisterSql, lookUps: readonly Uint8Array[]): Promise<Uint8Array[]> {
-  const query = db.selectFrom("secrets").select("digest");
-  const pages = inPieces(dialect, lookUps).map((some) => query.where("look_up", "in", some).execute());
-  return (await Promise.all(pages)).flat().map(({ digest }) => digest);
+/**
+ * The hashes that stand for a name, by any of its forms (`Secrets.lookUpsOf`).
+ * @param most if there are more, which of them are returned is not defined
+ */
+export async function findSecrets(
+  { db, dialect }: RegisterSql,
+  lookUps: readonly Uint8Array[],
+  most?: number,
+): Promise<Uint8Array[]> {
+  const pages = inPieces(dialect, lookUps).map((some) => {
+    const query = db.selectFrom("secrets").select("digest").where("look_up", "in", some);
+    return (most === undefined ? query : take(dialect, query, most)).execute();
+  });
+  return (await Promise.all(pages)).flatMap((page) => page.map(({ digest }) => digest)).slice(0, most);
 }
 
 /** The key that secrets are encrypted with, encrypted itself. */

@@ -1,0 +1,48 @@
+/** The thread of `bulk.ts`. It imports very little, since a thread loads its own copy of everything. */
+import { DatabaseSync } from "node:sqlite";
+import { pathToFileURL } from "node:url";
+import { parentPort, workerData } from "node:worker_threads";
+import { unpack } from "../../system/packed.ts";
+import type { BulkAnswer, BulkFile, BulkOrder } from "./bulk.ts";
+
+let database: DatabaseSync | undefined;
+
+function open({ path, settings }: BulkFile): DatabaseSync {
+  // `mode=rw`: a file that was removed meanwhile is not created again.
+  const opened = new DatabaseSync(new URL("?mode=rw", pathToFileURL(path)), { timeout: 5000 });
+  try {
+    opened.exec(settings);
+    return opened;
+  } catch (error) {
+    opened.close();
+    throw error;
+  }
+}
+
+function write({ statements, values }: BulkOrder): void {
+  database ??= open(workerData);
+  const all = unpack(values);
+  database.exec("BEGIN IMMEDIATE");
+  try {
+    let at = 0;
+    for (const { sql, times, width } of statements) {
+      const statement = database.prepare(sql);
+      for (let time = 0; time < times; time++, at += width) statement.run(...all.slice(at, at + width));
+    }
+    database.exec("COMMIT");
+  } finally {
+    if (database.isTransaction) database.exec("ROLLBACK");
+  }
+}
+
+function answerTo(order: BulkOrder): BulkAnswer {
+  try {
+    write(order);
+    return "done";
+  } catch (error) {
+    const { message, code, errcode } = error as Error & { code?: unknown; errcode?: unknown };
+    return { message, code, errcode };
+  }
+}
+
+parentPort?.on("message", (order: BulkOrder) => parentPort?.postMessage(answerTo(order)));

@@ -1,0 +1,62 @@
+// A bulk transaction is written on another thread, and is as atomic, durable and ordered as any other.
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { test } from "node:test";
+import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
+import { insertRows } from "../sql/rows.ts";
+import type { Schema, Sql } from "../sql/schema.ts";
+import { openSqliteTables } from "./tables.ts";
+
+type One = { one: { id: number; name: string | null; bytes: Uint8Array } };
+
+const columns = { id: "integer", "name?": "name", bytes: "bytes" } as const;
+const schema: Schema<One> = {
+  name: "one",
+  title: "The store",
+  file: { name: "one.db", hasGroupCommit: true },
+  tables: { one: { may: [] } },
+  migrations: [{ up: ({ createTable }) => createTable("one", { columns, key: ["id"] }) }],
+};
+
+const rowOf = (id: number): One["one"] => ({
+  id,
+  name: id % 2 === 0 ? null : `née ${id}`,
+  bytes: new Uint8Array(id - 1).fill(id), // the first is empty
+});
+
+test("bulk writes are committed as a whole or not at all, in turn with other writes", async (t) => {
+  const path = join(temporaryFolder(t), "one.db");
+  const tables = await openSqliteTables(path, schema);
+  t.after(() => tables.close());
+  const put = (on: Sql<One>, ...ids: number[]): Promise<void> => insertRows(on, "one", ids.map(rowOf));
+  const count = async ({ db }: Sql<One>): Promise<number> => (await db.selectFrom("one").select("id").execute()).length;
+  const append = async (on: Sql<One>): Promise<void> => {
+    const last = await count(on);
+    await put(on, last + 1, last + 2);
+  };
+  const committed = (): unknown[] => {
+    using other = new DatabaseSync(path, { readOnly: true });
+    return other.prepare("SELECT * FROM one").all().map((row) => ({ ...row })); // biome-ignore format: one line
+  };
+
+  await tables.bulkTransaction((on) => put(on, 1));
+  assert.deepEqual(committed(), [rowOf(1)]);
+  await tables.durably(() =>
+    Promise.all([tables.transaction(append), tables.bulkTransaction(append), tables.transaction(append)]),
+  );
+  await assert.rejects(
+    tables.bulkTransaction((on) => put(on, 8, 1)),
+    { code: "CONFLICT_EXISTS" },
+  );
+  await assert.rejects(
+    tables.bulkTransaction((on) => put(on, 8).then(() => count(on))),
+    /cannot read after it has written/,
+  );
+
+  await Promise.all([tables.bulkTransaction(append), tables.close()]);
+  assert.equal(existsSync(`${path}-wal`), false, "both connections are closed");
+  assert.deepEqual(committed(), [1, 2, 3, 4, 5, 6, 7, 8, 9].map(rowOf));
+  await assert.rejects(tables.bulkTransaction(append), { code: "UNAVAILABLE_STORAGE" });
+});

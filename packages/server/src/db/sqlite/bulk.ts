@@ -1,0 +1,77 @@
+/**
+ * Large transactions on a second connection, which has its own thread. The main thread only collects their statements,
+ * and neither updates the indexes nor waits for the disk.
+ */
+import type { SQLInputValue } from "node:sqlite";
+import type { CompiledQuery, DatabaseConnection, Driver, QueryResult } from "kysely";
+import { createHelperThread } from "../../system/helper-thread.ts";
+import { type Packed, pack } from "../../system/packed.ts";
+import { sqlite } from "../sql/dialect.ts";
+import { createKysely } from "../sql/kysely.ts";
+import { ManyRows } from "../sql/many-rows.ts";
+import type { Schema, Sql } from "../sql/schema.ts";
+
+export interface BulkFile {
+  readonly path: string;
+  /** The pragmas of a connection that writes. */
+  readonly settings: string;
+}
+
+/** One transaction. Each statement is run `times` times, each time with the next `width` values. */
+export interface BulkOrder {
+  readonly statements: readonly { readonly sql: string; readonly times: number; readonly width: number }[];
+  readonly values: Packed<SQLInputValue>;
+}
+
+/** The members of SQLite's error, which a message between threads would lose. */
+export type BulkAnswer = "done" | { readonly message: string; readonly code: unknown; readonly errcode: unknown };
+
+export interface BulkWriter<DB> {
+  /**
+   * Runs `change` as in `Tables.bulkTransaction`. Nothing else may write to the file until it resolves.
+   * @param reading the main thread's connection, outside of a transaction
+   * @throws SQLite's errors, FATAL_INTERNAL
+   */
+  write<T>(reading: Sql<DB>["db"], change: (sql: Sql<DB>) => Promise<T>): Promise<T>;
+  close(): Promise<void>;
+}
+
+export function createBulkWriter<DB>(schema: Schema<DB>, file: BulkFile): BulkWriter<DB> {
+  const thread = createHelperThread<BulkOrder, BulkAnswer>(new URL("./bulk-thread.ts", import.meta.url), file);
+  return {
+    async write(reading, change) {
+      const statements: BulkOrder["statements"][number][] = [];
+      const values: SQLInputValue[] = [];
+      const driver = driverOf(async <R>(query: CompiledQuery): Promise<QueryResult<R>> => {
+        if (query.query.kind === "SelectQueryNode") {
+          if (statements.length > 0) throw new TypeError("a bulk transaction cannot read after it has written");
+          return reading.executeQuery(query as CompiledQuery<R>);
+        }
+        const [first] = query.parameters;
+        const rows = first instanceof ManyRows ? first.rows : [query.parameters];
+        statements.push({ sql: query.sql, times: rows.length, width: rows[0]?.length ?? 0 });
+        for (const row of rows) values.push(...(row as SQLInputValue[]));
+        return { rows: [] };
+      });
+      const collecting = createKysely<DB>(schema, sqlite, driver).transaction();
+      const result = await collecting.execute((db) => change({ db, dialect: sqlite }));
+      const packed = pack(values.splice(0));
+      const answer = await thread.ask({ statements, values: packed }, [packed.bytes.buffer]);
+      if (answer !== "done") throw Object.assign(new Error(answer.message), answer);
+      return result;
+    },
+    close: thread.stop,
+  };
+}
+
+function driverOf(executeQuery: DatabaseConnection["executeQuery"]): Driver {
+  const nothing = async (): Promise<void> => {};
+  const streamQuery = (): never => {
+    throw new TypeError("read large results in pages");
+  };
+  return {
+    acquireConnection: async () => ({ executeQuery, streamQuery }),
+    ...{ init: nothing, releaseConnection: nothing, destroy: nothing },
+    ...{ beginTransaction: nothing, commitTransaction: nothing, rollbackTransaction: nothing },
+  };
+}

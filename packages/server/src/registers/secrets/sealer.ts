@@ -1,0 +1,149 @@
+/** Encrypts and decrypts one name or value, and computes its search key. It needs no store, so any thread can use it. */
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  hkdfSync,
+  type KeyObject,
+  randomFillSync,
+} from "node:crypto";
+import { AttestryError, type CborValue, concatBytes, decodeCbor, decodeHex, encodeCbor } from "@attestry/core";
+import { type Hash, hashOfValue, isNameField } from "@attestry/core/register";
+import { isLikenessField } from "../fields/likeness.ts";
+import { cellOf } from "../fields/map-cells.ts";
+import { isOutlineField, isPlaceField } from "../fields/places.ts";
+import { withPlainLetters } from "../fields/words.ts";
+import type { Secret } from "../store.ts";
+
+/** A value and its hash's salt. */
+export interface Opening {
+  /** 16 bytes; empty for the name of a party identified by a key, whose hash is not derived from the name. */
+  readonly salt: Uint8Array;
+  readonly field: string;
+  readonly value: string;
+  /**
+   * Only for the name of a party identified by a key: 16 random bytes, which the log records to distinguish this name
+   * from the party's earlier names.
+   */
+  readonly tag?: Uint8Array | undefined;
+}
+
+export type NewValue = Pick<Opening, "field" | "value">;
+
+/** An encrypted value, and the hash that stands for it. */
+export interface Sealed {
+  readonly digest: Hash;
+  readonly secret: Secret;
+}
+
+export interface Sealer {
+  /** Encrypts a value under a new hash. The caller stores the secret together with the hash. */
+  seal(field: string, value: string): Sealed;
+  /**
+   * Encrypts a value whose hash was computed elsewhere.
+   * @throws MALFORMED_STEP
+   */
+  sealOpening(opening: Opening): Sealed;
+  /** Encrypts a value under the given digest, without checking the digest. */
+  sealAs(digest: Uint8Array, opening: Opening): Secret;
+  /**
+   * @param location where the secret was stored, for the message
+   * @throws FATAL_CORRUPT
+   */
+  unseal(digest: Uint8Array, sealed: Uint8Array, location: string): Opening;
+  /** The search key of a name or place, independent of case, accents and punctuation. */
+  lookUpOf(name: string): Uint8Array;
+  /** The name's current search key (`lookUpOf`), and those that earlier versions stored for it. */
+  lookUpsOf(name: string): readonly Uint8Array[];
+  /** The search key of the outlines in a square of the index map. */
+  lookUpOfCell(cell: string): Uint8Array;
+}
+
+/** A key of 32 bytes for one use, from the registers' key. */
+export function deriveKey(dataKey: Uint8Array, use: string): Uint8Array {
+  return new Uint8Array(hkdfSync("sha256", dataKey, "", `attestry ${use}`, 32));
+}
+
+export function createSealer(dataKey: Uint8Array): Sealer {
+  const sealing = createSecretKey(deriveKey(dataKey, "register values"));
+  const finding = createSecretKey(deriveKey(dataKey, "register names"));
+  const keyed = (text: string): Uint8Array => createHmac("sha256", finding).update(text).digest();
+  const lookUpOf = (name: string): Uint8Array => keyed(lettersOf(name));
+
+  const random = createRandom();
+
+  function sealAs(digest: Uint8Array, { salt, field, value, tag }: Opening): Secret {
+    const nonce = random(12);
+    const cipher = createCipheriv("aes-256-gcm", sealing, nonce).setAAD(digest);
+    const text = cipher.update(encodeCbor(tag === undefined ? [salt, field, value] : [salt, field, value, tag]));
+    const sealed = concatBytes(nonce, text, cipher.final(), cipher.getAuthTag());
+    const isPartysName = salt.length === 0 && field === "name";
+    return { digest, sealed, lookUp: isPartysName ? lookUpOf(value) : findableBy(field, value) };
+  }
+
+  /** Only these fields are searchable. */
+  function findableBy(field: string, value: string): Uint8Array | undefined {
+    if (isNameField(field) || isPlaceField(field)) return lookUpOf(value);
+    const cell = isOutlineField(field) ? cellOf(value) : undefined;
+    if (cell !== undefined) return keyed(cell);
+    return isLikenessField(field) ? keyed(plainName(`${field} ${value}`)) : undefined;
+  }
+
+  const sealOpening: Sealer["sealOpening"] = (opening) => {
+    const digest = hashOfValue(opening.salt, opening.field, opening.value);
+    return { digest, secret: sealAs(decodeHex(digest), opening) };
+  };
+
+  return {
+    seal: (field, value) => sealOpening({ salt: random(16), field, value }),
+    sealOpening,
+    sealAs,
+    unseal: (digest, sealed, location) => openSealed(sealing, digest, sealed, location),
+    lookUpOf,
+    lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
+    lookUpOfCell: keyed,
+  };
+}
+
+/** Random bytes from a pool: one call per value would take longer than the encryption. */
+function createRandom(): (length: number) => Uint8Array {
+  const pool = new Uint8Array(8192);
+  let at = pool.length;
+  return (length) => {
+    if (at + length > pool.length) {
+      randomFillSync(pool);
+      at = 0;
+    }
+    at += length;
+    return pool.slice(at - length, at);
+  };
+}
+
+function openSealed(key: KeyObject, digest: Uint8Array, sealed: Uint8Array, location: string): Opening {
+  try {
+    const decipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 }).setAAD(digest);
+    decipher.setAuthTag(sealed.subarray(-16));
+    const text = concatBytes(decipher.update(sealed.subarray(12, -16)), decipher.final());
+    const [salt, field, value, tag] = decodeCbor(text) as [Uint8Array, string, string, Uint8Array?] & CborValue;
+    return tag === undefined ? { salt, field, value } : { salt, field, value, tag };
+  } catch (cause) {
+    const message = `A stored name or value of a register is damaged. Restore ${location} from a backup.`;
+    throw new AttestryError("FATAL_CORRUPT", message, { cause });
+  }
+}
+
+/** Normalizes a name for searching: "Łukasz O’Neill-Weiß" becomes "lukaszoneillweiss". */
+function lettersOf(name: string): string {
+  if (/^[ -~]*$/.test(name)) return name.toLowerCase().replace(/[^a-z0-9]+/g, "");
+  return withPlainLetters(plainName(name).replace(/[^\p{L}\p{N}]+/gu, ""));
+}
+
+function plainName(name: string): string {
+  return name
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .replace(/[\p{P}\s]+/gu, " ")
+    .trim()
+    .toLowerCase();
+}

@@ -1,0 +1,76 @@
+/**
+ * A thread that takes occasional heavy work off the main thread. It starts with the first order and ends when it has
+ * been idle for a while, so that it takes no memory in between. Its module must answer each order with one message.
+ */
+import { Worker } from "node:worker_threads";
+import { AttestryError } from "@attestry/core";
+
+export interface HelperThread<Order, Answer> {
+  /**
+   * Orders are carried out one at a time, in the order of the calls.
+   * @param moved buffers in the order that are handed over instead of copied
+   * @throws FATAL_INTERNAL when the thread ends before it answers. The next order starts another.
+   */
+  ask(order: Order, moved?: readonly ArrayBuffer[]): Promise<Answer>;
+  /** Ends the thread now. Call it only when all orders are answered. */
+  stop(): Promise<void>;
+}
+
+interface Running<Answer> {
+  readonly worker: Worker;
+  readonly waiting: PromiseWithResolvers<Answer>[];
+}
+
+/** Milliseconds without an order after which the thread ends. */
+const longestIdle = 10_000;
+
+export function createHelperThread<Order, Answer>(module: URL, workerData: unknown): HelperThread<Order, Answer> {
+  let running: Running<Answer> | undefined;
+  let idleTimer: NodeJS.Timeout | undefined;
+  let ended: Promise<unknown> | undefined;
+
+  function start(): Running<Answer> {
+    const worker = new Worker(module, {
+      workerData,
+      execArgv: [], // a thread does not accept the options of `node --eval`
+      // Sharing the process's stdout and stderr would make them non-blocking, and writes to them could then fail.
+      stdout: true,
+      stderr: true,
+      resourceLimits: { maxYoungGenerationSizeMb: 8 },
+    });
+    const waiting: Running<Answer>["waiting"] = [];
+    worker.on("message", (answer: Answer) => {
+      waiting.shift()?.resolve(answer);
+      if (waiting.length > 0) return;
+      worker.unref(); // an idle thread does not keep the process alive
+      idleTimer = setTimeout(stop, longestIdle).unref();
+    });
+    const fail = (cause?: unknown): void => {
+      if (running?.worker === worker) running = undefined;
+      const error = new AttestryError("FATAL_INTERNAL", "A thread of the notary ended unexpectedly.", { cause });
+      for (const { reject } of waiting.splice(0)) reject(error);
+    };
+    worker.once("error", fail).once("exit", fail);
+    return { worker, waiting };
+  }
+
+  async function stop(): Promise<void> {
+    clearTimeout(idleTimer);
+    ended = running?.worker.terminate() ?? ended;
+    running = undefined;
+    await ended;
+  }
+
+  return {
+    ask(order, moved = []) {
+      clearTimeout(idleTimer);
+      running ??= start();
+      const answer = Promise.withResolvers<Answer>();
+      running.worker.postMessage(order, moved);
+      running.worker.ref();
+      running.waiting.push(answer);
+      return answer.promise;
+    },
+    stop,
+  };
+}

@@ -1,0 +1,42 @@
+/**
+ * Many values on their way to another thread. Their byte arrays travel in one buffer, since allocating a buffer for
+ * each would take longer than most work that is done with them.
+ */
+
+export interface Packed<T> {
+  /** The values, with null in place of each byte array. */
+  readonly others: readonly (T | null)[];
+  /** For each value, its length if it is a byte array, or else -1. */
+  readonly lengths: Int32Array<ArrayBuffer>;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
+export function pack<T>(values: readonly T[]): Packed<T> {
+  const lengths = new Int32Array(values.length);
+  let total = 0;
+  const others = values.map((value, at) => {
+    lengths[at] = value instanceof Uint8Array ? value.length : -1;
+    if (!(value instanceof Uint8Array)) return value;
+    total += value.length;
+    return null;
+  });
+  const bytes = new Uint8Array(total + 1); // never empty: `node:sqlite` binds null for an array without memory
+  let offset = 0;
+  for (const value of values) {
+    if (!(value instanceof Uint8Array)) continue;
+    bytes.set(value, offset);
+    offset += value.length;
+  }
+  return { others, lengths, bytes };
+}
+
+/** The byte arrays are views of one buffer. */
+export function unpack<T>({ others, lengths, bytes }: Packed<T>): T[] {
+  let offset = 0;
+  return others.map((value, at) => {
+    const length = lengths[at] as number;
+    if (length < 0) return value as T;
+    offset += length;
+    return bytes.subarray(offset - length, offset) as T;
+  });
+}
