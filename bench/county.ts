@@ -3,12 +3,12 @@
  * index map around those parcels.
  */
 import { execFile } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Bench, type Figure, median, percentile, seconds } from "./figure.ts";
-import { startNotary } from "./notary.ts";
+import { peakMegabytes, startNotary } from "./notary.ts";
 
 const program = join(import.meta.dirname, "../node_modules/.bin/attestry");
 const perRow = 300;
@@ -90,13 +90,4 @@ function featureOf(at: number): object {
     },
     geometry: { type: "Polygon", coordinates: [ring] },
   };
-}
-
-/** Peak memory of a process; 0 if it has ended. */
-function peakMegabytes(pid: number | undefined): number {
-  try {
-    return (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0) * 1024) / 1e6;
-  } catch {
-    return 0;
-  }
 }

@@ -1,5 +1,6 @@
 // `npm run bench`: measures Attestry as a ratio to the machine's limits, both in the same run. Prints a table and
 // writes bench/out/bench.json. `npm run bench -- hashing verify` runs only those parts; `--quick` shortens each.
+// `--keep=DIR` works in that folder and leaves it, so that `register-size` need not import its records again.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
@@ -25,6 +26,7 @@ const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   "register-ledger": async () => (await import("./register-ledger.ts")).benchRegisterLedger,
   county: async () => (await import("./county.ts")).benchCounty,
   "register-size": async () => (await import("./register-size.ts")).benchRegisterSize,
+  "register-size-postgres": async () => (await import("./register-size.ts")).benchRegisterSizeOnPostgres,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   video: async () => (await import("./video.ts")).benchVideo,
   postgres: async () => (await import("./postgres.ts")).benchPostgres,
@@ -45,7 +47,9 @@ if (unknown !== undefined) {
 }
 
 const root = join(import.meta.dirname, "..");
-const folder = mkdtempSync(join(tmpdir(), "attestry-bench-"));
+const kept = process.argv.find((word) => word.startsWith("--keep="))?.slice("--keep=".length);
+const folder = kept ?? mkdtempSync(join(tmpdir(), "attestry-bench-"));
+mkdirSync(folder, { recursive: true });
 const figures: Figure[] = [];
 try {
   for (const name of named.length > 0 ? named : Object.keys(parts)) {
@@ -60,7 +64,7 @@ try {
     }
   }
 } finally {
-  rmSync(folder, { recursive: true, force: true });
+  if (kept === undefined) rmSync(folder, { recursive: true, force: true });
 }
 
 const machine = {

@@ -90,3 +90,12 @@ export function residentMiB(pid: number): number {
   const line = readFileSync(`/proc/${pid}/status`, "utf8").match(/VmRSS:\s+(\d+)/);
   return Number(line?.[1]) / 1024;
 }
+
+/** Peak memory of a process; 0 if it has ended. */
+export function peakMegabytes(pid: number | undefined): number {
+  try {
+    return (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0) * 1024) / 1e6;
+  } catch {
+    return 0;
+  }
+}

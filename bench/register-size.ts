@@ -1,106 +1,171 @@
 /**
- * Measures importing and querying a register of a million records over HTTP, as the command line and the portal do. On
- * PostgreSQL the register has a tenth as many records.
+ * Measures importing and querying a register of a million titles over HTTP, as the command line and the portal do. A
+ * register of births beside it has a tenth as many records. Only what is missing is imported, so with `--keep=DIR` the
+ * next run takes minutes, and an interrupted one continues.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createRegisterClient } from "@attestry/core/client";
+import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
 import { dataFolder } from "../packages/server/src/folder/data-folder.ts";
 import { startPostgres } from "../packages/server/test-kit/postgres/server.ts";
-import { type Bench, type Figure, median, percentile } from "./figure.ts";
-import { type RunningNotary, residentMiB, startNotary } from "./notary.ts";
+import { type Bench, type Figure, median, percentile, seconds } from "./figure.ts";
+import { peakMegabytes, startNotary } from "./notary.ts";
+import { type Birth, birthOf, largeOwner, rareSurname, type Title, titleOf } from "./register-records.ts";
 
 const batchLength = 2000;
 /** How often each query is run, for a different record each time. */
-const asked = 200;
+const asked = 100;
 
-export const benchRegisterSize: Bench = async ({ folder, quick }) => {
+export const benchRegisterSize: Bench = ({ folder, quick }) => {
   const count = quick ? 100_000 : 1_000_000;
-  const figures = await benchRegister(join(folder, "register-size"), `register of ${count} records`, count);
+  return benchRegister(join(folder, `register-size-${count}`), `register of ${count} records`, count);
+};
+
+export const benchRegisterSizeOnPostgres: Bench = async ({ folder, quick }) => {
   const server = await startPostgres();
   if (server === undefined) {
     console.error(
       "bench: registers on PostgreSQL are left out, since none is installed (Debian: apt-get install postgresql)",
     );
-    return figures;
+    return [];
   }
   try {
-    const [data, name] = [join(folder, "register-size-postgres"), `register of ${count / 10} records on PostgreSQL`];
-    return [...figures, ...(await benchRegister(data, name, count / 10, await server.createDatabase()))];
+    const count = quick ? 20_000 : 100_000;
+    const [data, name] = [join(folder, "register-size-postgres"), `register of ${count} records on PostgreSQL`];
+    return await benchRegister(data, name, count, await server.createDatabase());
   } finally {
     await server.stop();
   }
 };
 
+/** The notary is started again after the import, so that the queries begin without an index of words. */
 async function benchRegister(data: string, name: string, count: number, database?: string): Promise<Figure[]> {
-  const notary = await startNotary(data, ["--no-ledger", ...(database === undefined ? [] : ["--database", database])]);
-  try {
-    const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
-    const ask = (what: string, path: (record: string) => string, expected?: string): Promise<Figure[]> =>
-      benchQuestion(`${name}: ${what}`, count, async (record) => {
-        const url = `${notary.url}/v1/registers/land${path(record)}`;
-        const answer = await fetch(url, { headers: { authorization: `Bearer ${token}` } });
-        if (!answer.ok || !(await answer.text()).includes(expected ?? record))
-          throw new Error(`${url} was not answered`);
-      });
-    return [
-      { name: `${name}: import`, value: await importAll(notary, token, count), unit: "records/s" },
-      ...(await ask("a record's page", (record) => `/records/${record}`)),
-      ...(await ask("the index map", (record) => `/records/${record}/map`, '"outline"')),
-      ...(await ask("search by number", (record) => `/search?q=${record}`)),
-      ...(await ask("search by the beginning of a parcel's number", (record) => `/search?q=P-${record.slice(0, -1)}`)),
-      ...(await ask("search by a holder's name", (record) => `/records?holder=Holder+${record}`)),
-      {
-        name: `${name}: resident memory after all that`,
-        value: (residentMiB(notary.pid) * 2 ** 20) / 1e6,
-        unit: "MB",
-        target: { of: "value", atMost: 400 },
-      },
-    ];
-  } finally {
-    await notary.stop();
+  async function withNotary(most: number, measure: (client: RegisterClient) => Promise<Figure[]>, during: string) {
+    const notary = await startNotary(data, [
+      "--no-ledger",
+      ...(database === undefined ? [] : ["--database", database]),
+    ]);
+    try {
+      const token = readFileSync(dataFolder(data).adminToken, "utf8").trim();
+      const figures = await measure(createRegisterClient({ url: notary.url, token, timeout: 600_000 }));
+      const [value, target] = [peakMegabytes(notary.pid), { of: "value", atMost: most } as const];
+      return figures.length === 0 ? [] : [...figures, { name: `most memory ${during}`, value, unit: "MB", target }];
+    } finally {
+      await notary.stop();
+    }
   }
-}
-
-/** Each record has a holder, a parcel, a place and an outline. Returns records a second. */
-async function importAll({ url }: RunningNotary, token: string, count: number): Promise<number> {
-  const client = createRegisterClient({ url, token, timeout: 600_000 });
-  const start = performance.now();
-  for (let from = 0; from < count; from += batchLength) {
-    const records = Array.from({ length: batchLength }, (_, at) => numberOf(from + at)).map((number) => ({
-      number,
-      holders: [{ name: `Holder ${number}`, share: [1, 1] as const }],
-      parcels: [{ number: `P-${number}`, area: 500 }],
-      fields: { place: `Mill Lane ${number}`, outline: outlineOf(Number(number.slice(1))) },
-    }));
-    const { imported } = await client.importRecords("land", { records });
-    if (imported !== batchLength) throw new Error(`only ${imported} records were imported`);
-  }
-  return count / ((performance.now() - start) / 1000);
-}
-
-/** Lots of about 25 by 33 m, a thousand in a row. */
-function outlineOf(at: number): string {
-  const corners = [[0, 0], [1, 0], [1, 1], [0, 1], [0, 0]] as const; // biome-ignore format: one line
-  const [column, row] = [at % 1000, Math.floor(at / 1000)];
-  const ring = corners.map(([x, y]) => [(-750_000 + 3 * (column + x)) / 1e4, (400_000 + 3 * (row + y)) / 1e4]);
-  return JSON.stringify({ type: "Polygon", coordinates: [ring] });
-}
-
-function numberOf(at: number): string {
-  return `T${String(at).padStart(7, "0")}`;
-}
-
-async function benchQuestion(name: string, count: number, ask: (record: string) => Promise<void>): Promise<Figure[]> {
-  const times: number[] = [];
-  for (let at = 0; at < asked; at++) {
-    const record = numberOf((at * 7919) % count);
-    const start = performance.now();
-    await ask(record);
-    times.push(performance.now() - start);
-  }
-  return [
-    { name: `${name}, median`, value: median(times), unit: "ms", target: { of: "value", atMost: 100 } },
-    { name: `${name}, p99`, value: percentile(times, 0.99), unit: "ms" },
+  const importBoth = async (client: RegisterClient): Promise<Figure[]> => [
+    ...(await importMissing(client, "births", count / 10, birthOf)),
+    ...(await importMissing(client, "land", count, titleOf)),
   ];
+  const askBoth = async (client: RegisterClient): Promise<Figure[]> => [
+    ...(await askTitles(client, count)),
+    ...(await askBirths(client, count / 10)),
+  ];
+  const figures = [
+    ...(await withNotary(500, importBoth, "during the import")),
+    ...(await withNotary(400, askBoth, "during the queries, with the index of words")),
+  ];
+  return figures.map((figure) => ({ ...figure, name: `${name}: ${figure.name}` }));
+}
+
+async function importMissing(
+  client: RegisterClient,
+  register: string,
+  count: number,
+  recordOf: (at: number) => OldRecord,
+): Promise<Figure[]> {
+  const stored = (await client.registers()).find((one) => one.name === register)?.records ?? 0;
+  if (stored >= count) return [];
+  const time = await seconds(async () => {
+    for (let from = stored; from < count; from += batchLength) {
+      const records = Array.from({ length: Math.min(batchLength, count - from) }, (_, at) => recordOf(from + at));
+      const { imported } = await client.importRecords(register, { records });
+      if (imported !== records.length) throw new Error(`only ${imported} records were imported`);
+    }
+  });
+  return [{ name: `import of ${count - stored} into ${register}`, value: (count - stored) / time, unit: "records/s" }];
+}
+
+async function askTitles(client: RegisterClient, count: number): Promise<Figure[]> {
+  const ask = questionsAbout(count, titleOf);
+  const finds = (textOf: (title: Title) => string) => (title: Title) => findsAll(client, "land", textOf(title));
+  const findsIt = (textOf: (title: Title) => string) => async (title: Title) =>
+    (await client.search("land", textOf(title))).some(({ number }) => number === title.number);
+  const findsNone = (text: string) => async () => (await client.search("land", text)).length === 0;
+  const holder = ({ holders }: Title): string => holders[0].name;
+  const parcel = ({ parcels }: Title): string => parcels[0].number;
+  return [
+    ...(await buildIndex(client, "land")),
+    ...(await ask("a record's page", async ({ number }) => (await client.record("land", number)).number === number)),
+    ...(await ask("the index map", async ({ number }) => (await client.neighbours("land", number)).length >= 3)),
+    ...(await ask("search by number", findsIt(({ number }) => number))),
+    ...(await ask("search by the beginning of a parcel's number", findsIt((title) => parcel(title).slice(0, -1)))),
+    ...(await ask("search by a parcel's number without dashes", findsIt((title) => parcel(title).replaceAll("-", "")))),
+    ...(await ask("search by a holder's whole name", finds(holder))),
+    ...(await ask("search by the name of who holds 1 % of the titles", finds(() => largeOwner))),
+    ...(await ask("search by a holder's surname", finds((title) => holder(title).replace(/.* /, "")))),
+    ...(await ask("search by the most common surname", finds(() => "Smith"))),
+    ...(await ask("search by a rare surname that begins like it", finds(() => rareSurname))),
+    ...(await ask("search by that common surname, with an initial that nobody has", findsNone("Q. Smith"))),
+    ...(await ask("search by house number and street", findsIt(({ fields }) => fields.address.replace(/ \w+$/, "")))),
+    ...(await ask("search by the most common word", finds(() => "Lane"))),
+    ...(await ask("search by common words that no record has together", findsNone("Lane Street"))),
+  ]; // biome-ignore format: one line for each
+}
+
+async function askBirths(client: RegisterClient, count: number): Promise<Figure[]> {
+  const ask = questionsAbout(count, birthOf);
+  const finds = (textOf: (fields: Birth["fields"]) => string) => (birth: Birth) =>
+    findsAll(client, "births", textOf(birth.fields));
+  const findsByDate = async ({ number, fields }: Birth): Promise<boolean> => {
+    const typed = fields["date-of-birth"].split("-").reverse().join("/");
+    return (await client.search("births", typed)).some((found) => found.number === number);
+  };
+  return [
+    ...(await buildIndex(client, "births")),
+    ...(await ask(`search among ${count} births by the child's name`, finds(({ name }) => name))),
+    ...(await ask(`search among ${count} births by the mother's name`, finds(({ mother }) => mother))),
+    ...(await ask(`search among ${count} births by date`, findsByDate)),
+  ]; // biome-ignore format: one line for each
+}
+
+/** Whether the search finds records, and each shows the text's last word. */
+async function findsAll(client: RegisterClient, register: string, text: string): Promise<boolean> {
+  const found = await client.search(register, text);
+  return found.length > 0 && found.every((one) => JSON.stringify(one).includes(text.replace(/.* /, "")));
+}
+
+/** Searches until the answer is no longer incomplete. The first search starts the building of the index. */
+async function buildIndex(client: RegisterClient, register: string): Promise<Figure[]> {
+  const times: number[] = [];
+  const value = await seconds(async () => {
+    for (let isIncomplete = true; isIncomplete; await pause(250)) {
+      const start = performance.now();
+      isIncomplete = (await client.lookUp(register, "Smith")).incomplete === true;
+      times.push(performance.now() - start);
+    }
+  });
+  return [
+    { name: `building the index of words of ${register}`, value, unit: "s" },
+    { name: "a search meanwhile, which says that it is incomplete, median", value: median(times), unit: "ms" },
+  ];
+}
+
+/** Returns a function that times a question. `isAnswered` asks it about one record, and checks the answer. */
+function questionsAbout<R extends OldRecord>(count: number, recordOf: (at: number) => R) {
+  return async (name: string, isAnswered: (record: R) => Promise<boolean>): Promise<Figure[]> => {
+    const times: number[] = [];
+    for (let at = 0; at < asked; at++) {
+      const record = recordOf((at * 104_729) % count);
+      const start = performance.now();
+      if (!(await isAnswered(record))) throw new Error(`${name}: a wrong answer about ${record.number}`);
+      times.push(performance.now() - start);
+    }
+    return [
+      { name: `${name}, median`, value: median(times), unit: "ms", target: { of: "value", atMost: 100 } },
+      { name: `${name}, p95`, value: percentile(times, 0.95), unit: "ms" },
+    ];
+  };
 }

@@ -1,0 +1,78 @@
+/**
+ * Made-up titles and births, each computed from its position. As in a real register, a few names and words are very
+ * common, and most are rare.
+ */
+import { hash } from "node:crypto";
+import type { OldRecord } from "@attestry/core/client";
+
+const list = (words: string): string[] => words.split(" ");
+const commonSurnames = list("Smith Johnson Williams Brown Jones Garcia Miller Davis Rodriguez Martinez");
+const givenNames = list("James Mary Robert Patricia John Jennifer Michael Linda David Christian William Ana José Wei");
+const syllables = list("an ber cal dor el fin gar hol is jan kel lor man nor os per ros sten tal ul ver win yar zel");
+const streetKinds = list("Lane Lane Street Street Road Avenue Court");
+
+/** Has one title in a hundred. */
+export const largeOwner = "City of Millbrook";
+/** Has one title in 50,000, and begins like the most common surname. */
+export const rareSurname = "Smiley";
+
+/** A number below `limit` that looks random, and is the same in every run. */
+function draw(seed: string, limit: number): number {
+  return Number.parseInt(hash("sha256", seed).slice(0, 8), 16) % limit;
+}
+
+const pick = (words: readonly string[], seed: string): string => words[draw(seed, words.length)] ?? "";
+
+function madeUpWord(seed: string, length: number): string {
+  const word = Array.from({ length }, (_, at) => pick(syllables, `${seed} ${at}`)).join("");
+  return word.charAt(0).toUpperCase() + word.slice(1);
+}
+
+/** One person in a hundred has each of the common surnames. */
+const surnameOf = (seed: string): string => commonSurnames[draw(seed, 100)] ?? madeUpWord(seed, 3);
+const nameOf = (seed: string, surname = surnameOf(seed)): string => `${pick(givenNames, `given ${seed}`)} ${surname}`;
+
+export interface Title extends OldRecord {
+  readonly holders: readonly [{ readonly name: string; readonly share: readonly [1, 1] }];
+  readonly parcels: readonly [{ readonly number: string; readonly area: number }];
+  readonly fields: Readonly<Record<"address" | "outline", string>>;
+}
+
+export interface Birth extends OldRecord {
+  readonly fields: Readonly<Record<"name" | "mother" | "father" | "date-of-birth", string>>;
+}
+
+export function titleOf(at: number): Title {
+  const digits = String(at).padStart(8, "0");
+  const person = nameOf(`holder ${at}`, at % 50_000 === 4321 ? rareSurname : undefined);
+  const address = `${1 + draw(`house ${at}`, 999)} ${madeUpWord(`street ${at >> 6}`, 2)} ${pick(streetKinds, `kind ${at >> 6}`)}`;
+  return {
+    number: `T${digits.slice(1)}`,
+    holders: [{ name: at % 100 === 50 ? largeOwner : person, share: [1, 1] }],
+    parcels: [{ number: digits.replace(/(..)(...)(...)/, "$1-$2-$3"), area: 500 }],
+    fields: { address, outline: outlineOf(at) },
+  };
+}
+
+/** Lots of about 25 by 33 m, a thousand in a row. */
+function outlineOf(at: number): string {
+  const corners = [[0, 0], [1, 0], [1, 1], [0, 1], [0, 0]] as const; // biome-ignore format: one line
+  const [column, row] = [at % 1000, Math.floor(at / 1000)];
+  const ring = corners.map(([x, y]) => [(-750_000 + 3 * (column + x)) / 1e4, (400_000 + 3 * (row + y)) / 1e4]);
+  return JSON.stringify({ type: "Polygon", coordinates: [ring] });
+}
+
+export function birthOf(at: number): Birth {
+  const surname = surnameOf(`father ${at}`);
+  const day = new Date(Date.UTC(1950, 0, 1 + draw(`day ${at}`, 27_000)));
+  return {
+    number: `B${String(at).padStart(7, "0")}`,
+    holders: [],
+    fields: {
+      name: nameOf(`child ${at}`, surname),
+      mother: nameOf(`mother ${at}`),
+      father: nameOf(`father ${at}`, surname),
+      "date-of-birth": day.toISOString().slice(0, 10),
+    },
+  };
+}
