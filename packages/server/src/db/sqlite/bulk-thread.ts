@@ -12,6 +12,8 @@ function open({ path, settings }: BulkFile): DatabaseSync {
   const opened = new DatabaseSync(new URL("?mode=rw", pathToFileURL(path)), { timeout: 5000 });
   try {
     opened.exec(settings);
+    // Large transactions change the same index pages again and again, and a checkpoint copies each page only once.
+    opened.exec("PRAGMA wal_autocheckpoint = 16000");
     return opened;
   } catch (error) {
     opened.close();
