@@ -163,7 +163,10 @@ test("a file is reported as good only while every signature is valid and every f
 
 test("a message without escapes is read whole in a stream, and cannot hide a frame", async () => {
   const stream = (units: readonly Buffer[]) =>
-    findCameraSignature(contentOf(...units.flatMap((unit) => [Buffer.of(0, 0, 1), unit])), { roots: [], at: 0 });
+    findCameraSignature(contentOf(...units.flatMap((unit) => [Buffer.of(0, 0, 1), unit])), {
+      roots: [],
+      at: noon("2026-06-01"),
+    });
   const units = film();
   assert.ok(units[11]?.includes(Buffer.of(0, 0, 1)), "the group's number looks like a start code");
   assert.equal((await stream(units))?.status, "good");
