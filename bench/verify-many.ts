@@ -1,44 +1,55 @@
-/** Verifying a folder with the notary's help, compared with the same offline. */
+/** Verifying a folder with the notary's help and offline, compared with notarizing it. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Bench, type Figure, median, seconds } from "./figure.ts";
 import { startNotary } from "./notary.ts";
 
 const command = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
+interface Times {
+  readonly wall: number;
+  /** Seconds of the command and the notary together. */
+  readonly processor: number;
+}
+
 export const benchVerifyMany: Bench = async ({ folder, quick }) => {
   const count = quick ? 2000 : 10_000;
   const [data, files] = [join(folder, "verify-many"), join(folder, "scans")];
-  mkdirSync(files);
-  for (let at = 0; at < count; at++) writeFileSync(join(files, `${at}.txt`), `scan ${at}`);
   const notary = await startNotary(data, ["--no-ledger"]);
   const run = (...args: string[]): string =>
     execFileSync(command, [...args, files, "--data", data], { encoding: "utf8", maxBuffer: 2 ** 28 });
   const worked = (): number => processorSeconds(process.pid) + processorSeconds(notary.pid);
 
-  async function measure(isOnline: boolean): Promise<{ wall: number; processor: number }> {
+  async function measure(act: () => void): Promise<Times> {
     const before = worked();
-    const wall = await seconds(() => {
-      const said = run("verify", ...(isOnline ? ["--server", notary.url] : ["--offline"]));
-      if (said.includes("no notary said") === isOnline) throw new Error("the notary did not answer about every file");
-    });
-    return { wall, processor: worked() - before };
+    return { wall: await seconds(act), processor: worked() - before };
+  }
+
+  function verify(isOnline: boolean): void {
+    const said = run("verify", ...(isOnline ? ["--server", notary.url] : ["--offline"]));
+    if (said.includes("no notary said") === isOnline) throw new Error("the notary did not answer about every file");
+  }
+
+  async function round(number: number): Promise<Record<"notarize" | "online" | "offline", Times>> {
+    rmSync(files, { recursive: true, force: true });
+    mkdirSync(files);
+    for (let at = 0; at < count; at++) writeFileSync(join(files, `${at}.txt`), `scan ${number} ${at}`);
+    const notarize = await measure(() => run("notarize", "--server", notary.url));
+    return { notarize, online: await measure(() => verify(true)), offline: await measure(() => verify(false)) };
   }
 
   try {
-    run("notarize", "--server", notary.url);
-    const rounds: Record<"online" | "offline", Awaited<ReturnType<typeof measure>>>[] = [];
-    while (rounds.length < (quick ? 1 : 3)) rounds.push({ online: await measure(true), offline: await measure(false) });
-    return (["wall", "processor"] as const).map(
-      (clock): Figure => ({
-        name: `verify ${count.toLocaleString("en")} files online${clock === "wall" ? "" : ", processor time with the notary's"}`,
-        value: median(rounds.map(({ online }) => online[clock])),
-        unit: "s",
-        limit: { name: "--offline", value: median(rounds.map(({ offline }) => offline[clock])) },
-        target: { of: "ratio", atMost: 2 },
-      }),
-    );
+    const rounds: Awaited<ReturnType<typeof round>>[] = [];
+    while (rounds.length < (quick ? 1 : 3)) rounds.push(await round(rounds.length));
+    const figure = (mode: "online" | "offline", clock: keyof Times): Figure => ({
+      name: `verify ${count.toLocaleString("en")} files ${mode}${clock === "wall" ? "" : ", processor time with the notary's"}`,
+      value: median(rounds.map((one) => one[mode][clock])),
+      unit: "s",
+      limit: { name: "notarizing them", value: median(rounds.map(({ notarize }) => notarize[clock])) },
+      target: { of: "ratio", atMost: 1 },
+    });
+    return [figure("offline", "wall"), figure("online", "wall"), figure("online", "processor")];
   } finally {
     await notary.stop();
   }

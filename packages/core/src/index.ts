@@ -240,6 +240,7 @@ export {
   type TrustedLog,
 } from "./trust.ts";
 export { spellingsOf, tidyText } from "./typed-text.ts";
+export { createVerifyCache, type VerifyCache } from "./verify/cache.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/options.ts";
 export type {
   Check,

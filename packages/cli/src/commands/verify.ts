@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
-import { AttestryError, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
+import { AttestryError, createVerifyCache, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
 import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
@@ -94,7 +94,8 @@ async function verifyPaths({ output }: Context, options: Options, paths: readonl
   const locateProof = proofLocations(paths, options.proof);
   const verifying = await openVerifyContext(options, isOneFile(paths) ? reachNotary : reachNotaryForMany, output);
   verifying.reach?.(); // connects to the notary while the first file is hashed
-  if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, verifying, output);
+  const cache = isOneFile(paths) ? undefined : createVerifyCache();
+  if (paths[0] !== standardInput) return verifyFiles(paths, options, locateProof, { ...verifying, cache }, output);
   const { digest } = await hashStandardInput();
   return show(standardInput, await judgeFile(undefined, digest, locateProof(undefined), verifying), output, true);
 }
@@ -189,7 +190,7 @@ async function verifyFiles(
     for (const [{ path }, report] of await judgeAll(outcomes, locateProof, verifying)) {
       progress.addFiles(1);
       progress.clear();
-      if (!inDetail && !isAttestryError(report)) rows.add(path, report.proof);
+      if (!inDetail && !isAttestryError(report) && report.statement?.isRecording) rows.add(path, report.proof);
       if (isAttestryError(report)) fail(path, report);
       else if (!manifests.defer(path, report)) {
         for (const [name, one] of await lookInside(path, report, verifying)) {
@@ -213,12 +214,12 @@ async function verifyFiles(
   return summary.exit();
 }
 
-/** Joins small groups that follow each other within half a second, so that one request asks about them all. */
+/** Joins small groups that follow each other within half a second, so that few requests ask about them all. */
 async function* gathered(groups: AsyncIterable<readonly HashOutcome[]>): AsyncGenerator<readonly HashOutcome[]> {
   const waiting: HashOutcome[] = [];
   let since = performance.now();
   for await (const group of groups) {
-    if (waiting.push(...group) < maxEntryStates && performance.now() - since < 500) continue;
+    if (waiting.push(...group) < 8 * maxEntryStates && performance.now() - since < 500) continue;
     yield waiting.splice(0);
     since = performance.now();
   }
@@ -233,14 +234,15 @@ async function judgeAll(
 ): Promise<readonly (readonly [FoundFile, FileReport | AttestryError])[]> {
   const results: (readonly [FoundFile, FileReport | AttestryError])[] = [];
   // Ledger nodes get a request for each file, so with them fewer files are verified at once.
-  const atOnce = verifying.reach !== undefined && verifying.ledgers === undefined ? maxEntryStates : 16;
-  for (let at = 0; at < outcomes.length; at += atOnce) {
-    const some = outcomes.slice(at, at + atOnce).map(async ({ file, digest, error }) => {
-      if (digest === undefined) return [file, asAttestryError(error)] as const;
-      return [file, await judgeFile(file.path, digest, locateProof(file), verifying).catch(asAttestryError)] as const;
-    });
-    results.push(...(await Promise.all(some)));
-  }
+  const atOnce = verifying.ledgers === undefined ? maxEntryStates : 16;
+  const remaining = outcomes.entries();
+  const judgeRemaining = async (): Promise<void> => {
+    for (const [at, { file, digest, error }] of remaining) {
+      const judging = digest && judgeFile(file.path, digest, locateProof(file), verifying).catch(asAttestryError);
+      results[at] = [file, (await judging) ?? asAttestryError(error)];
+    }
+  };
+  await Promise.all(Array.from({ length: atOnce }, judgeRemaining));
   return results;
 }
 
@@ -249,7 +251,7 @@ function show(file: string, report: FileReport, output: Output, inDetail: boolea
   for (const line of inDetail ? detailLines(report, output) : hashLines(report)) output.line(line);
   for (const line of differenceLines(report)) output.line(line);
   for (const warning of report.warnings) output.note(plain(warning));
-  output.value(reportJson(file, report));
+  if (output.json) output.value(reportJson(file, report));
   return exitOf[report.verdict];
 }
 

@@ -56,7 +56,7 @@ async function judgeByProof(
     location.path,
     digest,
     verifying,
-    await findSegments(proof, path, digest),
+    await findSegments(proof, path, digest, given.cache),
   );
   const report = withRestoreHint(verified, location.path, path);
   const at = report.notAfter?.time ?? Date.now() / 1000;

@@ -1,6 +1,6 @@
 /** The library's `verifyFolder`. */
 import { statSync } from "node:fs";
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, createVerifyCache, isAttestryError } from "@attestry/core";
 import { hashFile } from "../files/hash-file.ts";
 import { orExported } from "../files/proof.ts";
 import { walkFiles } from "../files/walk.ts";
@@ -19,7 +19,7 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw refusal("is not a folder. For a file, call verifyFile.");
   const { proofs, exclude } = options;
-  const context = contextOf(options);
+  const context = { ...contextOf(options), cache: createVerifyCache() };
   const manifests = createManifests({ paths: [folder], exclude, isRequired: true });
   const problems: AttestryError[] = [];
   const events = { onProblem: (_path: string, error: AttestryError) => void problems.push(error), onSkipped() {} };

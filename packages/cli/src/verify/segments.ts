@@ -8,6 +8,7 @@ import {
   parseProofFile,
   type SegmentsReport,
   type Span,
+  type VerifyCache,
 } from "@attestry/core";
 import { fileError } from "../errors.ts";
 
@@ -21,8 +22,9 @@ export async function findSegments(
   proof: Uint8Array,
   path: string | undefined,
   digest: Uint8Array,
+  cache?: VerifyCache,
 ): Promise<SegmentsReport | undefined> {
-  const parsed = tryParse(proof);
+  const parsed = tryParse(proof, cache);
   if (parsed === undefined || (parsed.recording ?? parsed.source) === undefined) return undefined;
   const known = await compareContent(parsed, digest, undefined);
   return (
@@ -30,9 +32,9 @@ export async function findSegments(
   );
 }
 
-function tryParse(proof: Uint8Array): ProofFile | undefined {
+function tryParse(proof: Uint8Array, cache: VerifyCache | undefined): ProofFile | undefined {
   try {
-    return parseProofFile(proof);
+    return cache?.parseProofFile(proof) ?? parseProofFile(proof);
   } catch (error) {
     if (isAttestryError(error)) return undefined; // the verdict says what is wrong with it
     throw error;

@@ -2,7 +2,7 @@
  * Verifies a file with core's `judge()`, and reports the result as this program does: the verdict's code, its sentence,
  * and warnings.
  */
-import type { Check, Report, SegmentsReport, Trust, Verdict } from "@attestry/core";
+import type { Check, Report, SegmentsReport, Trust, Verdict, VerifyCache } from "@attestry/core";
 import type { CameraSignature } from "@attestry/core/camera";
 import {
   type Answer,
@@ -35,6 +35,8 @@ export interface VerifyContext {
   readonly rehash?: JudgeContext["rehash"];
   /** Reads the file again, if it is a PDF. */
   readonly readPdf?: ReadPdf | undefined;
+  /** Shared by the files of one run, if there are several. */
+  readonly cache?: VerifyCache | undefined;
   /** Nodes to check anchors with. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
 }

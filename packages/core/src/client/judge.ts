@@ -8,8 +8,9 @@ import { isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys } from "../log-keys/follow.ts";
 import type { SegmentsReport } from "../recording/differences.ts";
 import { isWhole } from "../recording/recording.ts";
-import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
+import { noCache } from "../verify/cache.ts";
 import { withNothingLater } from "../verify/later.ts";
 import type { VerifyOptions } from "../verify/options.ts";
 import type { Check, Report, Verdict } from "../verify/report.ts";
@@ -49,6 +50,7 @@ export interface JudgeContext {
   readonly reach?: (() => Promise<Reached>) | undefined;
   /** Hashes the file with another algorithm. Needed if the trust file requires a renewal that covers the content. */
   readonly rehash?: VerifyOptions["rehash"];
+  readonly cache?: VerifyOptions["cache"];
   /** Ledger nodes to ask about the blocks that the proof's anchors name. */
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /**
@@ -175,9 +177,9 @@ async function judgeProof(
   context: JudgeContext,
   notary: CheckedNotary,
 ): Promise<Answer> {
-  const proof = tryParse(bytes);
+  const proof = tryParse(bytes, context);
   const { trust, newKeys, warnings } = await gatherTrust(proof, context, notary);
-  const given = { trust, segments, rehash: context.rehash, ...(digest && { digest }) };
+  const given = { trust, segments, rehash: context.rehash, cache: context.cache, ...(digest && { digest }) };
   const alone = await verify({ proof: bytes, ...given });
   const { contact, why, ended, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },
@@ -239,9 +241,9 @@ async function askSource(
   return (await askRecordStatus({ proof: proof.source.proof, report, trust }, notary)).later;
 }
 
-function tryParse(bytes: Uint8Array): ProofFile | undefined {
+function tryParse(bytes: Uint8Array, { cache = noCache }: JudgeContext): ProofFile | undefined {
   try {
-    return parseProofFile(bytes);
+    return cache.parseProofFile(bytes);
   } catch (error) {
     if (isAttestryError(error)) return undefined; // `verify` reports the defect
     throw error;

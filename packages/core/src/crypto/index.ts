@@ -65,7 +65,15 @@ export function keyForAlgorithm(key: PublicKey, algorithm: Algorithm): PublicKey
   return isRsa(key.algorithm) && isRsa(algorithm) ? publicKey(algorithm, key.bytes) : undefined;
 }
 
-/** True only when `signature` (raw, r ‖ s for ECDSA) is the key's signature over `data`. Never rejects for bad input. */
-export function verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
-  return provider.verifySignature(key, data, signature);
+/**
+ * True only when `signature` (raw, r ‖ s for ECDSA) is the key's signature over `data`. Never rejects for bad input.
+ * @param where "background" asks for another thread, so that the caller's thread can work meanwhile
+ */
+export function verifySignature(
+  key: PublicKey,
+  data: Uint8Array,
+  signature: Uint8Array,
+  where?: "background",
+): Promise<boolean> {
+  return provider.verifySignature(key, data, signature, where);
 }

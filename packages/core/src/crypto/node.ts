@@ -80,14 +80,13 @@ export const provider: CryptoProvider = strictProvider({
     };
   },
 
-  async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
+  async verifySignature(key, data, signature, where): Promise<boolean> {
     if (needsNoble(key)) return (await import("./noble-common.ts")).verifyMlDsa(key, data, signature);
     const options = { key: keyObject(key), dsaEncoding: "ieee-p1363" as const };
-    return verify(
-      digestOf[key.algorithm],
-      data,
-      key.algorithm === "PS256" ? { ...options, ...pss } : options,
-      signature,
+    const [digest, input] = [digestOf[key.algorithm], key.algorithm === "PS256" ? { ...options, ...pss } : options];
+    if (where === undefined) return verify(digest, data, input, signature);
+    return new Promise((resolve, reject) =>
+      verify(digest, data, input, signature, (error, isValid) => (error ? reject(error) : resolve(isValid))),
     );
   },
 

@@ -61,8 +61,9 @@ export interface CryptoProvider {
    * Whether `signature` (raw, r ‖ s for ECDSA; high s is accepted) is the key's over `data`. Garbage in key or
    * signature is false; it rejects only when a browser cannot download the code.
    * Ed25519 is checked without the cofactor (RFC 8032 §5.1.7), and a nonce point of small order is refused.
+   * @param where "background" asks for another thread. That costs a little more, and leaves this thread free.
    */
-  verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean>;
+  verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array, where?: "background"): Promise<boolean>;
   /**
    * Whether the bytes have the key's length and form, an ES256 or ES384 point is on its curve, and an Ed25519 key is a canonical
    * point on its curve and not one of small order.

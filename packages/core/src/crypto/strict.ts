@@ -8,13 +8,13 @@ import { type CryptoProvider, isRsa, isRsaModulus, type PublicKey, publicKeyLeng
 export function strictProvider(inner: CryptoProvider): CryptoProvider {
   return {
     ...inner,
-    async verifySignature(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
+    async verifySignature(key, data, signature, where): Promise<boolean> {
       const length = isRsa(key.algorithm) ? key.bytes.length : signatureLength[key.algorithm];
       if (!isPlausible(key) || signature.length !== length) return false;
       // An honest nonce point has a large order. OpenSSL 3.5 refuses others, earlier versions and noble do not.
       if (key.algorithm === "EdDSA" && !isStrongEd25519(signature.subarray(0, 32))) return false;
       try {
-        return await inner.verifySignature(key, data, signature);
+        return await inner.verifySignature(key, data, signature, where);
       } catch {
         return false; // a point that is not on its curve, or a signature that does not decode
       }

@@ -124,7 +124,16 @@ export interface Cosignature {
  * @throws VERIFY_SIGNATURE when a signature that names one of these keys is invalid, VERIFY_UNTRUSTED when none of the
  *   keys has signed, MALFORMED_CHECKPOINT when a key of a cosignature type has signed what is not a checkpoint.
  */
-export async function checkNote(note: Note, keys: readonly VerifierKey[]): Promise<NoteCheck> {
+export function checkNote(note: Note, keys: readonly VerifierKey[]): Promise<NoteCheck> {
+  return checkNoteWith(checkNoteSignature, note, keys);
+}
+
+/** As `checkNote`, with a function that may remember its results. */
+export async function checkNoteWith(
+  check: typeof checkNoteSignature,
+  note: Note,
+  keys: readonly VerifierKey[],
+): Promise<NoteCheck> {
   const known = note.signatures.flatMap((signature) => {
     const key = keys.find(({ name, keyId }) => name === signature.name && equalBytes(keyId, signature.keyId));
     return key === undefined ? [] : [{ key, signature: signature.signature }];
@@ -134,7 +143,7 @@ export async function checkNote(note: Note, keys: readonly VerifierKey[]): Promi
     throw new AttestryError("VERIFY_UNTRUSTED", "None of the note's signatures is by a known key.", { data });
   }
   // A repeated signature is checked each time: the specification requires every signature of a known key to be checked.
-  const times = await Promise.all(known.map(({ key, signature }) => checkSignature(note.text, key, signature)));
+  const times = await Promise.all(known.map(({ key, signature }) => check(note.text, key, signature)));
   return {
     verified: [...new Set(known.map(({ key }) => key))],
     cosignatures: known.flatMap(({ key }, at) => (times[at] ? [{ key, timestamp: times[at] }] : [])),
@@ -142,7 +151,7 @@ export async function checkNote(note: Note, keys: readonly VerifierKey[]): Promi
 }
 
 /** The time that the signature states; 0 for none. */
-async function checkSignature(text: string, key: VerifierKey, signature: Uint8Array): Promise<number> {
+export async function checkNoteSignature(text: string, key: VerifierKey, signature: Uint8Array): Promise<number> {
   if (key.type !== signatureType.ed25519) return checkCosignature(text, key, signature);
   if (await verifySignature(key.publicKey, encodeUtf8(text), signature)) return 0;
   const data = { name: key.name, keyId: encodeHex(key.keyId) };

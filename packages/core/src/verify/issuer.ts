@@ -1,11 +1,12 @@
 /** Who signed the statement, and does anything trusted confirm that the key is theirs? */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { keyThumbprint, parseThumbprintUri, thumbprintUri } from "../cose/key.ts";
-import { keyForAlgorithm, type PublicKey, sha256, verifySignature } from "../crypto/index.ts";
+import { keyForAlgorithm, type PublicKey, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Statement } from "../statement/statement.ts";
 import type { Trust } from "../trust.ts";
+import { noCache, type VerifyCache } from "./cache.ts";
 import type { Check, TimeBound } from "./report.ts";
 import { type Finding, mathematics, step } from "./step.ts";
 import { missing, type TreeFinding } from "./tree.ts";
@@ -18,14 +19,14 @@ export interface SignatureFinding {
 }
 
 /** Checks that the statement was signed by the key that it names. This does not depend on the log. */
-export async function examineSignature(proof: ProofFile): Promise<SignatureFinding> {
+export async function examineSignature(proof: ProofFile, cache: VerifyCache = noCache): Promise<SignatureFinding> {
   let key: PublicKey | undefined;
   const issuerKey = await step("issuer_key", mathematics, async () => {
     key = await issuerKeyOf(proof);
     if (key === undefined) return missing("The issuer's key is not attached to the statement.");
     return { detail: "The attached key is the one that the signed header names.", trust: mathematics };
   });
-  const signature = await step("signature", mathematics, () => checkStatementSignature(proof.statement, key));
+  const signature = await step("signature", mathematics, () => checkStatementSignature(proof.statement, key, cache));
   return { issuerKey, signature, key };
 }
 
@@ -62,14 +63,18 @@ async function issuerKeyOf({ statement, evidence }: ProofFile): Promise<PublicKe
   return publicKey;
 }
 
-async function checkStatementSignature(statement: Statement, key: PublicKey | undefined): Promise<Finding> {
+async function checkStatementSignature(
+  statement: Statement,
+  key: PublicKey | undefined,
+  cache: VerifyCache,
+): Promise<Finding> {
   if (key === undefined) return missing("Without the issuer's key the signature cannot be checked.");
   const allowed = keyForAlgorithm(key, statement.algorithm);
   if (allowed === undefined) {
     const data = { header: statement.algorithm, key: key.algorithm };
     throw new AttestryError("VERIFY_ALGORITHM", undefined, { data });
   }
-  if (!(await verifySignature(allowed, statement.toBeSigned, statement.signature)))
+  if (!(await cache.verifyStatement(allowed, statement.toBeSigned, statement.signature)))
     throw new AttestryError("VERIFY_SIGNATURE");
   const rest = statement.issuedAt === undefined ? " and the record" : ", the record and the time";
   return {

@@ -13,11 +13,11 @@
  */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
-import { parseCheckpoint } from "../note/checkpoint.ts";
-import { checkNote, type Note, parseNote } from "../note/note.ts";
+import type { Note } from "../note/note.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust, TrustedLog } from "../trust.ts";
+import type { VerifyCache } from "./cache.ts";
 import type { Check, TimeBound } from "./report.ts";
 import { type Finding, isoTime, step } from "./step.ts";
 import { knownSigners, missing, signatureAs } from "./tree.ts";
@@ -38,6 +38,7 @@ export async function examineNotBefore(
   { statement: { after }, evidence }: ProofFile,
   trust: Trust,
   notAfter: TimeBound | undefined,
+  cache: VerifyCache,
 ): Promise<NotBeforeFinding> {
   if (after === undefined) return { checks: [], notBefore: undefined, notAfter };
   let notBefore: TimeBound | undefined;
@@ -48,10 +49,10 @@ export async function examineNotBefore(
       ...missing(`The earliest time of signing is not known: ${quotes}, ${why}.`),
     });
     if (evidence.checkpointAfter === undefined) return open("and that checkpoint is not attached");
-    const note = readNote(evidence.checkpointAfter, after);
+    const note = readNote(evidence.checkpointAfter, after, cache);
     const log = signingLog(note, after, trust);
     if (log === undefined) return open("and nothing that is trusted vouches for the keys that signed it");
-    const made = await timeOf(note, log, trust);
+    const made = await timeOf(note, log, trust, cache);
     if (made === undefined) return open("and that log states no time");
     if (notAfter !== undefined && made > notAfter.time + clocksDiffer) {
       proven = withoutDoubt(notAfter, after.origin, made);
@@ -78,9 +79,9 @@ function withoutDoubt(notAfter: TimeBound, origin: string, made: number): TimeBo
 }
 
 /** @throws VERIFY_AFTER if the note is not the quoted checkpoint; MALFORMED_NOTE, MALFORMED_CHECKPOINT */
-function readNote(bytes: Uint8Array, after: QuotedCheckpoint): Note {
-  const note = parseNote(bytes);
-  const { origin, size, rootHash } = parseCheckpoint(note.text);
+function readNote(bytes: Uint8Array, after: QuotedCheckpoint, cache: VerifyCache): Note {
+  const note = cache.parseNote(bytes);
+  const { origin, size, rootHash } = cache.checkpointOf(note);
   if (origin === after.origin && size === after.size && equalBytes(rootHash, after.rootHash)) return note;
   const data = { quoted: { ...after, rootHash: encodeHex(after.rootHash) }, found: note.text };
   throw new AttestryError("VERIFY_AFTER", "The attached checkpoint is not the one that the statement quotes.", {
@@ -108,9 +109,14 @@ function signingLog(note: Note, { origin, size }: QuotedCheckpoint, trust: Trust
  * Undefined if the log states no time.
  * @throws VERIFY_AFTER
  */
-async function timeOf(note: Note, log: TrustedLog, { witnesses }: Trust): Promise<number | undefined> {
+async function timeOf(
+  note: Note,
+  log: TrustedLog,
+  { witnesses }: Trust,
+  cache: VerifyCache,
+): Promise<number | undefined> {
   const keys = [...log.verifierKeys, ...witnesses];
-  const { cosignatures } = await checkNote(note, keys).catch(signatureAs("VERIFY_AFTER"));
+  const { cosignatures } = await cache.checkNote(note, keys).catch(signatureAs("VERIFY_AFTER"));
   const isOwn = cosignatures.some(({ key }) => log.verifierKeys.includes(key));
   return isOwn ? Math.min(...cosignatures.map(({ timestamp }) => timestamp)) : undefined;
 }

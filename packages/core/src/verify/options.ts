@@ -1,6 +1,7 @@
 /** The inputs of a verification. */
 import type { SegmentsReport } from "../recording/differences.ts";
 import type { Trust } from "../trust.ts";
+import type { VerifyCache } from "./cache.ts";
 import type { RenewalContext } from "./renewal.ts";
 import type { RecordQuestion } from "./status.ts";
 
@@ -30,6 +31,8 @@ export interface VerifyOptions {
   readonly status?: Uint8Array | undefined;
   /** Whole seconds since 1970, for the age of status proofs. Default: this machine's clock. */
   readonly now?: number | undefined;
+  /** For many proofs: one `createVerifyCache()` for all of them. It saves time, and changes no report. */
+  readonly cache?: VerifyCache | undefined;
   /** For a redacted file: later statements and the status proof of the recording that it was made from. */
   readonly source?: Pick<VerifyOptions, Since> | undefined;
 }

@@ -6,16 +6,15 @@
 
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { keyThumbprint } from "../cose/key.ts";
-import { verifySignature } from "../crypto/index.ts";
 import { AttestryError, type ErrorCode, isAttestryError } from "../errors.ts";
 import { isInUse } from "../log-keys/pins.ts";
-import { parseCheckpoint } from "../note/checkpoint.ts";
-import { type Cosignature, checkNote, type Note, parseNote } from "../note/note.ts";
+import type { Cosignature, Note } from "../note/note.ts";
 import { describeGroup, groupOf, satisfies } from "../note/quorum.ts";
 import { parseVerifierKey, type VerifierKey } from "../note/vkey.ts";
 import { type Receipt, receiptRoot, receiptToBeSigned } from "../statement/receipt.ts";
 import type { Trust, TrustedLog } from "../trust.ts";
 import { type AnchorsFinding, examineAnchors } from "./anchors.ts";
+import { noCache, type VerifyCache } from "./cache.ts";
 import { checkEndedKeys, unconfirmedKeys } from "./ended-keys.ts";
 import type { Check, TimeBound } from "./report.ts";
 import { type Finding, mathematics, step } from "./step.ts";
@@ -37,18 +36,27 @@ export interface TreeFinding {
 }
 
 /** Checks one receipt for the entry with that leaf hash. A bad receipt gives failed checks, never an exception. */
-export async function examineTree(receipt: Receipt, leafHash: Uint8Array, trust: Trust): Promise<TreeFinding> {
+export async function examineTree(
+  receipt: Receipt,
+  leafHash: Uint8Array,
+  trust: Trust,
+  cache: VerifyCache = noCache,
+): Promise<TreeFinding> {
   const origin = receipt.claims.iss ?? "";
   const witnessed: TimeBound[] = [];
-  const inclusion = await step("inclusion", mathematics, () => checkEntry(receipt, leafHash));
-  const root = inclusion.status === "pass" ? receiptRoot(receipt, leafHash) : undefined;
-  const note = readNote(receipt);
+  let root: Uint8Array | undefined;
+  const inclusion = await step("inclusion", mathematics, () => {
+    root = receiptRoot(receipt, leafHash);
+    const { index, size } = receipt;
+    return { detail: `It is entry ${index} of a tree of ${size}.`, trust: mathematics, facts: { index, size } };
+  });
+  const note = readNote(receipt, cache);
   const log = trustedLog(receipt, note, trust);
   // Signature checks are the slow part, so they run concurrently.
   const [signed, checkpoint, witnesses] = await Promise.all([
-    step("receipt", mathematics, () => checkReceiptSignature(receipt, root)),
-    step("checkpoint", mathematics, () => checkCheckpoint(receipt, note, root, log)),
-    step("witnesses", "the trust file", () => checkWitnesses(note, trust, witnessed)),
+    step("receipt", mathematics, () => checkReceiptSignature(receipt, root, cache)),
+    step("checkpoint", mathematics, () => checkCheckpoint(receipt, note, root, log, cache)),
+    step("witnesses", "the trust file", () => checkWitnesses(note, trust, witnessed, cache)),
   ]);
   const anchors = root === undefined ? nothingAnchored : await examineAnchors(receipt, root, trust);
   const times = [...witnessed, ...anchors.times];
@@ -77,13 +85,11 @@ function ownClock({ claims }: Receipt, origin: string): TimeBound | undefined {
 
 const nothingAnchored: AnchorsFinding = { checks: [], times: [] };
 
-function checkEntry(receipt: Receipt, leafHash: Uint8Array): Finding {
-  receiptRoot(receipt, leafHash);
-  const { index, size } = receipt;
-  return { detail: `It is entry ${index} of a tree of ${size}.`, trust: mathematics, facts: { index, size } };
-}
-
-async function checkReceiptSignature(receipt: Receipt, root: Uint8Array | undefined): Promise<Finding> {
+async function checkReceiptSignature(
+  receipt: Receipt,
+  root: Uint8Array | undefined,
+  cache: VerifyCache,
+): Promise<Finding> {
   if (root === undefined)
     return missing("Without an inclusion proof that holds, there is no root that could be signed.");
   const key = receipt.evidence.receiptKey;
@@ -97,7 +103,7 @@ async function checkReceiptSignature(receipt: Receipt, root: Uint8Array | undefi
   }
   if (key.algorithm !== receipt.algorithm) throw new AttestryError("VERIFY_ALGORITHM");
   const message = receiptToBeSigned(receipt.protectedBytes, root);
-  if (!(await verifySignature(key, message, receipt.signature))) {
+  if (!(await cache.verifyHead(key, message, receipt.signature))) {
     // A wrong path or leaf leads to another root, which the log never signed: the check cannot distinguish the two.
     const data = { root: encodeHex(root), index: receipt.index, size: receipt.size };
     throw new AttestryError("VERIFY_INCLUSION", "The log did not sign the root that the entry and its path lead to.", {
@@ -110,10 +116,10 @@ async function checkReceiptSignature(receipt: Receipt, root: Uint8Array | undefi
 /**
  * Parses the checkpoint attached to the receipt. A parse error is returned, so that the `checkpoint` check reports it.
  */
-function readNote(receipt: Receipt): Note | AttestryError | undefined {
+function readNote(receipt: Receipt, cache: VerifyCache): Note | AttestryError | undefined {
   if (receipt.evidence.checkpoint === undefined) return undefined;
   try {
-    return parseNote(receipt.evidence.checkpoint);
+    return cache.parseNote(receipt.evidence.checkpoint);
   } catch (error) {
     if (error instanceof AttestryError) return error;
     throw error;
@@ -125,11 +131,12 @@ async function checkCheckpoint(
   note: Note | AttestryError | undefined,
   root: Uint8Array | undefined,
   log: TrustedLog | undefined,
+  cache: VerifyCache,
 ): Promise<Finding> {
   if (note instanceof AttestryError) throw note;
   if (note === undefined)
     return missing("No checkpoint is attached, so the tree's size is not proven. Ask the notary for the proof again.");
-  const checkpoint = parseCheckpoint(note.text);
+  const checkpoint = cache.checkpointOf(note);
   const same = checkpoint.size === receipt.size && checkpoint.origin === receipt.claims.iss;
   if (!same || (root !== undefined && !equalBytes(root, checkpoint.rootHash))) {
     const data = {
@@ -141,7 +148,7 @@ async function checkCheckpoint(
   if (log?.stolenSince !== undefined && !namesReceiptKey(log, receipt)) throw unconfirmedKeys(log);
   const keys = log?.verifierKeys ?? (receipt.evidence.verifierKeys ?? []).map(parseVerifierKey);
   if (keys.length === 0) return missing("The log's checkpoint keys are not known.");
-  const { verified } = await checkNote(note, keys).catch(signatureAs("VERIFY_CHECKPOINT"));
+  const { verified } = await cache.checkNote(note, keys).catch(signatureAs("VERIFY_CHECKPOINT"));
   const unsigned = keys.filter(({ text }) => !verified.some((key) => key.text === text));
   if (unsigned.length > 0) {
     const data = { missing: unsigned.map((key) => key.text) };
@@ -191,13 +198,14 @@ async function checkWitnesses(
   note: Note | AttestryError | undefined,
   trust: Trust,
   times: TimeBound[],
+  cache: VerifyCache,
 ): Promise<Finding> {
   const { witnesses, quorum } = trust;
   if (witnesses.length === 0 && quorum === 0)
     return { detail: "No witness is required.", trust: "the log alone: no witness is named", facts: { quorum } };
   const known = knownSigners(note, witnesses);
   if (note === undefined || note instanceof AttestryError || known.length === 0) return cosignedBy([], trust);
-  const { verified, cosignatures } = await checkNote(note, known).catch(signatureAs("VERIFY_COSIGNATURE"));
+  const { verified, cosignatures } = await cache.checkNote(note, known).catch(signatureAs("VERIFY_COSIGNATURE"));
   times.push(...quorumTime(cosignatures, trust));
   return cosignedBy(verified, trust);
 }

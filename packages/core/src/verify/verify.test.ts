@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type TestSigner, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import {
+  createVerifyCache,
   encodeSign1,
   encodeUtf8,
   keyThumbprint,
@@ -13,6 +14,7 @@ import {
   sha256,
   signStatement,
   thumbprintUri,
+  type VerifyOptions,
   verify,
 } from "../index.ts";
 
@@ -59,6 +61,24 @@ test("a file with its proof is verified, whatever the issuer's algorithm, and th
       independent: false,
     });
   }
+});
+
+test("a cache that knows a head changes no report, for other entries, changed bytes and other trust", async () => {
+  const { log, issuer, index } = await notarised();
+  const witness = testWitness("w1.example", time + 10);
+  const trust = { ...log.trust, witnesses: [witness.verifierKey], quorum: 1 };
+  const proof = await log.proof(index, { witnesses: [witness] });
+  const cache = createVerifyCache();
+  const compare = async (given: Pick<VerifyOptions, "proof" | "trust">, what: string): Promise<void> =>
+    assert.deepEqual(await verify({ ...given, digest, cache }), await verify({ ...given, digest }), what);
+  assert.equal((await verify({ proof, digest, trust, cache })).verdict, "verified");
+  await compare({ proof: await log.proof(index - 1, { witnesses: [witness] }), trust }, "another entry");
+  await compare({ proof, trust: testLog("log.example.gov/1", time).trust }, "other keys");
+  log.append(await signStatement({ ...claimsOf(issuer), subject: "next" }, issuer));
+  await compare({ proof: await log.proof(index), trust }, "another head");
+  // The step is shorter than any hash or signature.
+  for (let at = 0; at < proof.length; at += 31)
+    await compare({ proof: proof.with(at, (proof[at] as number) ^ 1), trust }, `byte ${at}`);
 });
 
 test("the first entry of a log, whose inclusion path is empty, is verified", async () => {

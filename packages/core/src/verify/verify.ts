@@ -8,8 +8,9 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { followKeys, readProofKeys, withAllThefts } from "../log-keys/follow.ts";
 import { leafHash } from "../merkle/hash.ts";
 import type { Relation } from "../statement/claims.ts";
-import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+import type { ProofFile } from "../statement/proof-file.ts";
 import type { Trust } from "../trust.ts";
+import { noCache, type VerifyCache } from "./cache.ts";
 import { checkContent, checkOriginalSegments } from "./content.ts";
 import { describe, type Examined } from "./describe.ts";
 import { examineIssuer, examineSignature } from "./issuer.ts";
@@ -36,7 +37,7 @@ import { gradeOf } from "./vouched.ts";
 export async function verify(options: VerifyOptions): Promise<Report> {
   let states: ProofState[];
   try {
-    states = await statesOf(parseProofFile(options.proof), options);
+    states = await statesOf((options.cache ?? noCache).parseProofFile(options.proof), options);
   } catch (error) {
     // An error thrown by `rehash`, such as an unreadable file, says nothing about the proof and is rethrown.
     if (isAttestryError(error) && !/^(USAGE|CONFLICT|UNAVAILABLE|NOT_FOUND)/.test(error.code)) return unreadable(error);
@@ -170,13 +171,13 @@ async function verifyState({ proof, trust, checks: renewals }: ProofState, given
 async function conclude(
   proof: ProofFile,
   content: Check,
-  options: Pick<VerifyOptions, "trust" | "now" | Since> & {
+  options: Pick<VerifyOptions, "trust" | "now" | "cache" | Since> & {
     readonly renewals?: readonly Check[];
   },
   source?: Source,
 ): Promise<Report> {
   const { trust } = options;
-  const examined = await examineProof(proof, trust);
+  const examined = await examineProof(proof, trust, options.cache);
   const candidates = {
     carried: proof.later,
     given: options.later ?? [],
@@ -243,20 +244,20 @@ function currencyOf([status]: readonly Check[], source: Source | undefined): Pic
  * Runs the checks of signature, log, issuer, time, hardware evidence and anchors. None needs the file or later
  * statements.
  */
-async function examineProof(proof: ProofFile, given: Trust): Promise<Examined> {
+async function examineProof(proof: ProofFile, given: Trust, cache: VerifyCache = noCache): Promise<Examined> {
   // A later statement, or the source of a redacted file, may use newer log keys than the proof that contains it.
   const trust = (await readProofKeys(proof).catch(() => [])).reduce(followKeys, withAllThefts(given));
   const target = leafHash(proof.statement.entry);
   // Signature checks are the slow part, so the issuer's and the log's run concurrently.
   const [{ issuerKey, signature, key }, ...trees] = await Promise.all([
-    examineSignature(proof),
-    ...proof.receipts.map((receipt) => examineTree(receipt, target, trust)),
+    examineSignature(proof, cache),
+    ...proof.receipts.map((receipt) => examineTree(receipt, target, trust, cache)),
   ]);
   // One invalid receipt makes the file invalid, even beside a valid one: somebody tampered with it.
   const broken = trees.find(({ checks }) => checks.some(isBroken));
   const tree = broken ?? trees.find(({ sound }) => sound) ?? trees.find((one) => one.included) ?? trees[0];
   const earliest = earliestTime(trees, tree);
-  const { checks: notBeforeChecks, notBefore, notAfter } = await examineNotBefore(proof, trust, earliest);
+  const { checks: notBeforeChecks, notBefore, notAfter } = await examineNotBefore(proof, trust, earliest, cache);
   const treeChecks = tree?.checks ?? [
     await step("inclusion", "nothing", () => missing("The proof holds no receipt: it is not in a log yet.")),
   ];

@@ -1,0 +1,93 @@
+/**
+ * The work that verifications can share. Files that were notarized together have the same head, whose three signatures
+ * are most of the cost of checking a proof. Only calculations on identical bytes are remembered, never a decision about
+ * trust, so a cache changes no report.
+ */
+import { equalBytes } from "../bytes.ts";
+import { type PublicKey, verifySignature } from "../crypto/index.ts";
+import { type Checkpoint, parseCheckpoint } from "../note/checkpoint.ts";
+import { checkNote, checkNoteSignature, checkNoteWith, type Note, type NoteCheck, parseNote } from "../note/note.ts";
+import type { VerifierKey } from "../note/vkey.ts";
+import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
+
+/** Get one from `createVerifyCache`. Each method does what the function of the same purpose does, and throws as it does. */
+export interface VerifyCache {
+  parseProofFile(bytes: Uint8Array): ProofFile;
+  parseNote(bytes: Uint8Array): Note;
+  checkpointOf(note: Note): Checkpoint;
+  checkNote(note: Note, keys: readonly VerifierKey[]): Promise<NoteCheck>;
+  verifyHead(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean>;
+  verifyStatement(key: PublicKey, data: Uint8Array, signature: Uint8Array): Promise<boolean>;
+}
+
+export const noCache: VerifyCache = {
+  parseProofFile,
+  parseNote,
+  checkpointOf: ({ text }) => parseCheckpoint(text),
+  checkNote,
+  verifyHead: verifySignature,
+  verifyStatement: verifySignature,
+};
+
+/**
+ * For verifying many proofs: pass the same cache to each call of `verify`. Each head is then checked once, and issuers'
+ * signatures are checked on other threads. Do not change a proof's bytes while the cache is in use.
+ */
+export function createVerifyCache(): VerifyCache {
+  const proofs = new WeakMap<Uint8Array, ProofFile>();
+  const checkpoints = new WeakMap<Note, Checkpoint>();
+  const notes = createRecent<Note>();
+  const heads = new WeakMap<PublicKey, Recent<Promise<boolean>>>();
+  /** By the signature's bytes, an object that belongs to one parsed note; then by the key's text. */
+  const noteSignatures = new WeakMap<Uint8Array, Map<string, Promise<number>>>();
+
+  const checkOnce: typeof checkNoteSignature = (text, key, signature) => {
+    const byKey = remembered(noteSignatures, signature, () => new Map<string, Promise<number>>());
+    return remembered(byKey, key.text, () => checkNoteSignature(text, key, signature));
+  };
+
+  return {
+    parseProofFile: (bytes) => remembered(proofs, bytes, () => parseProofFile(bytes)),
+    parseNote: (bytes) => notes([bytes], () => parseNote(bytes)),
+    checkpointOf: (note) => remembered(checkpoints, note, () => parseCheckpoint(note.text)),
+    checkNote: (note, keys) => checkNoteWith(checkOnce, note, keys),
+    verifyHead(key, data, signature) {
+      const recent = remembered(heads, key, createRecent<Promise<boolean>>);
+      return recent([signature, data], () => verifySignature(key, data, signature));
+    },
+    verifyStatement: (key, data, signature) => verifySignature(key, data, signature, "background"),
+  };
+}
+
+function remembered<K, V>(map: { get(key: K): V | undefined; set(key: K, value: V): void }, key: K, make: () => V): V {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const value = make();
+  map.set(key, value);
+  return value;
+}
+
+/** Returns the value of an earlier call with the same bytes, or makes it. */
+type Recent<T> = (parts: readonly Uint8Array[], make: () => T) => T;
+
+const maxRecent = 64;
+
+function createRecent<T>(): Recent<T> {
+  const recent: { readonly parts: readonly Uint8Array[]; readonly value: T }[] = [];
+  return (parts, make) => {
+    const known = recent.findLast((one) => one.parts.every((part, at) => isSame(part, parts[at] as Uint8Array)));
+    if (known !== undefined) return known.value;
+    const value = make();
+    if (recent.push({ parts: parts.map((part) => new Uint8Array(part)), value }) > maxRecent) recent.shift();
+    return value;
+  };
+}
+
+/** As `equalBytes`, four bytes at a time, since a note has thousands. */
+function isSame(a: Uint8Array, b: Uint8Array): boolean {
+  if (a.length !== b.length || a.length < 256) return equalBytes(a, b);
+  const [left, right] = [new DataView(a.buffer, a.byteOffset), new DataView(b.buffer, b.byteOffset)];
+  const last = a.length - 4;
+  for (let at = 0; at < last; at += 4) if (left.getInt32(at) !== right.getInt32(at)) return false;
+  return left.getInt32(last) === right.getInt32(last);
+}
