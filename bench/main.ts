@@ -13,6 +13,7 @@ import { type Bench, type Figure, format } from "./figure.ts";
  */
 const parts: Readonly<Record<string, () => Promise<Bench>>> = {
   registration: async () => (await import("./registration.ts")).benchRegistration,
+  start: async () => (await import("./start.ts")).benchStart,
   hashing: async () => (await import("./hashing.ts")).benchHashing,
   verify: async () => (await import("./verify.ts")).benchVerify,
   "verify-many": async () => (await import("./verify-many.ts")).benchVerifyMany,

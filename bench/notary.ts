@@ -22,9 +22,13 @@ export interface RunningNotary {
   stop(): Promise<void>;
 }
 
-const command = join(import.meta.dirname, "../node_modules/.bin/attestry");
+const fromSource = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
-export async function startNotary(data: string, more: readonly string[] = []): Promise<RunningNotary> {
+export async function startNotary(
+  data: string,
+  more: readonly string[] = [],
+  command: string = fromSource,
+): Promise<RunningNotary> {
   const port = await freePort();
   const start = performance.now();
   const child: ChildProcess = spawn(command, ["up", "--data", data, "--port", String(port), ...more], {
@@ -98,4 +102,16 @@ export function peakMegabytes(pid: number | undefined): number {
   } catch {
     return 0;
   }
+}
+
+/** The processor seconds of a process and its ended children: fields 14 to 17 of proc_pid_stat(5). */
+export function processorSeconds(pid: number): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
+    .replace(/^.*\) /s, "")
+    .split(" ");
+  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / 100;
+}
+
+export function childrenOf(pid: number): number[] {
+  return (readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? []).map(Number);
 }

@@ -1,9 +1,9 @@
 /** Verifying a folder with the notary's help and offline, compared with notarizing it. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Bench, type Figure, median, seconds } from "./figure.ts";
-import { startNotary } from "./notary.ts";
+import { processorSeconds, startNotary } from "./notary.ts";
 
 const command = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
@@ -54,11 +54,3 @@ export const benchVerifyMany: Bench = async ({ folder, quick }) => {
     await notary.stop();
   }
 };
-
-/** The processor seconds of a process and its ended children: fields 14 to 17 of proc_pid_stat(5). */
-function processorSeconds(pid: number): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
-    .replace(/^.*\) /s, "")
-    .split(" ");
-  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / 100;
-}

@@ -1,0 +1,52 @@
+/** The processor time that an installed notary takes to start. It builds `dist/`, as an installation does. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { type Bench, type Figure, median } from "./figure.ts";
+import { childrenOf, processorSeconds, startNotary } from "./notary.ts";
+
+const root = join(import.meta.dirname, "..");
+const installed = join(root, "dist/attestry");
+
+export const benchStart: Bench = async ({ folder, quick }) => {
+  execFileSync(process.execPath, [join(root, "scripts/run.mjs"), "scripts/pack/main.ts"], { cwd: root });
+
+  /** The notary's seconds until it is ready, and those of all its processes until they are idle. */
+  async function start(data: string, more: readonly string[]): Promise<{ ready: number; idle: number }> {
+    const notary = await startNotary(join(folder, data), more, installed);
+    try {
+      return { ready: processorSeconds(notary.pid), idle: await untilIdle(notary.pid) };
+    } finally {
+      await notary.stop();
+    }
+  }
+
+  await start("start-chain", []); // fills the compile cache, and makes the chain
+  const rounds: Record<"first" | "again" | "chain", number>[] = [];
+  while (rounds.length < (quick ? 1 : 5)) {
+    const data = `start-${rounds.length}`;
+    const [first, again] = [await start(data, ["--no-ledger"]), await start(data, ["--no-ledger"])];
+    rounds.push({ first: first.ready, again: again.ready, chain: (await start("start-chain", [])).idle });
+  }
+  const figure = (name: string, kind: keyof (typeof rounds)[number]): Figure => ({
+    name: `${name}, processor time`,
+    value: median(rounds.map((round) => round[kind])),
+    unit: "s",
+  });
+  const target = { of: "value", atMost: 1 } as const;
+  return [
+    { ...figure("an installed notary is ready, on a new folder", "first"), target },
+    { ...figure("the same, on an existing folder", "again"), target },
+    figure("with the local chain's processes, until all are idle", "chain"),
+  ];
+};
+
+async function untilIdle(pid: number): Promise<number> {
+  const ofAll = (one: number): number => childrenOf(one).reduce((sum, id) => sum + ofAll(id), processorSeconds(one));
+  for (let before = ofAll(pid); ; ) {
+    await pause(1000);
+    const now = ofAll(pid);
+    if (now - before < 0.025) return now;
+    before = now;
+  }
+}
