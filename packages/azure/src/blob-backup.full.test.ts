@@ -10,7 +10,8 @@ import { findingsOf } from "../../server/test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
 import { startTestServer } from "../../server/test-kit/notary.ts";
 import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
-import { openBlobBackup } from "./blob-backup.ts";
+import { mirrorLog } from "@attestry/core/mirror";
+import { openMirrorStore } from "../../cli/src/mirror/store.ts";
 import { connect } from "./blob-store.ts";
 
 test("a notary with its records in Blob Storage is backed up to another container", {
@@ -37,10 +38,9 @@ test("a notary with its records in Blob Storage is backed up to another containe
     const notary = await startTestServer(t);
     const { entries } = await notary.batch([await notary.issuer.statement()]);
     const url = location.replace("backups/notary", "mirrors/county");
-    const env = { AZURE_STORAGE_CONNECTION_STRING: connectionString };
-    const { code, values } = await runJson(["mirror", notary.url, "--to", url], { home, env });
-    assert.deepEqual([code, values[0].size], [0, entries.length + 1]);
-    const mirror = await reachNotary({ url: mirrorUrl, fetch: fetchFrom(openBlobBackup({ url, connectionString })) });
+    const store = await openMirrorStore(url, { AZURE_STORAGE_CONNECTION_STRING: connectionString });
+    assert.equal((await mirrorLog({ url: notary.url, store })).size, entries.length + 1);
+    const mirror = await reachNotary({ url: mirrorUrl, fetch: fetchFrom(store) });
     assert.ok("notary" in mirror && (await mirror.notary.statusProof(0)).length > 0);
     const blob = connect({ connectionString, container: "mirrors" }).getBlobClient("county/log/checkpoint");
     const { contentType, cacheControl } = await blob.getProperties();

@@ -1,9 +1,10 @@
 /** Requests from the pages to the notary that served the portal. */
 import { AttestryError } from "@attestry/core";
 import { createNotaryClient, type EntryPage, type NotaryClient } from "@attestry/core/client";
+import { serverUrl } from "./mirror.ts";
 import { serverFailure } from "./server-failure.ts";
 
-export const notary: NotaryClient = createNotaryClient({ url: location.origin });
+export const notary: NotaryClient = createNotaryClient({ url: serverUrl });
 
 /** The newest checkpoint with its cosignatures: a C2SP signed note. @throws UNAVAILABLE_SERVER, MALFORMED_REQUEST */
 export async function fetchCheckpoint(): Promise<string> {

@@ -135,6 +135,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly checks: readonly (Omit<Check, "name"> & { readonly name: Check["name"] | "proof" })[];
   /** Set if the verdict is `verified`, but the notary did not say whether the record was revoked or replaced. */
   readonly unanswered?: true | undefined;
+  /** If `server` is a mirror: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
+  readonly mirrorAsOf?: number | undefined;
   /** For the verified proof of a guarded row: its table, its scan, and the values that it shows. */
   readonly row?: ShownRow | undefined;
   /** For a recording: which of its segments the file holds. */

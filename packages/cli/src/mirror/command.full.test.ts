@@ -5,7 +5,8 @@ import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { monitorLog } from "@attestry/core/monitor";
-import { openBucket } from "@attestry/server/s3";
+import { mirrorLog } from "@attestry/core/mirror";
+import { openMirrorStore } from "./store.ts";
 import { startMockS3 } from "../../../server/test-kit/s3/mock.ts";
 import { covered, readStatus } from "../../test-kit/anchors.ts";
 import { fetchFrom, mirrorUrl, serveFolder } from "../../test-kit/mirror.ts";
@@ -40,13 +41,14 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
       intercept: ({ method, key, headers: sent }) =>
         void (method === "PUT" && headers.set(key, [sent["content-type"], sent["cache-control"]])),
     });
-    const url = `${s3.url}/county`;
-    assert.equal((await run(["mirror", notary.url, "--to", url], { home, env: s3.env })).code, 0);
+    const store = await openMirrorStore(`${s3.url}/county`, s3.env);
+    await mirrorLog({ url: notary.url, store });
     assert.deepEqual([...headers].at(-1), ["county/log/checkpoint", ["text/plain; charset=utf-8", "no-cache"]]);
-    assert.match(String([...headers].find(([key]) => key.endsWith(".map"))), /immutable/);
-    const bucket = openBucket({ url, env: s3.env });
-    const fetch = fetchFrom({ get: async (name) => (await bucket.get(name))?.bytes });
-    assert.equal((await monitorLog({ url: mirrorUrl, fetch })).verdict, "consistent");
+    const [page = ""] = (await store.list("data")).filter((name) => name.endsWith(".map"));
+    assert.match(String(headers.get(`county/${page}`)), /immutable/);
+    assert.equal((await monitorLog({ url: mirrorUrl, fetch: fetchFrom(store) })).verdict, "consistent");
+    await store.remove(page);
+    assert.equal(await store.get(page), undefined);
   });
   await notary.stop();
   assert.equal((await json(`mirror ${notary.url} --to site`)).code, 3);

@@ -210,6 +210,7 @@ test("a pass writes what is new, the checkpoint last; wherever it is cut off, re
     moments.push(memoryStore(store.files));
   }
   await copy(server, { ...store, put }, { stepLength: 256, keep: 0 });
+  assert.ok(written.some((name) => !store.files.has(name)), "what a later step replaced is deleted at once");
   assert.deepEqual(written.slice(-2), ["v1/status", "log/checkpoint"]);
   for (const [at, moment] of moments.entries())
     assert.equal(
@@ -326,6 +327,28 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
   await writer.begin(3600);
   await writer.commit({ map: new Map([[encodeHex(randomDigest()), () => Uint8Array.of(1)]]) });
   await assert.rejects(copy(fifth, store), { code: "VERIFY_CONSISTENCY", message: /map of current state/ });
+});
+
+test("of many heads in one second only a few are fetched, and each entry keeps its own time", async (t) => {
+  let time = Date.now();
+  const server = await startTestServer(t, { clock: () => time });
+  const entries: Entered[] = [];
+  for (const count of [24, 2]) {
+    for (let made = 0; made < count; made++) entries.push(await enter(server));
+    time += 1000;
+  }
+  let proofs = 0;
+  const counting: typeof fetch = (url, init) => {
+    proofs += Number(String(url).endsWith("/proof"));
+    return fetch(url, init);
+  };
+  const store = memoryStore();
+  await copy(server, store, { fetch: counting });
+  assert.ok(proofs <= 15, `${proofs} proofs`);
+  for (const { digest, proof } of [8, 15, 23, 24].map((index) => entries[index] as Entered)) {
+    const { outcome, report } = await ask(store, { digest }, trustIn(server.notary));
+    assert.deepEqual([outcome, report?.registeredAt], ["verified", parseProofFile(proof).receipts[0]?.claims.iat]);
+  }
 });
 
 test("a mirror has nothing of a closed register, and names no issuer who has not registered", async (t) => {

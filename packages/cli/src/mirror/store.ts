@@ -32,13 +32,13 @@ function headersOf(name: string): WebHeaders {
 }
 
 /** Creates nothing. @throws USAGE for an address that cannot be used */
-export async function openMirrorStore(location: string): Promise<MirrorStore> {
+export async function openMirrorStore(location: string, env: NodeJS.ProcessEnv = process.env): Promise<MirrorStore> {
   if (!/^[a-z][a-z0-9+.-]+:\/\//i.test(location)) return folderStore(resolve(location));
-  return /^s3:/i.test(location) ? bucketStore(location) : blobStore(location);
+  return /^s3:/i.test(location) ? bucketStore(location, env) : blobStore(location, env);
 }
 
-async function bucketStore(url: string): Promise<MirrorStore> {
-  const bucket = (await import("@attestry/server/s3")).openBucket({ url });
+async function bucketStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorStore> {
+  const bucket = (await import("@attestry/server/s3")).openBucket({ url, env });
   return {
     put: async (name, bytes) => void (await bucket.put(name, bytes, headersOf(name))),
     get: async (name) => (await bucket.get(name))?.bytes,
@@ -47,12 +47,12 @@ async function bucketStore(url: string): Promise<MirrorStore> {
   };
 }
 
-async function blobStore(url: string): Promise<MirrorStore> {
+async function blobStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorStore> {
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
     openBlobBackup(location: object, headersOf: (name: string) => WebHeaders): MirrorStore;
   };
-  const connectionString = process.env["AZURE_STORAGE_CONNECTION_STRING"] || undefined;
+  const connectionString = env["AZURE_STORAGE_CONNECTION_STRING"] || undefined;
   return azure.openBlobBackup({ url, connectionString }, headersOf);
 }
 

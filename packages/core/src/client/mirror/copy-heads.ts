@@ -58,7 +58,7 @@ export async function copyHeads(
   for (const { name, size, vouches } of vouchersOf(log.status)) {
     const end = Math.min(size, proved);
     for (let next = vouched[name] ?? 0; next < end; ) next = (await gather(next)).find(vouches)?.size ?? end;
-    vouched[name] = Math.min(size, root.size);
+    vouched[name] = Math.max(vouched[name] ?? 0, Math.min(size, root.size)); // a restarted notary may report less
   }
   let second = { time: 0, heads: 0 };
   while (proved < root.size) {

@@ -54,6 +54,8 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
   let saved = await store.get(progressPath);
   let progress = saved === undefined ? await firstProgress(store) : parseProgress(saved);
   let replaced: string[] = [];
+  let published = Number.POSITIVE_INFINITY;
+  const neverPublished: string[] = []; // replaced files that no reader was given, as in a first pass of many steps
   let written = 0;
   let open: number | undefined; // the generation of which nothing can be in the saved progress
   const queue = createTaskQueue();
@@ -94,6 +96,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
       pageLength: pageLengths[tree],
       take(link) {
         replaced.push(pagePath(tree, link));
+        if (link.generation > published) neverPublished.push(pagePath(tree, link));
         return load(tree, link);
       },
       save: (link, bytes) => put(pagePath(tree, link), bytes),
@@ -112,7 +115,8 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
     put,
     retire,
     async begin(keep) {
-      const replacing = await deleteReplaced(store, progress.replacing, keep);
+      published = await publishedGeneration(store);
+      const replacing = await deleteReplaced(store, progress.replacing, published, keep);
       const unfinished: number[] = [];
       for (const generation of progress.unfinished) {
         const before = replaced.length;
@@ -130,6 +134,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
       await queue.drain();
       await save({ ...progress, roots, replacing, unfinished: [], ...made });
       replaced = [];
+      await removeAll(store, neverPublished.splice(0));
     },
     async abandon() {
       await queue.drain().catch(() => {}); // the caller has the error
@@ -155,9 +160,10 @@ function checkedLoader(store: MirrorStore, tree: TreeName): Loader {
 async function deleteReplaced(
   store: MirrorStore,
   all: Progress["replacing"],
+  published: number,
   keep: number,
 ): Promise<Progress["replacing"]> {
-  const [published, now] = [await publishedGeneration(store), Date.now()];
+  const now = Date.now();
   const kept: Progress["replacing"][number][] = [];
   for (const one of all) {
     const { generation, since = generation <= published ? now : undefined } = one;
