@@ -3,15 +3,15 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { reachNotary } from "@attestry/core/client";
+import { mirrorLog } from "@attestry/core/mirror";
 import { backUp, restore } from "@attestry/server/backup";
+import { openMirrorStore } from "../../cli/src/mirror/store.ts";
 import { fetchFrom, mirrorUrl } from "../../cli/test-kit/mirror.ts";
 import { runJson } from "../../cli/test-kit/program.ts";
 import { findingsOf } from "../../server/test-kit/backup.ts";
 import { randomContent, startVaultServer } from "../../server/test-kit/http/vault.ts";
 import { startTestServer } from "../../server/test-kit/notary.ts";
 import { blobFixture, missing, startBlobEmulator, temporaryFolder } from "../test-kit/emulators.ts";
-import { mirrorLog } from "@attestry/core/mirror";
-import { openMirrorStore } from "../../cli/src/mirror/store.ts";
 import { connect } from "./blob-store.ts";
 
 test("a notary with its records in Blob Storage is backed up to another container", {

@@ -210,7 +210,10 @@ test("a pass writes what is new, the checkpoint last; wherever it is cut off, re
     moments.push(memoryStore(store.files));
   }
   await copy(server, { ...store, put }, { stepLength: 256, keep: 0 });
-  assert.ok(written.some((name) => !store.files.has(name)), "what a later step replaced is deleted at once");
+  assert.ok(
+    written.some((name) => !store.files.has(name)),
+    "what a later step replaced is deleted at once",
+  );
   assert.deepEqual(written.slice(-2), ["v1/status", "log/checkpoint"]);
   for (const [at, moment] of moments.entries())
     assert.equal(
@@ -219,7 +222,8 @@ test("a pass writes what is new, the checkpoint last; wherever it is cut off, re
     );
 
   const tidy = async (one: MemoryStore): Promise<number> => {
-    for (let pass = 0; pass < 2; pass++) await copy(server, one, { keep: 0 });
+    await copy(server, one, { keep: 0 });
+    while ((await copy(server, one, { keep: 0 })).entries > 0); // a pass with nothing new leaves nothing replaced
     assert.equal(told(await ask(one, { digest: first.digest }, trust)), "revoked");
     return [...one.files.keys()].filter((name) => name.endsWith(".index") || name.endsWith(".map")).length;
   };
@@ -227,6 +231,7 @@ test("a pass writes what is new, the checkpoint last; wherever it is cut off, re
   assert.deepEqual([await store.list("log/tile/0/000.p"), (await monitor(store)).verdict], [[], "consistent"]);
   for (const moment of moments.filter((_, at) => at % 5 === 3)) assert.equal(await tidy(moment), needed);
 
+  await copy(server, store);
   const last = await enter(server);
   const files = [...store.files.keys()];
   const full = {
@@ -304,7 +309,7 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
     (size) => size === third.notary.status.head.size,
   );
   await copy(third, store);
-  const cosigned = await ask(store, deed, { ...witnessed, maxStatusAge: 600 });
+  const cosigned = await ask(store, deed, witnessed);
   assert.deepEqual([told(cosigned), cosigned.report?.vouchedBy?.time], ["verified", "witnesses"]);
   assert.deepEqual((await monitor(store, { trust: witnessed })).found, []);
 

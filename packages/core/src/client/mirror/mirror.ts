@@ -5,6 +5,7 @@ import { parseName } from "../../map/paged-tree.ts";
 import { emptyMapRoot } from "../../map/tree.ts";
 import type { Trust } from "../../trust.ts";
 import { isoTime } from "../../verify/step.ts";
+import type { AnchorSummary } from "../api-types.ts";
 import type { HttpOptions } from "../http.ts";
 import { sameKeys } from "../known-logs.ts";
 import { withinRate } from "../many.ts";
@@ -99,7 +100,7 @@ async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof
   const [changes, made] = await copyHeads(log, root, writer, pace);
   const index = await listChanges(writer, {
     issuers: revoked,
-    anchors: anchors.filter(({ state, size }) => state === "final" && size <= root.size),
+    anchors: anchors.filter((anchor) => isCopied(anchor, status)),
   });
   const { generation } = writer.progress;
   await writer.commit({ ...changes, index }, made);
@@ -108,6 +109,11 @@ async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof
   await store.put(statusPath, encodeUtf8(JSON.stringify(statusOf(source, root, mirror))));
   await store.put("log/checkpoint", encodeUtf8(root.checkpoint));
   return { origin, size: root.size, asOf: root.asOf, entries: root.size - copied, files: writer.written };
+}
+
+/** An anchor that became final after the pass began is copied by the next one, and listed only then. */
+function isCopied({ state, place, size }: AnchorSummary, { anchoring }: NotaryStatus): boolean {
+  return state === "final" && size <= (anchoring?.places.find(({ name }) => name === place)?.finalSize ?? 0);
 }
 
 function checkMap({ progress }: MirrorWriter, { stated }: SignedRoot): void {
