@@ -29,7 +29,7 @@ export interface Progress {
   readonly replacing: readonly { readonly generation: number; readonly since?: number }[];
 }
 
-export const noProgress: Progress = {
+const noProgress: Progress = {
   roots: {},
   copied: 0,
   mapped: 0,
