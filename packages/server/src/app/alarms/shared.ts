@@ -4,9 +4,7 @@
  */
 import { ledgerPart, type Mismatch, type Mismatches } from "../../log/map/mismatches.ts";
 import type { Peers } from "../../peers/peers.ts";
-
-/** The note with the time at which `attestry repair` last left no problem, in whole seconds of Unix time. */
-export const mendedNote = "mended";
+import { mendedNote } from "../audit/report.ts";
 
 interface SharedMismatches {
   readonly open: readonly Mismatch[];

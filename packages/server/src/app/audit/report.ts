@@ -88,3 +88,6 @@ export function readReport(path: string): AuditReport | undefined {
     return undefined;
   }
 }
+
+/** The note with the time at which `attestry repair` last left no problem, in whole seconds of Unix time. */
+export const mendedNote = "mended";

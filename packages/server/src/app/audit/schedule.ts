@@ -12,9 +12,8 @@ import type { ActionLog } from "../../access/record-action.ts";
 import type { Principal } from "../../access/roles.ts";
 import { leading, type Peers } from "../../peers/peers.ts";
 import { replacePrivateFile } from "../../system/private-file.ts";
-import { mendedNote } from "../alarms/shared.ts";
 import type { AuditMessage, AuditProgress, AuditTask } from "./process.ts";
-import { type AuditReport, readReport } from "./report.ts";
+import { type AuditReport, mendedNote, readReport } from "./report.ts";
 
 export interface AuditState {
   /** The running audit. */
