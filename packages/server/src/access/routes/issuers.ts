@@ -2,8 +2,13 @@
 import { AttestryError, decodeBase64Url, parseCoseKey, parsePemCertificates } from "@attestry/core";
 import type { EnrolledIssuer as IssuerJson } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { failures } from "../../http/schemas.ts";
+import type { Issuers } from "../../log/issuers/issuers.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { Enrollment, ListedIssuer } from "../enrollment.ts";
+import { principalOf } from "../hook.ts";
+import type { AccessRouteContext } from "./context.ts";
 import {
-  failures,
   type IssuerBody,
   type IssuerParams,
   issuerBody,
@@ -12,12 +17,7 @@ import {
   issuerSchema,
   type RevokeBody,
   revokeBody,
-} from "../../http/schemas.ts";
-import type { Issuers } from "../../log/issuers/issuers.ts";
-import { isoTime } from "../../system/iso-time.ts";
-import type { Enrollment, ListedIssuer } from "../enrollment.ts";
-import { principalOf } from "../hook.ts";
-import type { AccessRouteContext } from "./context.ts";
+} from "./issuer-schemas.ts";
 
 const security = [{ administrator: [] }];
 

@@ -4,9 +4,10 @@ import type { AnchorSummary as AnchorJson, AnchorTargetSummary } from "@attestry
 import type { FastifyInstance } from "fastify";
 import type { AnchorSummary } from "../../anchoring/anchoring.ts";
 import type { LedgerStatus } from "../../anchoring/ledger-worker.ts";
-import { anchorList, anchorQuery, failures } from "../../http/schemas.ts";
+import { failures } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { NotaryRouteContext } from "./context.ts";
+import { anchorList, anchorQuery } from "./status-schemas.ts";
 
 export async function anchorRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: { limit: number } }>("/v1/anchors", {

@@ -2,16 +2,11 @@
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { networkOf } from "../../http/rate-limit.ts";
-import {
-  type CertificateQuery,
-  certificateQuery,
-  failures,
-  type IndexParams,
-  indexParams,
-} from "../../http/schemas.ts";
+import { failures } from "../../http/schemas.ts";
 import { isLoopback } from "../../system/loopback.ts";
 import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
 import type { NotaryRouteContext } from "./context.ts";
+import { type CertificateQuery, certificateQuery, type IndexParams, indexParams } from "./entry-schemas.ts";
 
 export async function certificateRoutes(
   app: FastifyInstance,

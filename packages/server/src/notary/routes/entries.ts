@@ -13,18 +13,18 @@ import {
 } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
+import { failures } from "../../http/schemas.ts";
+import type { FoundEntry } from "../../log/search.ts";
+import { isoTime } from "../../system/iso-time.ts";
+import type { NotaryRouteContext } from "./context.ts";
 import {
   type EntryQueryParams,
   entryPage,
   entryQuery,
   entrySchema,
-  failures,
   type IndexParams,
   indexParams,
-} from "../../http/schemas.ts";
-import type { FoundEntry } from "../../log/search.ts";
-import { isoTime } from "../../system/iso-time.ts";
-import type { NotaryRouteContext } from "./context.ts";
+} from "./entry-schemas.ts";
 
 export async function entryRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: EntryQueryParams }>("/v1/entries", {

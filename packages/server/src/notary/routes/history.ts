@@ -1,9 +1,10 @@
 /** The notary's figures over time, for plots. */
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
 import type { FastifyInstance } from "fastify";
-import { failures, historyQuery, historySchema } from "../../http/schemas.ts";
+import { failures } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import type { NotaryRouteContext } from "./context.ts";
+import { historyQuery, historySchema } from "./status-schemas.ts";
 
 export async function historyRoutes(app: FastifyInstance, { notary }: NotaryRouteContext): Promise<void> {
   app.get<{ Querystring: { span: HistorySpan } }>("/v1/history", {

@@ -2,10 +2,11 @@
 import { decodeHex } from "@attestry/core";
 import type { FastifyInstance } from "fastify";
 import { type TObject, Type } from "typebox";
-import { type EntryQueryParams, entryPage, entryQuery, failures } from "../../http/schemas.ts";
+import { failures } from "../../http/schemas.ts";
 import { findLoosely } from "../../log/loose-search.ts";
 import type { NotaryRouteContext } from "./context.ts";
 import { parseTime, toJson } from "./entries.ts";
+import { type EntryQueryParams, entryPage, entryQuery } from "./entry-schemas.ts";
 
 const { relatesTo: _, ...terms } = (entryQuery as TObject).properties;
 const custody = Type.Optional(Type.Boolean({ description: "Also list the vault's custody events" }));

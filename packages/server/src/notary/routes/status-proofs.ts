@@ -1,9 +1,10 @@
 /** Routes for status proofs (docs/format/map.md). */
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
-import { failures, type IndexParams, indexParams } from "../../http/schemas.ts";
+import { failures } from "../../http/schemas.ts";
 import { leastAge } from "../../log/status/roots.ts";
 import type { NotaryRouteContext } from "./context.ts";
+import { type IndexParams, indexParams } from "./entry-schemas.ts";
 
 const maxAge = Type.Optional(
   Type.Integer({ minimum: 0, description: `The greatest age in seconds; the default and the least is ${leastAge}` }),

@@ -2,11 +2,11 @@
 import { AttestryError, encodeBase64, encodeHex, isAttestryError } from "@attestry/core";
 import type { NotaryStatus } from "@attestry/core/client";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { statusSchema } from "../../http/schemas.ts";
 import { isoTime } from "../../system/iso-time.ts";
 import { version } from "../../system/version.ts";
 import { toLedgerJson } from "./anchors.ts";
 import type { NotaryRouteContext } from "./context.ts";
+import { statusSchema } from "./status-schemas.ts";
 
 export interface StatusRouteContext extends NotaryRouteContext {
   /** What the sender of this request may know about damage to the stored data, and about guards. */

@@ -1,0 +1,170 @@
+/** JSON schemas of the log's status, its history and its anchors. */
+import { type TSchema, Type } from "typebox";
+import { resource } from "../../http/resource.ts";
+import { hash, strict, time, uint } from "../../http/schemas.ts";
+
+export const historyQuery: TSchema = Type.Object(
+  {
+    span: Type.Optional(
+      Type.Union([Type.Literal("hour"), Type.Literal("day"), Type.Literal("month")], { default: "hour" }),
+    ),
+  },
+  strict,
+);
+const perStep = Type.Array(Type.Union([Type.Number(), Type.Null()]));
+export const historySchema: TSchema = resource(
+  "StatusHistory",
+  "How the log did over time; a list has null for a step in which nothing happened",
+  {
+    span: Type.String({ enum: ["hour", "day", "month"] }),
+    step: Type.Integer({ description: "Seconds" }),
+    from: { ...time, description: "Start of the first step, ISO 8601; the last step is not over yet" },
+    sizes: Type.Array(uint, { description: "Tree size at the start of each step, and now" }),
+    latency: Type.Object(
+      { count: Type.Array(uint), median: perStep, slow: perStep },
+      { description: "How long registrations took, in milliseconds; nineteen of twenty were faster than `slow`" },
+    ),
+    anchors: Type.Array(
+      Type.Object({ place: Type.String(), kind: Type.String({ enum: ["ledger", "authority"] }), delay: perStep }),
+      {
+        description: "Seconds from the registration of each step's last entry to the anchor that covers it",
+      },
+    ),
+  },
+);
+
+const anchorTargetSchema = resource(
+  "AnchorTargetSummary",
+  "A ledger or time stamp authority, with the number of anchors in each state",
+  {
+    name: Type.String(),
+    kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
+    about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
+    submitted: uint,
+    included: uint,
+    final: uint,
+    lost: uint,
+    finalSize: Type.Integer({ minimum: 0, description: "Entries that a final anchor covers" }),
+    finalTime: Type.Optional(time),
+    problem: Type.Optional(Type.String({ description: "What prevents new anchors" })),
+  },
+);
+
+export const anchorList: TSchema = Type.Object({
+  anchors: Type.Array(
+    resource("AnchorSummary", "An anchor or time stamp of the log", {
+      place: Type.String(),
+      kind: Type.Union([Type.Literal("ledger"), Type.Literal("authority")]),
+      about: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number()])),
+      size: uint,
+      rootHash: hash,
+      state: Type.Union([
+        Type.Literal("submitted"),
+        Type.Literal("included"),
+        Type.Literal("final"),
+        Type.Literal("lost"),
+      ]),
+      submittedAt: time,
+      block: Type.Optional(uint),
+      blockId: Type.Optional(Type.String()),
+      time: Type.Optional(time),
+      problem: Type.Optional(Type.String()),
+    }),
+  ),
+});
+export const anchorQuery: TSchema = Type.Object(
+  { limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 500, default: 100 })) },
+  strict,
+);
+export const statusSchema: TSchema = resource("StatusAnswer", "The log's keys, size and health", {
+  origin: Type.String(),
+  version: Type.String(),
+  verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
+  receiptKey: Type.String({ description: "RFC 9679 thumbprint URI" }),
+  keyChanges: Type.Optional(
+    Type.Array(Type.String(), { description: "The signed changes of the log's keys, oldest first, base64" }),
+  ),
+  treeSize: uint,
+  rootHash: hash,
+  checkpointTime: time,
+  behind: Type.Optional(Type.String({ description: "Why this copy may lack entries of its log" })),
+  witnesses: Type.Array(
+    resource("WitnessSummary", "A witness that the notary asks to cosign", {
+      name: Type.String(),
+      url: Type.String(),
+      verifierKeys: Type.Array(Type.String({ description: "C2SP verifier key" })),
+      lastSize: { ...uint, description: "Size of the last tree that it cosigned; 0 for none" },
+      lastTime: Type.Optional(time),
+      healthy: Type.Boolean(),
+      code: Type.Optional(
+        Type.String({
+          description: "Why it is not healthy; VERIFY_CONSISTENCY: it has seen a different history of this log",
+        }),
+      ),
+    }),
+  ),
+  queue: Type.Object({ entries: uint, bytes: uint }, { description: "Statements that wait to be registered" }),
+  anchoring: Type.Object({
+    problem: Type.Optional(
+      Type.String({ description: "Why no ledger or authority is listed although some are configured" }),
+    ),
+    places: Type.Array(anchorTargetSchema),
+  }),
+  notaries: Type.Optional(
+    Type.Integer({ minimum: 1, description: "How many notaries are running on its database; absent without one" }),
+  ),
+  leader: Type.Optional(
+    Type.Object(
+      { name: Type.String(), isThisNotary: Type.Boolean() },
+      {
+        description: "The notary of the database that runs the audits and other periodic work; absent while none does",
+      },
+    ),
+  ),
+  guardAlarm: Type.Optional(
+    Type.Boolean({ description: "Present while a guard has an alarm that nobody has acknowledged" }),
+  ),
+  repairNeeded: Type.Optional(
+    Type.Boolean({ description: "Present while stored data differs from the log, or the last audit has failed" }),
+  ),
+  alarms: Type.Optional(
+    Type.Array(
+      resource("Alarm", "Something that is wrong with the notary's stored data", {
+        kind: Type.Enum(["mismatch", "ledger", "audit-failed", "audit-stopped"]),
+        part: Type.String({ description: "The feature that stores the item, or audit" }),
+        what: Type.String({ description: "In English: the item, or a sentence about the audit" }),
+        item: Type.Optional(
+          Type.Object(
+            {
+              kind: Type.Enum([
+                "record",
+                "parcel",
+                "application",
+                "order",
+                "rules",
+                "object",
+                "upload",
+                "class",
+                "issuer",
+                "token",
+                "session",
+                "code",
+                "subscription",
+                "anchor",
+                "entry",
+                "index",
+                "other",
+              ]),
+              id: Type.Optional(Type.String()),
+              register: Type.Optional(Type.String()),
+            },
+            { description: "What differs, in codes; absent for an audit" },
+          ),
+        ),
+        findings: Type.Optional(uint),
+        time,
+      }),
+      { description: "What needs repair; only for administrators and auditors" },
+    ),
+  ),
+});
