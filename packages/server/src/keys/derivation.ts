@@ -10,7 +10,7 @@ export type ScryptCost = { readonly N: number; readonly r: number; readonly p: n
 export type Cost = ScryptCost | { readonly iterations: number };
 
 /** OpenSSL refuses more than 32 MiB, so N is 2^14 (16 MiB), and p makes a guess as expensive as N = 2^17, p = 1. */
-export const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
+const scryptCost: ScryptCost = { N: 16_384, r: 8, p: 5 };
 /** The lowest cost that readers accept. */
 export const leastScryptCost: ScryptCost = { N: 1024, r: 8, p: 1 };
 /** As OWASP recommends. */
