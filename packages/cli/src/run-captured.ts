@@ -14,6 +14,7 @@ export async function runCaptured(commands: CommandList, [name, ...args]: readon
   let code: ExitCode = 0;
   const output: Output = {
     json: false,
+    takesValues: true,
     line: (text = "") => void lines.push(text),
     note: (text) => void lines.push(text),
     value(given) {

@@ -251,7 +251,7 @@ function show(file: string, report: FileReport, output: Output, inDetail: boolea
   for (const line of inDetail ? detailLines(report, output) : hashLines(report)) output.line(line);
   for (const line of differenceLines(report)) output.line(line);
   for (const warning of report.warnings) output.note(plain(warning));
-  if (output.json) output.value(reportJson(file, report));
+  if (output.takesValues) output.value(reportJson(file, report));
   return exitOf[report.verdict];
 }
 

@@ -14,6 +14,7 @@ function summary(json: boolean): RunSummary & { lines: string[]; notes: string[]
     json,
     line: (text = "") => void lines.push(text),
     note: (text: string) => void notes.push(text),
+    takesValues: true,
     value: (value: unknown) => void values.push(value),
     style: (_style: unknown, text: string) => text,
   };

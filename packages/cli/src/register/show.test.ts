@@ -39,6 +39,7 @@ test("a record is shown with the titles that it freezes, its predecessors, amoun
   const output: Output = {
     json: false,
     line: (text = "") => void lines.push(text),
+    takesValues: false,
     value: () => {},
     note: () => {},
     style: (_, text) => text,

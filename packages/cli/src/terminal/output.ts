@@ -9,6 +9,8 @@ type Style = Parameters<typeof styleText>[0];
 export interface Output {
   /** Whether the answer is JSON; then `line` and `note` print nothing. */
   readonly json: boolean;
+  /** False if `value` discards what it gets, so that a costly value need not be made. */
+  readonly takesValues: boolean;
   /** A line of the answer. */
   line(text?: string): void;
   /** One JSON value of the answer, on its own line; nothing unless JSON was requested. */
@@ -22,6 +24,7 @@ export interface Output {
 export function createOutput(json: boolean): Output {
   return {
     json,
+    takesValues: json,
     line: (text = "") => void (json || writeOut(`${text}\n`)),
     value: (value) => void (json && writeOut(`${JSON.stringify(value)}\n`)),
     note: (text) => void (json || process.stderr.write(`${text}\n`)),
