@@ -1,13 +1,13 @@
 /** People with a session at a test's notary, as if they had signed in with the agency's account. */
 
 import { randomBytes } from "node:crypto";
-import { join } from "node:path";
 import type { BrowserContextOptions } from "playwright-core";
 import { openNotaryIssuer } from "../../server/src/access/notary-issuer.ts";
 import type { Role } from "../../server/src/access/roles.ts";
 import { hashSecret } from "../../server/src/access/secrets.ts";
-import { openSqliteAccessStore } from "../../server/src/access/sql-store.ts";
+import { openAccessStore } from "../../server/src/access/sql-store.ts";
 import { sessionContent } from "../../server/src/access/state/sealed.ts";
+import { openStorage } from "../../server/src/db/storage.ts";
 import { dataFolder } from "../../server/src/folder/data-folder.ts";
 import type { TestServer } from "../../server/test-kit/notary.ts";
 
@@ -19,7 +19,8 @@ export async function sessionOf(
 ): Promise<Pick<BrowserContextOptions, "storageState">> {
   const id = randomBytes(32).toString("base64url");
   const at = Math.floor(Date.now() / 1000);
-  const store = await openSqliteAccessStore(join(server.data, "access.db"));
+  const storage = await openStorage(dataFolder(server.data), server.database);
+  const store = await openAccessStore(storage).finally(storage.close);
   const session = { key: hashSecret(id), name, roles, provider: undefined, startedAt: at, seenAt: at };
   // The notary accepts only sessions that its own key has sealed.
   const issuer = await openNotaryIssuer({

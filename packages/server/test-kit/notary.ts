@@ -74,6 +74,8 @@ export interface BatchAnswer {
 
 export interface TestServer extends RunningServer {
   readonly data: string;
+  /** The address of its shared database; undefined on embedded storage. */
+  readonly database: string | undefined;
   readonly issuer: Issuer;
   readonly token: string;
   fetch(path: string, init?: RequestInit): Promise<Response>;
@@ -92,6 +94,7 @@ export async function startTestServer(t: TestContext, options: Partial<ServerOpt
   return {
     ...server,
     data,
+    database: options.database,
     issuer,
     token: readFileSync(join(data, "admin.token"), "utf8").trim(),
     fetch: request,
