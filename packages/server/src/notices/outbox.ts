@@ -31,7 +31,7 @@ export interface Bundle extends Message {
 export interface Outbox {
   /** Resolves when it is on the disk. Never rejects. */
   add(channel: Channel, message: Message): Promise<void>;
-  /** Takes over what another notary could not deliver. Resolves when it is on the disk. */
+  /** Takes over what another notary could not deliver, except lines that were here before. Resolves when it is on the disk. */
   adopt(bundles: readonly Bundle[]): Promise<void>;
   waiting(): Bundle[];
   /** Does not wait for a delivery that is under way: it is repeated after the next start. */
@@ -48,6 +48,7 @@ export interface OutboxParts {
 const usualTimes: OutboxTimes = { gather: 10_000, quiet: 600_000, retry: 5000 };
 const maxLines = 100;
 const maxLineLength = 500;
+const mostRemembered = 10_000;
 /** Bundles for recipients other than the people on duty are limited in number and age. */
 const others = { most: 1000, longest: 3 * 86_400_000 };
 
@@ -91,9 +92,13 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
   const save = createSaver(path, waiting, logger);
   let saved: Promise<void> = Promise.resolve();
   let isClosed = false;
+  /** The newest lines that were queued, each after its bundle's key. */
+  const known = new Set<string>();
 
   function enqueue(bundle: Bundle): void {
     const key = keyOf(bundle);
+    for (const line of bundle.lines)
+      if (known.add(key + line).size > mostRemembered) known.delete(known.values().next().value as string);
     const queue = queues.get(key) ?? { failures: 0 };
     if (!queues.has(key)) sendAfter(times.gather, key, queue);
     queues.set(key, queue);
@@ -138,7 +143,10 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
     },
     async adopt(bundles) {
       if (isClosed || bundles.length === 0) return;
-      for (const bundle of bundles) enqueue(bundle);
+      for (const bundle of bundles) {
+        const lines = bundle.lines.filter((line) => !known.has(keyOf(bundle) + line));
+        if (lines.length > 0) enqueue({ ...bundle, lines });
+      }
       saved = save();
       return saved;
     },

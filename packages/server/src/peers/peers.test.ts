@@ -16,9 +16,13 @@ function setScene(t: TestContext) {
   };
   const cutOff = new Set<Peers>();
   const all: Peers[] = [];
+  const database = { isLocked: false };
   async function start(...duties: string[]): Promise<Peers> {
     const list: SealedRows["list"] = () => (cutOff.has(peers) ? Promise.reject(new Error("cut off")) : rows.list());
-    const peers = createPeers({ rows: { ...rows, list }, notes: rows, isFit: () => true, logger: { warn() {} } });
+    const write: SealedRows["write"] = (...row) =>
+      database.isLocked ? Promise.reject(new Error("locked")) : rows.write(...row);
+    const logger = { warn() {} };
+    const peers = createPeers({ rows: { ...rows, list, write }, notes: rows, isFit: () => true, logger });
     for (const duty of duties) peers.offer(duty);
     await peers.beat();
     all.push(peers);
@@ -35,7 +39,7 @@ function setScene(t: TestContext) {
     }
     return holders.join(" ");
   }
-  return { table, cutOff, start, pass };
+  return { table, cutOff, database, start, pass };
 }
 
 test("a duty moves within seconds when its notary is cut off, never overlaps, and does not move back", async (t) => {
@@ -82,4 +86,89 @@ test("earlier beats that are put back do not keep a dead notary in the lead", as
   await pass(10, leading, () => beats.push(table.get(name) as string));
   cutOff.add(first);
   assert.match(await pass(8, leading, () => table.set(name, beats.shift() as string)), /- B B B$/);
+});
+
+test("when no notary can lead for a minute, each says so and does its duties, until one leads again", async (t) => {
+  const { database, start, pass } = setScene(t);
+  const [first, second] = [await start(leading), await start(leading, "anchor")];
+  let tasks = 0;
+  second.onBeat(async () => void tasks++);
+  database.isLocked = true;
+  assert.match(await pass(40), /- -$/);
+  assert.equal(tasks, 40);
+  assert.match(await pass(30), /( AB){5}$/);
+  assert.equal(await pass(1, "anchor"), "B");
+  assert.deepEqual([first.isLeaderless(), second.isLeaderless(), first.status().leader], [true, true, undefined]);
+  database.isLocked = false;
+  assert.match(await pass(5), /( A A A| B B B)$/);
+  await pass(60);
+  assert.deepEqual([first.isLeaderless(), second.isLeaderless()], [false, false]);
+});
+
+test("a leader for a moment now and then does not hide that there is none", async (t) => {
+  const { database, start, pass } = setScene(t);
+  const only = await start(leading);
+  let second = 0;
+  await pass(120, leading, () => {
+    database.isLocked = second++ % 40 > 0;
+  });
+  assert.equal(only.isLeaderless(), true);
+});
+
+test("rows that are put back are not inherited again: by the leader, its successor or a later notary", async (t) => {
+  const { table, cutOff, start, pass } = setScene(t);
+  const taken: string[] = [];
+  const startHeir = async (name: string): Promise<Peers> => {
+    const heir = await start(leading);
+    heir.inherit("outbox", (value) => value && taken.push(name));
+    return heir;
+  };
+  const ended = await start(leading);
+  const [name = ""] = table.keys();
+  ended.tell("outbox", () => "a notice");
+  const [leader, successor] = [await startHeir("leader"), await startHeir("successor")];
+  await pass(1);
+  // Its last beats are held back, and shown one by one after its end.
+  const [shown, held] = [table.get(name) as string, [] as string[]];
+  for (let left = 3; left > 0; left--) {
+    await ended.beat();
+    held.push(table.get(name) as string);
+    table.set(name, shown);
+    cutOff.add(ended);
+    await pass(1);
+    if (left > 1) cutOff.delete(ended);
+  }
+  await pass(10);
+  const putBack = (row = shown): Promise<string> => {
+    table.set(name, row);
+    return pass(10);
+  };
+  for (const row of held) await putBack(row);
+  await leader.leave();
+  await putBack();
+  await pass(120);
+  await putBack();
+  await startHeir("later");
+  await successor.leave();
+  await putBack();
+  assert.deepEqual(taken, ["leader"]);
+  assert.equal(table.has(name), false);
+});
+
+test("what a notary left is inherited even if its row is deleted, or all notaries were down for long", async (t) => {
+  const { table, cutOff, start, pass } = setScene(t);
+  const taken: unknown[] = [];
+  const [first, second] = [await start(leading), await start(leading)];
+  first.tell("outbox", () => "first");
+  second.tell("outbox", () => "second");
+  second.inherit("outbox", (value) => taken.push(value));
+  await pass(2);
+  cutOff.add(first);
+  table.clear();
+  await pass(10);
+  cutOff.add(second);
+  await pass(200);
+  (await start(leading)).inherit("outbox", (value) => taken.push(value));
+  await pass(2);
+  assert.deepEqual(taken, ["first", "second"]);
 });

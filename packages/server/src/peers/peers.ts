@@ -1,7 +1,8 @@
 /**
  * The notaries of one database. Each writes its own row every second, and reads the others'. A duty falls to the
  * notary that has been running longest among those that offer it, so there is no lock that a frozen process could keep.
- * Two notaries may both have a duty for a moment: work that runs under a duty must tolerate that.
+ * Two notaries may both have a duty for a moment, and all have it if none has led for long: work that runs under a duty
+ * must tolerate that.
  */
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
@@ -9,6 +10,7 @@ import { createLock } from "@attestry/core/lock";
 import type { Logger } from "pino";
 import { poll } from "../db/shared/poll.ts";
 import type { SealedRows } from "./sealed-rows.ts";
+import { watchVacancy } from "./vacancy.ts";
 
 /** The duty of audits, notices and other periodic work. Each ledger is a duty of its own. */
 export const leading = "lead";
@@ -18,17 +20,25 @@ export interface Peers {
   readonly notes: SealedRows;
   /** Offers to do a duty, from the next beat on. */
   offer(duty: string): void;
-  /** Whether the duty falls to this notary now. False while it cannot write to the database. */
+  /**
+   * Whether the duty falls to this notary now. False while it cannot write its row, unless no notary has led for long:
+   * otherwise a lock on that table would stop all periodic work.
+   */
   has(duty: string): boolean;
+  /** Whether no notary has led for long, although this one is ready to. It stays true until one has led for as long. */
+  isLeaderless(): boolean;
   /** The notary that leads, and the number of running notaries including this one. */
   status(): PeersStatus;
   /** Tells the others a value with each beat. It must be small. */
   tell(topic: string, read: () => unknown): void;
   /** What the other running notaries tell. */
   heard<T>(topic: string): T[];
-  /** Called on the leader with the last value of each notary that has ended, which is then forgotten. */
+  /**
+   * Called on the leader with the last value of each notary that has ended. A notary that was only cut off may still act
+   * on the value, and a leader that has just started may get one that an earlier leader got.
+   */
   inherit<T>(topic: string, take: (value: T | undefined) => unknown): void;
-  /** Runs the task after each beat, unless it is still running. A failure is logged. */
+  /** Runs the task after each beat, even a failed one, unless it is still running. A failure is logged. */
   onBeat(task: () => Promise<unknown>): void;
   /** Beats now. @throws UNAVAILABLE_STORAGE */
   beat(): Promise<void>;
@@ -66,6 +76,8 @@ interface Beat {
   /** Milliseconds of Unix time; it grows with each beat. */
   readonly time: number;
   readonly duties: readonly string[];
+  /** Whether it knows that it leads. With delayed beats, each notary could take another for the leader. */
+  readonly leads: boolean;
   readonly topics: Readonly<Record<string, unknown>>;
   readonly hasLeft?: true;
 }
@@ -79,6 +91,8 @@ interface Peer extends Beat {
 const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
 /** Clocks differ by less than a minute. So an older beat is of a notary that has ended, or was put back. */
 const oldestBeat = 120_000;
+/** How many leases the lead may be vacant: a minute, which is twice what a failover of the database may take. */
+const longestVacancy = 10;
 /** The longest that a notary waits for the database when it stops, in milliseconds. */
 const longestLeaving = 2000;
 
@@ -91,9 +105,10 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
   const tasks = [alone(buryEnded)];
   /** The newest beat of each notary. An older one that is put back is ignored. */
   const others = new Map<string, Peer>();
-  const buried = new Set<string>();
+  /** When each ended notary's values were taken over, in milliseconds of Unix time. */
+  const buriedAt = new Map<string, number>();
   const lock = createLock();
-  let stored = new Map<string, Beat | undefined>();
+  let stored: Map<string, Beat | undefined> | undefined;
   let own: Peer | undefined;
   let hasLeft = false;
 
@@ -107,11 +122,18 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     return offering.sort((one, other) => one.rank - other.rank || (one.id < other.id ? -1 : 1))[0];
   }
 
+  const leads = (): boolean => holderOf(leading)?.id === id;
+  const isVacant = (): boolean => offered.has(leading) && isFit() && !leads() && !running().some((peer) => peer.leads);
+  const vacancy = watchVacancy(isVacant, times.beat, longestVacancy * times.lease);
+  const standsIn = (): boolean => vacancy.isLong && isVacant();
+
   async function read(): Promise<void> {
+    // Old rows are expected at a start, after all notaries were down. One that appears later was put back.
+    const oldest = stored === undefined ? 0 : Date.now() - oldestBeat;
     stored = await rows.list<Beat>();
     stored.delete(id);
     for (const [peer, beat] of stored)
-      if (beat !== undefined && beat.time > (others.get(peer)?.time ?? 0))
+      if (beat !== undefined && beat.time > (others.get(peer)?.time ?? oldest))
         others.set(peer, { ...beat, id: peer, seenAt: performance.now() });
   }
 
@@ -122,6 +144,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
       rank,
       time: Math.max(Date.now(), (own?.time ?? 0) + 1),
       duties: isFit() ? [...offered] : [],
+      leads: leads(),
       topics: Object.fromEntries([...topics].map(([topic, value]) => [topic, value()])),
       ...(hasLeft && { hasLeft }),
     };
@@ -139,16 +162,27 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
 
   /** Takes over what ended notaries have left, and removes their rows and those without a seal. */
   async function buryEnded(): Promise<void> {
-    for (const peer of stored.keys()) {
+    for (const last of [...others.values()]) if (!isRunning(last)) await bury(last);
+    for (const peer of stored?.keys() ?? []) {
       const last = others.get(peer);
-      if (holderOf(leading)?.id !== id || (last !== undefined && isRunning(last))) continue;
-      if (last !== undefined && !buried.has(`${peer} ${last.time}`)) {
-        for (const take of heirs) await take(last.topics);
-        buried.add(`${peer} ${last.time}`);
-        await beat(); // what was taken over is in this notary's row before the other row is removed
-      }
-      await rows.remove(peer);
+      if (leads() && (last === undefined || (!isRunning(last) && isBuried(last)))) await rows.remove(peer);
     }
+  }
+
+  /** Only a beat from after the burial shows that a notary came back; earlier ones may have been held back. */
+  const isBuried = (last: Peer): boolean => last.time <= (buriedAt.get(last.id) ?? 0);
+
+  async function bury(last: Peer): Promise<void> {
+    const burial = Math.max(Date.now(), last.time);
+    if (isBuried(last)) {
+      if (Date.now() < (buriedAt.get(last.id) ?? 0) + oldestBeat) return;
+      others.delete(last.id); // `read` now ignores its beats for their age
+      buriedAt.delete(last.id);
+    } else if (leads()) {
+      for (const take of heirs) await take(last.topics);
+      buriedAt.set(last.id, burial);
+      await beat(); // what was taken over is in this notary's row before the other row is removed
+    } else if (!stored?.has(last.id) && running().some((peer) => peer.leads)) buriedAt.set(last.id, burial);
   }
 
   /** Makes a task that does not overlap itself, and logs the first of a series of failures. */
@@ -172,21 +206,20 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     return made;
   }
 
-  const beating = alone(async () => {
-    await beat();
-    if (!hasLeft) for (const task of tasks) task.start();
-  });
+  const beating = alone(beat);
   const stop = poll(times.beat, async () => {
     beating.start();
     await beating.running;
+    if (!hasLeft) for (const task of tasks) task.start();
   });
 
   return {
     notes,
     offer: (duty) => void offered.add(duty),
-    has: (duty) => !hasLeft && holderOf(duty)?.id === id,
+    has: (duty) => !hasLeft && (standsIn() ? offered.has(duty) : holderOf(duty)?.id === id),
+    isLeaderless: () => vacancy.isLong,
     status() {
-      const leader = holderOf(leading);
+      const leader = standsIn() ? undefined : holderOf(leading);
       return { leader: leader && { name: leader.name, isThisNotary: leader.id === id }, running: running().length + 1 };
     },
     tell: (topic, value) => void topics.set(topic, value),
@@ -199,6 +232,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
       if (hasLeft) return;
       hasLeft = true;
       stop();
+      vacancy.stop();
       const last = Promise.all(tasks.map((task) => task.running)).then(() => lock.run(() => own && write(own.rank)));
       const late = Promise.withResolvers<void>();
       const timer = setTimeout(late.resolve, longestLeaving);

@@ -200,12 +200,13 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
 
   peers?.tell("audit", () => running);
   peers?.onBeat(async () => {
-    await follow(peers);
-    if (peers.has(leading) && runningAnywhere() === undefined) look(0);
+    await follow(peers).finally(() => {
+      if (peers.has(leading) && runningAnywhere() === undefined) look(0);
+    });
   });
-  // An audit that ended with its notary is begun again.
-  peers?.inherit("audit", (unfinished) => {
-    if (unfinished !== undefined && due !== undefined) due = now();
+  // An audit that ended with its notary is begun again, unless that one or a later one has finished.
+  peers?.inherit<AuditState["running"]>("audit", (unfinished) => {
+    if (unfinished !== undefined && due !== undefined && unfinished.startedAt > (last?.startedAt ?? "")) due = now();
   });
   wait();
   return {

@@ -1,0 +1,29 @@
+/** Tells a long lack of a leader from the short gap of a takeover or a failover. */
+import { poll } from "../db/shared/poll.ts";
+
+export interface Vacancy {
+  /** From when the lead was vacant for too long, until it has been filled for as long. */
+  readonly isLong: boolean;
+  stop(): void;
+}
+
+/**
+ * Time with a leader is subtracted from time without one, so a leader who appears for a moment now and then does not
+ * hide a vacancy. It has a timer of its own, since the database may keep a beat waiting.
+ * @param every milliseconds between two looks
+ * @param limit milliseconds
+ */
+export function watchVacancy(isVacant: () => boolean, every: number, limit: number): Vacancy {
+  let vacant = 0;
+  let isLong = false;
+  const stop = poll(every, async () => {
+    vacant = isVacant() ? Math.min(limit, vacant + every) : Math.max(0, vacant - every);
+    isLong = vacant === limit || (isLong && vacant > 0);
+  });
+  return {
+    get isLong(): boolean {
+      return isLong;
+    },
+    stop,
+  };
+}
