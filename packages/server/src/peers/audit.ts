@@ -7,7 +7,6 @@ import { openTables } from "../db/tables.ts";
 import { createSealCheck } from "../keys/seal.ts";
 import type { Finding } from "../log/audit/finding.ts";
 import { readLogPublicKeys } from "../log/heads.ts";
-import { allKeys } from "./open.ts";
 import { type PeerTables, peersSchema, peerTables, type SealedRow } from "./schema.ts";
 import { isRowSealed } from "./sealed-rows.ts";
 
@@ -15,8 +14,8 @@ async function* findEdited(
   { db }: Tables<PeerTables>,
   { folder }: Storage,
 ): AsyncGenerator<[keyof PeerTables, SealedRow]> {
-  const { es256, changes } = await readLogPublicKeys(folder.keys);
-  const isSealed = createSealCheck(allKeys(es256, changes));
+  const { es256, changes = [] } = await readLogPublicKeys(folder.keys);
+  const isSealed = createSealCheck([...changes.map(({ from }) => from.es256), es256]);
   for (const table of peerTables)
     for (const row of await db.selectFrom(table).selectAll().execute())
       if (!(await isRowSealed(isSealed, table, row))) yield [table, row];

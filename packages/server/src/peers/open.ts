@@ -1,5 +1,5 @@
 /** Opens the notaries' tables in a shared database with the log's keys. */
-import type { KeyChange, PublicKey, Signer } from "@attestry/core";
+import type { KeyChange, Signer } from "@attestry/core";
 import type { Sql } from "../db/sql/schema.ts";
 import type { Storage } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
@@ -20,17 +20,12 @@ export interface OpenPeersParts extends PeerKeys, Pick<PeersParts, "isFit" | "ti
   readonly serveOnly?: boolean | undefined;
 }
 
-/** The log's present key and its earlier ones. */
-export function allKeys(key: PublicKey, changes: readonly KeyChange[] = []): PublicKey[] {
-  return [...changes.map(({ from }) => from.es256), key];
-}
-
 export function openNotes(
   on: Sql<PeerTables>,
   { signer, keyChanges }: PeerKeys,
   onEdited = (): void => {},
 ): SealedRows {
-  return sealedRows("note", { ...on, signer, keys: allKeys(signer.publicKey, keyChanges), onEdited });
+  return sealedRows("note", { ...on, signer, earlierKeys: keyChanges.map(({ from }) => from.es256), onEdited });
 }
 
 /**
@@ -47,8 +42,7 @@ export async function openPeers(
   const { signer, mismatches } = parts;
   const tables = opening.adopt(await openTables(storage, peersSchema), (one) => one.close());
   const notes = openNotes(tables, parts, () => mismatches.report("peers", "a note that the notaries share"));
-  // A replaced key may have been stolen, so it cannot make a notary known to the others.
-  const rows = sealedRows("peer", { ...tables, signer, keys: [signer.publicKey] });
+  const rows = sealedRows("peer", { ...tables, signer });
   const peers = createPeers({ ...parts, rows, notes });
   opening.defer(peers.leave);
   await peers.beat().catch((error: unknown) => {

@@ -1,6 +1,7 @@
 /**
- * Named values in a table of the shared database. A row counts only if it has the seal of the log's key. A seal does
- * not show that a row is the newest, so readers merge what they read with what they know.
+ * Named values in a table of the shared database. A row counts only if it has the seal of the log's present key, since a
+ * replaced one may have been stolen. A seal does not show that a row is the newest, so readers merge what they read with
+ * what they know, and write again what is missing.
  */
 import { isAttestryError, type PublicKey, type Signer } from "@attestry/core";
 import type { Sql } from "../db/sql/schema.ts";
@@ -18,9 +19,9 @@ export interface SealedRows {
 
 export interface SealedRowsParts extends Sql<PeerTables> {
   readonly signer: Signer;
-  /** The keys whose seals count. */
-  readonly keys: readonly PublicKey[];
-  /** Called for each row without a valid seal. */
+  /** The log's replaced keys. Their rows are ignored, but are no sign of an edit. */
+  readonly earlierKeys?: readonly PublicKey[];
+  /** Called for each row that none of the log's keys has sealed. */
   readonly onEdited?: () => void;
 }
 
@@ -32,13 +33,16 @@ export function isRowSealed(isSealed: IsSealed, table: Table, row: SealedRow): P
   return isSealed(contentOf(table, row), row.seal);
 }
 
-export function sealedRows(table: Table, { db, dialect, signer, keys, onEdited }: SealedRowsParts): SealedRows {
-  const isSealed = createSealCheck(keys);
+export function sealedRows(table: Table, parts: SealedRowsParts): SealedRows {
+  const { db, dialect, signer, earlierKeys = [], onEdited } = parts;
+  const [isSealed, wasSealed] = [createSealCheck([signer.publicKey]), createSealCheck(earlierKeys)];
   /** A value that is polled is fetched and checked only when its seal has changed. */
   const known = new Map<string, { readonly seal: string; readonly value: unknown }>();
 
   async function open<T>(row: SealedRow): Promise<T | undefined> {
-    return (await isRowSealed(isSealed, table, row)) ? (JSON.parse(row.content) as T) : void onEdited?.();
+    if (await isRowSealed(isSealed, table, row)) return JSON.parse(row.content) as T;
+    if (!(await isRowSealed(wasSealed, table, row))) onEdited?.();
+    return undefined;
   }
 
   return {

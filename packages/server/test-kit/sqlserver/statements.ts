@@ -118,7 +118,7 @@ async function anchorStatements(made: Map<string, NamedStatement>): Promise<void
 async function peerStatements(made: Map<string, NamedStatement>): Promise<void> {
   const tables = sharedTables(await withoutRows("peers", made), peersSchema);
   for (const table of peerTables) {
-    const rows = sealedRows(table, { ...tables, signer: createIssuer().signer, keys: [] });
+    const rows = sealedRows(table, { ...tables, signer: createIssuer().signer });
     await Promise.all([rows.write("a", 1), rows.read("a"), rows.list("a"), rows.remove("a")]);
   }
   await tables.close();
