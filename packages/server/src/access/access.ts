@@ -106,8 +106,11 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     logger.error({ err }, "the log is damaged, so no token and no issuer can be checked");
   });
   const isAbandoned = createAbandonedTest();
-  const isAlone = (peers?.status().running ?? 1) === 1;
-  const interrupted = first ? await findInterrupted(store, history, isAlone ? undefined : isAbandoned) : [];
+  // A notary that seems alone may only have missed another's row. Completing that one's action early loses nothing, but
+  // dropping one that is about to reach the log would lose its event for good.
+  const isOver: typeof isAbandoned = (pending, isLogged) =>
+    peers === undefined || (isLogged && peers.status().running === 1) || isAbandoned(pending, isLogged);
+  const interrupted = first ? await findInterrupted(store, history, isOver) : [];
   const guardParts = {
     ...common,
     readOwnIds: () => readKeyIds(folder),

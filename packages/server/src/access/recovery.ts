@@ -29,7 +29,7 @@ export const startPrincipal: Principal = { name: startName, kind: "local", roles
 export async function findInterrupted(
   store: AccessStore,
   readHistory: () => Promise<History>,
-  isAbandoned: (pending: Action, isLogged: boolean) => boolean = () => true,
+  isAbandoned: (pending: Action, isLogged: boolean) => boolean,
 ): Promise<RecordedAction[]> {
   const interrupted: RecordedAction[] = [];
   for (const pending of await store.listPendingActions()) {
