@@ -68,7 +68,8 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
   async function run(): Promise<void> {
     while (!stopping.signal.aborted) {
       try {
-        if (options.hasTurn !== undefined && (await isOutdated(options, memory))) memory = await loadMemory(options);
+        if (options.hasTurn !== undefined && (await isOutdated(options, memory)))
+          memory = await reload(options, memory);
         if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
         [failures, problem] = [0, undefined];
       } catch (error) {
@@ -134,6 +135,22 @@ async function loadMemory(options: AnchorerOptions): Promise<Memory> {
       order: "ascending",
     }),
   };
+}
+
+/**
+ * Takes over what other anchorers wrote. No anchorer deletes a record, so an unfinished one that has vanished is stored
+ * again: otherwise whoever can write to the store could keep every anchor from becoming final.
+ */
+async function reload(options: AnchorerOptions, { unfinished }: Memory): Promise<Memory> {
+  const { ledger, store, origin } = options;
+  const memory = await loadMemory(options);
+  for (const record of unfinished) {
+    const [stored] = await store.list(ledger.name, origin, { covering: record.size - 1, limit: 1, order: "ascending" });
+    const isLoaded = memory.unfinished.some(({ size }) => size === record.size);
+    const isFinished = stored?.size === record.size && (stored.state === "final" || stored.state === "lost");
+    if (!isLoaded && !isFinished) await save(options, memory, record);
+  }
+  return memory;
 }
 
 /** One check: advances every unfinished anchor, oldest first, then makes a new one if it is due. */

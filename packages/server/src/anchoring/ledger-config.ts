@@ -28,6 +28,8 @@ export interface LedgerConfig extends Schedule {
   /** The name to use until the ledger is open; `Ledger.name` applies from then on. */
   readonly name: string;
   readonly kind: LedgerKind;
+  /** Milliseconds beyond `everyMs` after which a missing anchor is reported. Default: an hour. */
+  readonly overdueAfterMs?: number;
   /** Its node, whose clock the notary's can be compared with. */
   readonly url?: string;
   /**

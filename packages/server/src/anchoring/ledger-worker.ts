@@ -4,12 +4,13 @@
  */
 
 import { once } from "node:events";
-import { AttestryError, isAttestryError, type Signer } from "@attestry/core";
+import { AttestryError, isAttestryError, type KeyChange, type Signer } from "@attestry/core";
 import { backOff, pause } from "@attestry/core/retry";
 import {
   type Anchorer,
   type AnchorerStatus,
   type AnchorRecord,
+  type AnchorState,
   type AnchorStore,
   createAnchorer,
   type Ledger,
@@ -21,6 +22,7 @@ import type { CurrentHead } from "../log/store/log-store.ts";
 import type { Peers } from "../peers/peers.ts";
 import { checkHealth, type HealthCheck } from "./health.ts";
 import type { LedgerConfig, LedgerDetails, OpenLedger } from "./ledger-config.ts";
+import { watchOverdue } from "./overdue.ts";
 
 export interface LedgerWorkerOptions {
   readonly config: LedgerConfig;
@@ -32,6 +34,7 @@ export interface LedgerWorkerOptions {
   readHead(): CurrentHead;
   /** The log's ES256 key. */
   readonly signer: Signer;
+  readonly keyChanges: readonly KeyChange[];
   /**
    * Checks that the log still contains a head (`Continuity.check`). Called with the log's newest head on the ledger, or
    * with a head that was sent to the ledger.
@@ -47,6 +50,8 @@ export interface LedgerWorkerOptions {
 export interface LedgerStatus extends AnchorerStatus {
   readonly kind: LedgerKind;
   readonly about: LedgerDetails;
+  /** Whether entries have waited too long for a final anchor. `problem` then says why, as far as that is known. */
+  readonly isOverdue: boolean;
 }
 
 export interface LedgerWorker {
@@ -68,6 +73,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   let anchorer: Anchorer | undefined;
   let health: HealthCheck | undefined;
   let problem: AnchorerStatus["problem"];
+  let overdue: (() => AnchorerStatus["problem"]) | undefined;
 
   const pauseAfter = (failures: number): Promise<void> =>
     pause(backOff(failures, 1000, maxPause), { signal, ref: false });
@@ -103,7 +109,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         throw new AttestryError("USAGE", `${ledger.name} is configured twice. Remove one of them.`);
       const duty = dutyOf(ledger);
       anchorer = await createAnchorer({
-        ledger,
+        ledger: sendingOnlyAfter(options.keyChanges.at(-1), ledger),
         ...(peers && { hasTurn: () => peers.has(duty) }),
         kind: config.kind,
         store: options.store,
@@ -128,6 +134,12 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       await found.close?.();
       throw error;
     }
+  }
+
+  async function readStored(state: AnchorState): Promise<number> {
+    const name = opened?.ledger.name ?? config.name;
+    const [newest] = await options.store.list(name, origin, { states: [state], limit: 1, order: "descending" });
+    return newest?.size ?? 0;
   }
 
   async function openPatiently(): Promise<void> {
@@ -160,17 +172,33 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
       const [told] = (opened && peers?.heard<AnchorerStatus["problem"]>(dutyOf(opened.ledger))) ?? [];
       return {
         ...status,
-        problem: status.problem ?? told ?? health?.problem,
+        problem: status.problem ?? told ?? health?.problem ?? overdue?.(),
+        isOverdue: overdue?.() !== undefined,
         kind: config.kind,
         about: opened?.about ?? {},
       };
     },
 
     async run(): Promise<void> {
+      overdue = watchOverdue({ ...config, size: () => readHead().size, readNewest: readStored, signal });
       await openPatiently();
       if (!signal.aborted) await once(signal, "abort");
       await anchorer?.close();
       await opened?.close?.();
+    },
+  };
+}
+
+/**
+ * An unfinished anchor from before a key change may have been sealed by a thief of the old key, with any root hash. It
+ * is completed if the ledger has it, but the new key never signs it. The next anchor covers its entries.
+ */
+function sendingOnlyAfter(change: KeyChange | undefined, ledger: Ledger): Ledger {
+  return {
+    ...ledger,
+    async submitAnchor(target, submission) {
+      if (target.size > (change?.size ?? 0)) return ledger.submitAnchor(target, submission);
+      throw new AttestryError("CONFLICT_ANCHOR", "The log's keys were replaced before this anchor was on the ledger.");
     },
   };
 }

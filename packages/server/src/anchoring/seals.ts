@@ -22,10 +22,15 @@ export async function sealAnchor(signer: Signer, record: AnchorRecord): Promise<
   return { ...record, seal: await createSeal(signer, contentOf(record)) };
 }
 
-/** Accepts seals of the log's present key, and of its earlier ones. */
+/**
+ * Accepts seals of the log's present key. A replaced key may have been stolen, so its seal counts only for the sizes that
+ * the log had under it.
+ */
 export function createAnchorSealCheck(key: PublicKey, changes: readonly KeyChange[] = []): IsAnchorSealed {
-  const isSealed = createSealCheck([...changes.map(({ from }) => from.es256), key]);
-  return (record) => isSealed(contentOf(record), record.seal);
+  return (record) => {
+    const earlier = changes.filter(({ size }) => record.size <= size).map(({ from }) => from.es256);
+    return createSealCheck([...earlier, key])(contentOf(record), record.seal);
+  };
 }
 
 /** The most records with an invalid seal that one query skips. */

@@ -31,6 +31,7 @@ import { openTimeStampAuthority } from "../tsa/open.ts";
 import { openVault } from "../vault/open.ts";
 import { readAgency, sealProblem } from "./agency.ts";
 import { openAlarms } from "./alarms/alarms.ts";
+import { tellStalls } from "./alarms/stalls.ts";
 import { type AppOptions, createApp } from "./app.ts";
 import { addAuditMetrics } from "./audit/metrics.ts";
 import { openAuditing } from "./audit/schedule.ts";
@@ -145,6 +146,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     logger,
   });
   opening.defer(alarms.close);
+  opening.defer(tellStalls(notary, notices, logger));
   const adminToken = await openAdminToken(folder.adminToken);
   const isProxied = options.trustProxy !== undefined && options.trustProxy !== false;
   const rateLimits = options.rateLimits ?? (loopback && !isProxied ? undefined : defaultRateLimits);

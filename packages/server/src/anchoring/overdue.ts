@@ -1,0 +1,46 @@
+/**
+ * Notices that entries wait too long for their anchor, whatever the cause. It relies only on the log's size, this
+ * process's clock and sealed anchors that it reads back, so an edit of the database can raise this alarm but cannot silence it.
+ */
+import type { AnchorerStatus, AnchorState } from "@attestry/ledger";
+import { poll } from "../db/shared/poll.ts";
+import type { LedgerConfig } from "./ledger-config.ts";
+
+export interface OverdueParts extends Pick<LedgerConfig, "everyMs" | "overdueAfterMs"> {
+  /** The log's size. */
+  size(): number;
+  /** The size of the largest stored anchor in that state; 0 if there is none. */
+  readNewest(state: AnchorState): Promise<number>;
+  readonly signal: AbortSignal;
+}
+
+const hour = 3_600_000;
+/** How many times longer an anchor may take once it is in a block: operators may ask for very deep finality. */
+const forFinality = 24;
+/** Milliseconds. */
+const longestPoll = 10_000;
+
+/** Watches until the signal aborts. The returned function gives the problem, if an anchor is overdue. */
+export function watchOverdue(parts: OverdueParts): () => AnchorerStatus["problem"] {
+  const { everyMs, overdueAfterMs = hour, size, signal } = parts;
+  const readNewest = (state: AnchorState): Promise<number> => parts.readNewest(state).catch(() => 0);
+  /** A size that the log had, and when: by the monotonic clock, and in milliseconds of Unix time. */
+  let awaited: { readonly size: number; readonly at: number; readonly since: number } | undefined;
+  let problem: AnchorerStatus["problem"];
+  let covered = 0;
+  const stop = poll(Math.min(everyMs, longestPoll), async () => {
+    if (size() > covered) covered = Math.max(covered, await readNewest("final"));
+    if (awaited === undefined || awaited.size <= covered) {
+      awaited = size() > covered ? { size: size(), at: performance.now(), since: Date.now() } : undefined;
+      problem = undefined;
+      return;
+    }
+    const waited = performance.now() - awaited.at - everyMs;
+    if (waited <= overdueAfterMs) return;
+    if (waited <= overdueAfterMs * forFinality && awaited.size <= (await readNewest("included"))) return;
+    const message = `The anchor of entry ${awaited.size - 1} is overdue.`;
+    problem = { code: "UNAVAILABLE_LEDGER", message, since: awaited.since };
+  });
+  signal.addEventListener("abort", stop, { once: true });
+  return () => problem;
+}

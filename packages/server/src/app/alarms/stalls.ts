@@ -1,0 +1,56 @@
+/**
+ * Tells the people on duty when periodic work has stopped: no notary leads, or an anchor is overdue. Each notary tells
+ * them itself, since whoever can write to the database can keep the notaries from agreeing on who does.
+ */
+import type { Logger } from "pino";
+import { describeSource } from "../../anchoring/ledger-worker.ts";
+import { poll } from "../../db/shared/poll.ts";
+import type { Notary } from "../../notary/notary.ts";
+import type { Notice, Notices } from "../../notices/notices.ts";
+
+/** Milliseconds. */
+const [lookEvery, remindEvery] = [1000, 86_400_000];
+
+const noLeader: Notice = {
+  subject: "Attestry: no notary leads",
+  line: "The notaries cannot agree on a leader. Each does the periodic work itself, as far as the database lets it.",
+  advice:
+    "Check that the database runs, and that nobody locks or edits its table peer. The notaries' logs say what fails.",
+};
+
+const noAnchor = (line: string): Notice => ({
+  subject: "Attestry: an anchor is overdue",
+  line,
+  advice:
+    "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors (docs/notices.md).",
+});
+
+/** The present stalls, each under a name that lasts as long as it does. */
+function listStalls({ peers, status: { anchoring } }: Pick<Notary, "peers" | "status">): Map<string, Notice> {
+  const stalls = new Map<string, Notice>();
+  if (peers?.isLeaderless() === true) stalls.set("leader", noLeader);
+  if (anchoring.problem !== undefined) stalls.set("anchors", noAnchor(`Nothing is anchored. ${anchoring.problem}`));
+  for (const place of anchoring.places)
+    if (place.isOverdue)
+      stalls.set(`on ${place.ledger}`, noAnchor(`${describeSource(place)}: ${place.problem?.message}`));
+  return stalls;
+}
+
+/** Sends a notice when a stall begins, and daily while it lasts, until the returned function is called. */
+export function tellStalls(
+  notary: Pick<Notary, "peers" | "status">,
+  notices: Pick<Notices, "send">,
+  logger: Pick<Logger, "error">,
+): () => void {
+  const toldAt = new Map<string, number>();
+  return poll(lookEvery, async () => {
+    const stalls = listStalls(notary);
+    for (const [name, at] of toldAt) if (!stalls.has(name) || performance.now() - at > remindEvery) toldAt.delete(name);
+    for (const [name, notice] of stalls) {
+      if (toldAt.has(name)) continue;
+      toldAt.set(name, performance.now());
+      logger.error(notice.line);
+      await notices.send({ ...notice, line: `${new Date().toISOString()} ${notice.line}` });
+    }
+  });
+}

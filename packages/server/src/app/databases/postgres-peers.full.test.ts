@@ -1,0 +1,145 @@
+// What a database's administrator can do to the tables through which notaries work together: it is told, or has no effect.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { createAccessClient } from "@attestry/core/client";
+import { pause } from "@attestry/core/retry";
+import { findingsOf, startCopy } from "../../../test-kit/backup.ts";
+import { startMailServer } from "../../../test-kit/mail.ts";
+import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
+import { postgresForTests } from "../../../test-kit/postgres/server.ts";
+import { until } from "../../../test-kit/postgres/until.ts";
+import { serveAnswers, testAuthority } from "../../../test-kit/tsa.ts";
+import { openAccessStore } from "../../access/sql-store.ts";
+import { anchorsSchema } from "../../anchoring/schema.ts";
+import { sealAnchor } from "../../anchoring/seals.ts";
+import { sharedAnchors } from "../../anchoring/sql-store.ts";
+import { timeStampAuthority } from "../../anchoring/time-stamps.ts";
+import { openStorage } from "../../db/storage.ts";
+import { openTables } from "../../db/tables.ts";
+import { dataFolder } from "../../folder/data-folder.ts";
+import { openNotes } from "../../peers/open.ts";
+import { peersSchema } from "../../peers/schema.ts";
+import { mendedNote } from "../audit/report.ts";
+import { replaceLogKeys } from "../keys/replace-log-keys.ts";
+
+const postgres = postgresForTests();
+const wanted = { skip: postgres.skip ?? false, timeout: 60_000 };
+const duty = "duty@example.gov";
+
+async function setScene(t: TestContext) {
+  const server = await postgres.server();
+  const [database, data, smtp] = [await server.createDatabase(), temporaryFolder(t), await startMailServer(t)];
+  smtp.configure(data);
+  const { authority, certificates } = await testAuthority();
+  const url = await serveAnswers(t, (asked) => authority.respond(asked));
+  const stamping = timeStampAuthority({ url, roots: [certificates.root], everyMs: 100 });
+  const times = { noticeTimes: { gather: 1, quiet: 1, retry: 200 }, peerTimes: { beat: 50, lease: 300 } };
+  const sql = (text: string) => server.sql(database, text);
+  /** Makes each insertion or update in the table end with that statement. */
+  const onWrite = (table: string, statement: string) =>
+    sql(`CREATE FUNCTION public.edit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN ${statement}; END $$;
+      CREATE TRIGGER edit BEFORE INSERT OR UPDATE ON attestry.${table} FOR EACH ROW EXECUTE FUNCTION public.edit()`);
+  return { options: { database, data, ...times }, stamping, smtp, sql, onWrite };
+}
+
+test("an anchor that never arrives is told, although storing it seems to succeed", wanted, async (t) => {
+  const { options, stamping, smtp, sql, onWrite } = await setScene(t);
+  const server = await startTestServer(t, { ...options, anchoring: [{ ...stamping, overdueAfterMs: 1000 }] });
+  const place = () => server.notary.status.anchoring.places[0];
+  await onWrite("anchor", "RETURN NULL");
+  await server.batch([await server.issuer.statement()]);
+  await smtp.mailTo(duty, /time stamp authority .*The anchor of entry \d+ is overdue/s);
+  assert.match(place()?.problem?.message ?? "", /overdue/);
+  await sql("DROP TRIGGER edit ON attestry.anchor");
+  await until(() => place()?.problem === undefined);
+});
+
+test("unfinished anchors that are deleted at once become final all the same", wanted, async (t) => {
+  const { options, stamping, sql, onWrite } = await setScene(t);
+  const server = await startTestServer(t, { ...options, anchoring: [stamping] });
+  await onWrite("anchor", "RETURN CASE WHEN NEW.state = 'final' THEN NEW END");
+  await server.batch([await server.issuer.statement()]);
+  const { size } = server.notary.status.head;
+  await until(async () => (await sql(`SELECT 1 FROM attestry.anchor WHERE size >= ${size}`)).length > 0);
+});
+
+test("while the table of notaries refuses writes, that is told, and anchors go on", wanted, async (t) => {
+  const { options, stamping, smtp, onWrite } = await setScene(t);
+  const server = await startTestServer(t, { ...options, anchoring: [stamping] });
+  await onWrite("peer", "RAISE 'no'");
+  await smtp.mailTo(duty, /cannot agree on a leader/);
+  await server.batch([await server.issuer.statement()]);
+  const { size } = server.notary.status.head;
+  await until(() => (server.notary.status.anchoring.places[0]?.newestFinal?.size ?? 0) >= size);
+});
+
+test("a thief of the replaced log key can neither end alarms, stop anchors, nor have one made", wanted, async (t) => {
+  const { options, stamping, sql } = await setScene(t);
+  const before = await startTestServer(t, options);
+  await before.batch([await before.issuer.statement()]);
+  await before.notary.peers?.notes.write("mismatches", { open: [], cleared: [] });
+  const { signForLedger: signer, origin } = before.notary;
+  await before.close();
+  await replaceLogKeys({ ...options, stolenSince: new Date(Date.now() - 1000) });
+  const storage = await openStorage(dataFolder(options.data), options.database);
+  t.after(() => storage.close());
+  const [peers, anchors] = [await openTables(storage, peersSchema), await openTables(storage, anchorsSchema)];
+  t.after(() => Promise.all([peers.close(), anchors.close()]));
+  await openNotes(peers, { signer, keyChanges: [] }).write(mendedNote, 2 ** 39);
+  const server = await startCopy(t, { ...options, anchoring: [stamping] });
+  const { mismatches } = server.notary.state;
+  mismatches.report("vault", "the stored record 4711");
+  const isShared = async () => (await sql("SELECT 1 FROM attestry.note WHERE content LIKE '%4711%'")).length > 0;
+  await until(isShared);
+  assert.deepEqual(mismatches.list().map(({ what }) => what), ["the stored record 4711"]); // biome-ignore format: one line
+  assert.deepEqual(await findingsOf(options), [], "the notes from before the change are no edit");
+
+  const forged = { ledger: stamping.name, kind: "authority", origin, rootHash: new Uint8Array(32), submittedAt: 0 } as const; // biome-ignore format: one line
+  await sharedAnchors(anchors).put(await sealAnchor(signer, { ...forged, size: 10 ** 9, state: "submitted" }));
+  await until(() => mismatches.list().some(({ part }) => part === "anchors"));
+  await until(() => server.notary.status.anchoring.places[0]?.newestFinal !== undefined);
+  await server.close();
+  await sharedAnchors(anchors).put(await sealAnchor(signer, { ...forged, size: 1, state: "submitted" }));
+  await startCopy(t, { ...options, anchoring: [stamping] });
+  const stateOfForged = async () => (await sql("SELECT state FROM attestry.anchor WHERE size = 1")).join();
+  await until(async () => (await stateOfForged()) !== "submitted");
+  assert.equal(await stateOfForged(), "lost");
+});
+
+test("a notary that starts and sees no other leaves their actions that are not in the log yet", wanted, async (t) => {
+  const { options, sql } = await setScene(t);
+  const first = await startTestServer(t, options);
+  await first.close();
+  const storage = await openStorage(dataFolder(options.data), options.database);
+  const store = await openAccessStore(storage).finally(storage.close);
+  t.after(() => store.close());
+  await store.addAction(new Uint8Array([1]));
+  await sql("DELETE FROM attestry.peer");
+  await startCopy(t, options);
+  assert.equal((await store.listPendingActions()).length, 1);
+});
+
+test("a notary's row that is put back repeats neither its notices nor its finished audit", wanted, async (t) => {
+  const { options, smtp, sql } = await setScene(t);
+  const first = await startTestServer(t, { ...options, auditEvery: 86_400 });
+  smtp.isDown = true;
+  const access = createAccessClient({ url: first.url, token: first.token });
+  first.notary.state.mismatches.report("ledger", "record 4711");
+  await access.startAudit();
+  await first.notary.peers?.beat();
+  await sql("CREATE TABLE public.kept AS SELECT * FROM attestry.peer");
+  assert.equal((await sql(`SELECT 1 FROM public.kept WHERE content ~ '4711' AND content ~ 'startedAt'`)).length, 1);
+  while ((await access.audit()).running !== undefined) await pause(50);
+  const { next } = await access.audit();
+  await first.close();
+  await sql("DELETE FROM attestry.peer; INSERT INTO attestry.peer SELECT * FROM public.kept");
+  smtp.isDown = false;
+  const second = await startCopy(t, { ...options, auditEvery: 86_400 });
+  await smtp.mailTo(duty, /record 4711/);
+  await until(async () => (await sql("SELECT 1 FROM attestry.peer JOIN public.kept USING (name)")).length === 0);
+  second.notary.state.mismatches.report("ledger", "record 4712");
+  await smtp.mailTo(duty, /record 4712/);
+  assert.equal(smtp.received.flatMap(({ body }) => body.match(/record 4711/g) ?? []).length, 1);
+  const after = await createAccessClient(second).audit();
+  assert.deepEqual([after.running, after.next], [undefined, next]);
+});
