@@ -1,4 +1,5 @@
 // A notary whose vault.json names Azure: checks that keys and objects end up where the file says.
+// Needs a process of its own: Microsoft's library caches the address of the first identity that it uses.
 import assert from "node:assert/strict";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
