@@ -11,6 +11,8 @@ export interface DelayingProxy {
   hold(bytes: number): void;
   /** Forwards the buffered data, and resolves when the server has answered it. */
   deliver(): Promise<void>;
+  /** Forwards nothing that any client sends, a new one included, until the returned function is called. */
+  stall(): () => void;
   close(): Promise<void>;
 }
 
@@ -19,6 +21,7 @@ export async function createDelayingProxy(serverPort: number): Promise<DelayingP
   const kept: { upstream: Socket; bytes: Buffer }[] = [];
   let held: { limit: number; clients: WeakSet<Socket> } | undefined;
   let open: Socket[] = [];
+  let isStalled = false;
 
   const server = createServer((client) => {
     const upstream = connect(serverPort, "127.0.0.1");
@@ -39,6 +42,7 @@ export async function createDelayingProxy(serverPort: number): Promise<DelayingP
       client.destroy();
       waiting = [bytes];
     });
+    if (isStalled) client.pause();
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -56,6 +60,14 @@ export async function createDelayingProxy(serverPort: number): Promise<DelayingP
         await answered;
         upstream.destroy();
       }
+    },
+    stall(): () => void {
+      isStalled = true;
+      for (const client of open) client.pause();
+      return () => {
+        isStalled = false;
+        for (const client of open) client.resume();
+      };
     },
     async close(): Promise<void> {
       for (const socket of sockets) socket.destroy();

@@ -19,6 +19,7 @@ test("a notary is not ready while its database does not answer, its lock is held
   t.after(() => proxy.close());
   const notary = await startTestServer(t, { database: direct.replace(`:${server.port}/`, `:${proxy.port}/`) });
   const untilStatus = async (status: number): Promise<string> => {
+    const deadline = performance.now() + 120_000;
     for (;;) {
       const begun = performance.now();
       const response = await notary.fetch("/readyz");
@@ -26,15 +27,16 @@ test("a notary is not ready while its database does not answer, its lock is held
       assert.ok(performance.now() - begun < 6000, "it takes two seconds at most");
       if (response.status === status) return text;
       assert.ok([200, 503].includes(response.status), text);
+      assert.ok(performance.now() < deadline, `still ${response.status} in place of ${status}: ${text}`);
       await pause(50);
     }
   };
   await untilStatus(200);
   assert.match(await (await notary.fetch("/v1/registers")).text(), /"registers":\[/);
 
-  proxy.hold(Number.POSITIVE_INFINITY); // what goes to the server does not arrive
+  const resume = proxy.stall();
   assert.match(await untilStatus(503), /has not answered for 2 seconds/);
-  await proxy.deliver();
+  resume();
   await untilStatus(200);
 
   const other = await openDatabase(direct);
