@@ -21,6 +21,7 @@ export function openBlobBackup(
   const blob = (file: string) => container.getBlockBlobClient(prefix + file);
   let opening: Promise<void> | undefined;
   return {
+    isDurableWhenRead: true,
     async put(file, bytes) {
       opening ??= ask(({ abortSignal }) => openContainer(container, abortSignal)).catch((error: unknown) => {
         opening = undefined; // a failure is not remembered
@@ -36,7 +37,9 @@ export function openBlobBackup(
     get: (file) => ask((options) => whereThereIs(blob(file).downloadToBuffer(0, undefined, options))),
     async list(folder) {
       if (!(await ask((options) => container.exists(options)))) return [];
-      return Array.fromAsync(blobs(`${prefix}${folder}/`), (item) => item.name.slice(prefix.length));
+      return Array.fromAsync(blobs(folder === "" ? prefix : `${prefix}${folder}/`), (item) =>
+        item.name.slice(prefix.length),
+      );
     },
     remove: (file) => remove(prefix + file),
   };

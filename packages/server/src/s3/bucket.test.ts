@@ -5,8 +5,14 @@ import { test } from "node:test";
 import { inspect } from "node:util";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { checkBackupStore } from "../../test-kit/backup-store.contract.ts";
-import { checkBucket, checkLockedBackup, checkLockedVault } from "../../test-kit/s3/bucket.contract.ts";
+import {
+  checkBucket,
+  checkLockedBackup,
+  checkLockedVault,
+  checkRepeatedWrites,
+} from "../../test-kit/s3/bucket.contract.ts";
 import { type MockAnswer, type MockS3, refuse, startMockS3 } from "../../test-kit/s3/mock.ts";
+import { randomSegment } from "../../test-kit/vault/segments.ts";
 import { openStore } from "../app/backup/repository/open-store.ts";
 import { openS3Store } from "../vault/objects/s3-store.ts";
 import { bucketUrl } from "./address.ts";
@@ -52,6 +58,32 @@ test("under Object Lock a name that is written again or hidden reads as before, 
   await store.remove(id);
   assert.equal(s3.files.size, 0);
   await checkLockedBackup({ url: s3.url, env: s3.env });
+});
+
+test("an erasure fails while a version may remain, and succeeds once the versions are listed again", async (t) => {
+  const s3 = await startMockS3(t, { hasVersions: true });
+  const [vault, backup, id] = [await openS3Store(open(s3)), await openStore(s3.url, { env: s3.env }), "a".repeat(26)];
+  await vault.writeSegment(id, 0, randomSegment(50));
+  await backup.put("chunks/1", bytes);
+  const faults: MockS3["intercept"][] = [
+    ({ query }) => (query.has("versions") ? refuse(501, "NotImplemented") : undefined),
+    ({ query }) => (query.has("versions") || query.has("versioning") ? { status: 501 } : undefined),
+    ({ method }) => (method === "DELETE" ? { status: 204 } : undefined),
+  ];
+  for (s3.intercept of faults) {
+    await assert.rejects(vault.remove(id), { code: "UNAVAILABLE_STORAGE" });
+    await assert.rejects(backup.remove("chunks/1"), { code: "UNAVAILABLE_STORAGE" });
+  }
+  s3.intercept = undefined;
+  await Promise.all([vault.remove(id), backup.remove("chunks/1")]);
+  assert.equal(s3.files.size, 0);
+});
+
+test("a backup's file may be written twice, at once or after a lost answer, also under Object Lock", async (t) => {
+  for (const settings of [{}, { hasVersions: true }, { locks: true }]) {
+    const { url, env } = await startMockS3(t, settings);
+    await checkRepeatedWrites({ url, env }, temporaryFolder(t));
+  }
 });
 
 test("the vault's check names foreign files and missing segments", async (t) => {

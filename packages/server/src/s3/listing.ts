@@ -28,8 +28,6 @@ type Query = Readonly<Record<string, string | undefined>>;
 
 /** @param root the prefix of every key; names are relative to it */
 export function createListing(requests: Requests, root: string): Listing {
-  let knowsVersions = true;
-
   const common = (prefix: string, { pageSize = 1000 }: ListOptions): Query => ({
     prefix: root + prefix,
     "max-keys": String(Math.min(pageSize, 1000)),
@@ -61,15 +59,30 @@ export function createListing(requests: Requests, root: string): Listing {
 
   async function* versions(prefix: string, options: ListOptions = {}): AsyncGenerator<Listed> {
     const start = { versions: "", ...common(prefix, options) };
-    let from: Query | undefined = { "key-marker": options.after && root + options.after };
-    while (from !== undefined && knowsVersions) {
+    const first = { "key-marker": options.after && root + options.after };
+    for (let from: Query | undefined = first; from !== undefined; ) {
       const answer = await requests.send({ method: "GET", query: { ...start, ...from }, root: "ListVersionsResult" });
-      if (answer.status === 501) knowsVersions = false;
-      else yield* itemsOf(answer, prefix);
-      if (knowsVersions)
-        from = nextPage(answer, from, { "key-marker": "NextKeyMarker", "version-id-marker": "NextVersionIdMarker" });
+      if (answer.status === 501 && from === first) {
+        await checkUnversioned();
+        return yield* current(prefix, options);
+      }
+      yield* itemsOf(answer, prefix);
+      from = nextPage(answer, from, { "key-marker": "NextKeyMarker", "version-id-marker": "NextVersionIdMarker" });
     }
-    if (!knowsVersions) yield* current(prefix, options);
+  }
+
+  /**
+   * Some servers cannot list versions. The current files are all that there is only if the bucket says that it never had
+   * versioning (GetBucketVersioning then has no Status). It is asked each time, since a proxy may answer 501 by mistake.
+   */
+  async function checkUnversioned(): Promise<void> {
+    const answer = await requests.send({ method: "GET", query: { versioning: "" } });
+    if (!answer.isSuccess && answer.status !== 501) throw requests.refusal(answer);
+    if (answer.isSuccess && answer.xml.includes("<VersioningConfiguration") && !textOf(answer.xml, "Status")) return;
+    throw new AttestryError(
+      "UNAVAILABLE_STORAGE",
+      "S3 does not list the bucket's versions (501), and the bucket may have some. Check the server and any proxy in front of it.",
+    );
   }
 
   return { current, versions };

@@ -33,6 +33,12 @@ export interface Originals {
   erase(history: History): Promise<void>;
 }
 
+/** For a name that is still listed after all its versions were deleted. */
+export function notErased(name: string): AttestryError {
+  const cure = "Try again. If it stays, check that nothing else writes to the bucket.";
+  return new AttestryError("UNAVAILABLE_STORAGE", `S3 still has a version of ${name} after it was deleted. ${cure}`);
+}
+
 const maxRemembered = 20_000;
 
 export function originalsIn(bucket: Bucket): Originals {

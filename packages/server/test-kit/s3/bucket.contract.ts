@@ -1,6 +1,8 @@
 /** What holds on every S3 server. The checks of locks need a bucket whose Object Lock has a default retention. */
 import assert from "node:assert/strict";
+import { openRepository } from "../../src/app/backup/repository/repository.ts";
 import { openS3Backup } from "../../src/app/backup/repository/s3-store.ts";
+import { openWriter } from "../../src/app/backup/repository/writer.ts";
 import { type BucketOptions, openBucket } from "../../src/s3/bucket.ts";
 import { newObjectId } from "../../src/vault/objects/object-store.ts";
 import { openS3Store } from "../../src/vault/objects/s3-store.ts";
@@ -43,6 +45,19 @@ export async function checkLockedBackup(options: BucketOptions): Promise<void> {
     await assert.rejects(store.remove(name), { code: "POLICY_RETAINED" });
   }
   assert.deepEqual(await store.list("chunks"), ["chunks/1", "chunks/2"]);
+}
+
+/** @param keysLocation an empty folder */
+export async function checkRepeatedWrites({ url, env = {} }: BucketOptions, keysLocation: string): Promise<void> {
+  const where = { location: url, env, keysLocation };
+  const [repository, content] = [await openRepository(where, "write"), Uint8Array.of(7)];
+  const writer = await openWriter(repository, false);
+  await Promise.all([1, 2, 3].map(() => writer.add("chunks/equal", content)));
+  assert.equal(writer.done.bytes, 1);
+  await Promise.all([1, 2, 3].map(() => repository.write("chunks/raced", content)));
+  await repository.write("chunks/equal", content); // as after a lost answer
+  const reader = await openRepository(where, "read");
+  for (const name of ["chunks/equal", "chunks/raced"]) assert.deepEqual([...((await reader.read(name)) ?? [])], [7]);
 }
 
 /** Conditions, and names that need encoding. */

@@ -109,6 +109,10 @@ function serve(s3: MockS3, request: MockRequest): MockAnswer {
   if (key !== "")
     return method === "PUT" ? put(s3, request) : method === "DELETE" ? remove(s3, request) : get(s3, request);
   if (query.has("versions")) return { status: 200, body: listVersions(s3.files, query, s3.pageSize) };
+  if (query.has("versioning")) {
+    const status = s3.hasVersions ? element("Status", "Enabled") : "";
+    return { status: 200, body: `<VersioningConfiguration>${status}</VersioningConfiguration>` };
+  }
   if (query.has("list-type")) return { status: 200, body: listFiles(s3.files, query, s3.pageSize) };
   if (!s3.locks) return refuse(404, "ObjectLockConfigurationNotFoundError");
   return {

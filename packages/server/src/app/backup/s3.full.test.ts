@@ -9,7 +9,12 @@ import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { checkBackupStore } from "../../../test-kit/backup-store.contract.ts";
 import { randomContent, startVaultServer } from "../../../test-kit/http/vault.ts";
-import { checkBucket, checkLockedBackup, checkLockedVault } from "../../../test-kit/s3/bucket.contract.ts";
+import {
+  checkBucket,
+  checkLockedBackup,
+  checkLockedVault,
+  checkRepeatedWrites,
+} from "../../../test-kit/s3/bucket.contract.ts";
 import { startMockS3 } from "../../../test-kit/s3/mock.ts";
 import { type Seaweed, seaweedWanted, startSeaweed, weed } from "../../../test-kit/s3/seaweedfs.ts";
 import { testObjectStore } from "../../../test-kit/vault/object-store.contract.ts";
@@ -55,7 +60,9 @@ testObjectStore(
   { skip: missing, hasProxy: true, bigSegments: 5, histories: 2 },
 );
 
-test("SeaweedFS: conditions, a backup's store, and Object Lock", { skip }, async () => {
+test("SeaweedFS: conditions, a backup's store, and Object Lock", { skip }, async (t) => {
+  for (const bucket of ["plain", "versioned", "locked"] as const)
+    await checkRepeatedWrites(await place(bucket), temporaryFolder(t));
   for (const bucket of ["plain", "versioned"] as const) {
     await checkBucket(await place(bucket));
     const { url, env } = await place(bucket);

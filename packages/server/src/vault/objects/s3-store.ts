@@ -5,7 +5,7 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { Bucket } from "../../s3/bucket.ts";
-import { type History, type Originals, originalsIn } from "../../s3/originals.ts";
+import { type History, notErased, type Originals, originalsIn } from "../../s3/originals.ts";
 import {
   checkIndex,
   checkObjectId,
@@ -82,6 +82,9 @@ export async function openS3Store(bucket: Bucket): Promise<ObjectStore> {
         const outcomes = await Promise.allSettled(all.slice(at, at + atOnce).map(files.erase));
         for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
       }
+      if (markers.size + segments.size === 0) return;
+      const left = await readObject(files, id);
+      if (left.markers.size + left.segments.size > 0) throw notErased(id);
     }),
     hasRetention: guard(bucket.hasObjectLock),
     list: guard((after: string | undefined, limit: number) => listIds(bucket, after, limit)),

@@ -78,7 +78,26 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
   const derive = (salt: Uint8Array, use: string): Uint8Array =>
     new Uint8Array(hkdfSync("sha256", secret, salt, encodeUtf8(`attestry backup ${use}`), 32));
   const naming = derive(new Uint8Array(), "names");
+
+  async function read(name: string): Promise<Uint8Array | undefined> {
+    const sealed = await storeOf(name).get(name);
+    return sealed && unseal(name, sealed);
+  }
+
+  function unseal(name: string, sealed: Uint8Array): Uint8Array | undefined {
+    if (sealed.length < saltLength + tagLength) return undefined;
+    const decipher = createDecipheriv("aes-256-gcm", derive(sealed.subarray(0, saltLength), name), nonce);
+    const content = decipher.setAuthTag(sealed.subarray(-tagLength)).update(sealed.subarray(saltLength, -tagLength));
+    try {
+      decipher.final();
+      return content;
+    } catch {
+      return undefined;
+    }
+  }
+
   return {
+    read,
     isProtected,
     list: (folder) => storeOf(folder).list(folder),
     remove: (name) => storeOf(name).remove(name),
@@ -89,26 +108,22 @@ function encrypted({ secret, isProtected }: BackupKey, storeOf: (name: string) =
       const salt = randomBytes(saltLength);
       const cipher = createCipheriv("aes-256-gcm", derive(salt, name), nonce);
       const sealed = Buffer.concat([salt, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
-      await store.put(name, sealed);
-      if (sealed.equals((await store.get(name)) ?? new Uint8Array())) return;
+      // Equal content is sealed differently each time, and a locked file cannot be replaced. If an earlier attempt or
+      // another writer has stored this content, the file is as it should be.
+      const isSame = (found: Uint8Array | undefined): boolean => found !== undefined && equalBytes(found, content);
+      try {
+        await store.put(name, sealed);
+      } catch (error) {
+        if (store.isDurableWhenRead && isSame(await read(name).catch(() => undefined))) return;
+        throw error;
+      }
+      const stored = await store.get(name);
+      if (stored !== undefined && (sealed.equals(stored) || isSame(unseal(name, stored)))) return;
       await store.remove(name); // otherwise the next backup would rely on the damaged file
       throw new AttestryError(
         "UNAVAILABLE_STORAGE",
         `The backup's storage returned different content for ${name} than was written.`,
       );
-    },
-
-    async read(name) {
-      const sealed = await storeOf(name).get(name);
-      if (sealed === undefined || sealed.length < saltLength + tagLength) return undefined;
-      const decipher = createDecipheriv("aes-256-gcm", derive(sealed.subarray(0, saltLength), name), nonce);
-      const content = decipher.setAuthTag(sealed.subarray(-tagLength)).update(sealed.subarray(saltLength, -tagLength));
-      try {
-        decipher.final();
-        return content;
-      } catch {
-        return undefined;
-      }
     },
   };
 }

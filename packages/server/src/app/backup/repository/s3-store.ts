@@ -1,12 +1,13 @@
 /** The `BackupStore` in a bucket of S3. Files are read as they were first written (`s3/originals.ts`). */
 import { type BucketOptions, openBucket } from "../../../s3/bucket.ts";
-import { originalsIn } from "../../../s3/originals.ts";
+import { notErased, originalsIn } from "../../../s3/originals.ts";
 import type { BackupStore } from "./store.ts";
 
 /** @throws USAGE for a wrong address */
 export function openS3Backup(options: BucketOptions): BackupStore {
   const files = originalsIn(openBucket(options));
   return {
+    isDurableWhenRead: true,
     put: async (name, bytes) => files.write(name, bytes, await files.history(name)),
     get: (name) => files.read(name),
     async list(folder) {
@@ -17,7 +18,9 @@ export function openS3Backup(options: BucketOptions): BackupStore {
     },
     async remove(name) {
       const history = await files.history(name);
-      if (history !== undefined) await files.erase(history);
+      if (history === undefined) return;
+      await files.erase(history);
+      if ((await files.history(name)) !== undefined) throw notErased(name);
     },
   };
 }

@@ -2,6 +2,8 @@
 
 /** Names have parts separated by "/". Errors of every call: UNAVAILABLE_STORAGE. */
 export interface BackupStore {
+  /** True if a file that can be read is durable, as in an object store. In a folder it may only be in the cache. */
+  readonly isDurableWhenRead?: boolean;
   /** Writes or replaces a file atomically. Durable when it resolves. */
   put(name: string, bytes: Uint8Array): Promise<void>;
   /** Undefined when there is no such file. */

@@ -7,6 +7,7 @@ export interface Writer extends Pick<Repository, "idOf"> {
   /** Bytes that were written, and files that were found damaged. */
   readonly done: { readonly bytes: number; readonly repaired: number };
   has(name: string): Promise<boolean>;
+  /** Calls with the same name, as for equal chunks, share one write while it is under way. */
   add(name: string, content: Uint8Array): Promise<void>;
   /** Removes the segments of the records at these locations. Returns how many records the storage's policy retains. */
   removeRecords(storageIds: ReadonlySet<string>): Promise<number>;
@@ -32,6 +33,7 @@ const segmentForm = /^objects\/\w\w\/(\w{26})\.\d/;
 export async function openWriter(repository: Repository, reread: boolean): Promise<Writer> {
   const names = new Set((await Promise.all(["chunks", "keys/chunks", "objects"].map(repository.list))).flat());
   const done = { bytes: 0, repaired: 0 };
+  const writing = new Map<string, Promise<void>>();
 
   /** Returns the names that the storage retains. A later backup removes them. */
   async function removeAll(isMeant: (name: string) => boolean): Promise<string[]> {
@@ -50,9 +52,17 @@ export async function openWriter(repository: Repository, reread: boolean): Promi
       return false;
     },
     async add(name, content) {
-      await repository.write(name, content);
-      names.add(name);
-      done.bytes += content.length;
+      const write = async (): Promise<void> => {
+        await repository.write(name, content);
+        names.add(name);
+        done.bytes += content.length;
+      };
+      if (!writing.has(name))
+        writing.set(
+          name,
+          write().finally(() => writing.delete(name)),
+        );
+      await writing.get(name);
     },
     async removeRecords(storageIds) {
       const recordOf = (name: string): string => segmentForm.exec(name)?.[1] ?? "";
