@@ -16,6 +16,7 @@ export function memoryStore(from: Iterable<[string, Uint8Array]> = []): MemorySt
     put: async (name, bytes) => void files.set(name, bytes),
     get: async (name) => files.get(name),
     list: async (folder) => [...files.keys()].filter((name) => name.startsWith(`${folder}/`)),
+    isEmpty: async () => files.size === 0,
     remove: async (name) => void files.delete(name),
   };
 }

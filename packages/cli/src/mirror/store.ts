@@ -43,6 +43,10 @@ async function bucketStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorS
     put: async (name, bytes) => void (await bucket.put(name, bytes, headersOf(name))),
     get: async (name) => (await bucket.get(name))?.bytes,
     list: (folder) => Array.fromAsync(bucket.list(`${folder}/`)),
+    async isEmpty() {
+      for await (const _ of bucket.list("")) return false;
+      return true;
+    },
     remove: (name) => bucket.remove(name),
   };
 }
@@ -50,11 +54,15 @@ async function bucketStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorS
 async function blobStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorStore> {
   // Resolved at run time, so that the type checker does not need the package.
   const azure = (await import(import.meta.resolve("@attestry/azure"))) as {
-    openBlobBackup(location: object, headersOf: (name: string) => WebHeaders): MirrorStore;
+    openBlobBackup(location: object, headersOf: (name: string) => WebHeaders): Omit<MirrorStore, "isEmpty">;
   };
   const connectionString = env["AZURE_STORAGE_CONNECTION_STRING"] || undefined;
-  return azure.openBlobBackup({ url, connectionString }, headersOf);
+  const store = azure.openBlobBackup({ url, connectionString }, headersOf);
+  return { ...store, isEmpty: async () => (await store.list("")).length === 0 };
 }
+
+/** What a new file system has, and what a first pass leaves if it is killed during its first write. */
+const nobodys = /^(lost\+found|\.attestry-.*\.tmp)$/;
 
 function folderStore(root: string): MirrorStore {
   const refuse =
@@ -77,6 +85,7 @@ function folderStore(root: string): MirrorStore {
       const files = (found ?? []).filter((one) => one.isFile());
       return files.map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll(sep, "/"));
     },
+    isEmpty: async () => ((await readdir(root).catch(unlessMissing(""))) ?? []).every((name) => nobodys.test(name)),
     async remove(name) {
       await rm(join(root, name), { force: true }).catch(refuse(name, "deleted"));
       await rmdir(dirname(join(root, name))).catch(() => {}); // it stays unless that was its last file

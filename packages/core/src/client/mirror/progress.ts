@@ -91,7 +91,6 @@ export async function firstProgress(store: MirrorStore): Promise<Progress> {
       throw new AttestryError("USAGE_FILE", message, { cause });
     }
   }
-  const others = await Promise.all(["data", "log"].map((folder) => store.list(folder)));
-  if (others.flat().length === 0 && (await store.get("index.html")) === undefined) return noProgress;
+  if (await store.isEmpty()) return noProgress;
   throw new AttestryError("USAGE_FILE", "The location has files that are not a mirror's. Name an empty one.");
 }

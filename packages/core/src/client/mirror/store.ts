@@ -8,6 +8,8 @@ export interface MirrorStore {
   get(name: string): Promise<Uint8Array | undefined>;
   /** The full names of all files below a folder, in any order. */
   list(folder: string): Promise<string[]>;
+  /** Whether it has nothing of anybody's, also outside the mirror's folders. */
+  isEmpty(): Promise<boolean>;
   /** Safe to repeat. */
   remove(name: string): Promise<void>;
 }
