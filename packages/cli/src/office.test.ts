@@ -184,10 +184,10 @@ test("many files are checked in one request, with the same reports as one by one
   let asked: string[] = [];
   let states = async (answer: Response): Promise<Response> => answer;
   let refusals = 0;
-  const url = await serve(t, async (path) => {
+  const url = await serve(t, async (path, _body, headers) => {
     asked.push(path);
     if (path.endsWith(`/${index}/proof`) && refusals-- > 0) return new Response("", { status: 429 });
-    const answer = await fetch(notary.url + path);
+    const answer = await fetch(notary.url + path, { headers: headers as Record<string, string> });
     return path.startsWith("/v1/entry-states") ? states(answer) : answer;
   });
   const verify = async (...paths: string[]): Promise<Json[]> => {
@@ -210,7 +210,9 @@ test("many files are checked in one request, with the same reports as one by one
   assert.deepEqual(await verify("s/6", "s/7"), two);
 
   states = async () => Response.json({ entries: [{ index, leafHash: "00", hasLater: false }] }); // about another entry
-  assert.deepEqual(await verify("s/6", "s/7"), two);
+  // The notary did not sign that answer, so a status proof is asked for too.
+  const [good, revoked] = await verify("s/6", "s/7");
+  assert.deepEqual([good.verdict, typeof good.currentAsOf, revoked.verdict], ["verified", "string", "revoked"]);
 
   const ask = (indexes: string): Promise<Response> => fetch(`${notary.url}/v1/entry-states?indexes=${indexes}`);
   assert.deepEqual(await (await ask("999999")).json(), { entries: [] });

@@ -137,6 +137,8 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly unanswered?: true | undefined;
   /** If `server` is a mirror: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
   readonly mirrorAsOf?: number | undefined;
+  /** Set if the file had no proof, and the log did not sign the search for one: the server may have left out an entry. */
+  readonly unsignedSearch?: true | undefined;
   /** For the verified proof of a guarded row: its table, its scan, and the values that it shows. */
   readonly row?: ShownRow | undefined;
   /** For a recording: which of its segments the file holds. */

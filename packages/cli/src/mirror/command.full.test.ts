@@ -1,7 +1,7 @@
 /** `attestry mirror`, and the commands that read a mirror with the notary gone. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { copyFileSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { mirrorLog } from "@attestry/core/mirror";
@@ -35,6 +35,8 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   await covered(notary.url, (await readStatus(notary.url)).treeSize);
   const { asOf, code } = await json(`mirror ${notary.url} --to site`);
   assert.deepEqual([code, (await json(`mirror ${notary.url} --to a`)).code], [0, 2]);
+  const refused = await json(`mirror ${notary.url} --to .`);
+  assert.deepEqual([refused.code, existsSync(join(home, "progress.json"))], [2, false], "a folder with other files");
   await t.test("a bucket takes the same files, with the headers for serving them", async (t) => {
     const headers = new Map<string, unknown[]>();
     const s3 = await startMockS3(t, {
@@ -42,6 +44,9 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
         void (method === "PUT" && headers.set(key, [sent["content-type"], sent["cache-control"]])),
     });
     const store = await openMirrorStore(`${s3.url}/county`, s3.env);
+    await store.put("notes.txt", Uint8Array.of(1));
+    await assert.rejects(mirrorLog({ url: notary.url, store }), /not a mirror's/);
+    await store.remove("notes.txt");
     await mirrorLog({ url: notary.url, store });
     assert.deepEqual([...headers].at(-1), ["county/log/checkpoint", ["text/plain; charset=utf-8", "no-cache"]]);
     const [page = ""] = (await store.list("data")).filter((name) => name.endsWith(".map"));
@@ -63,6 +68,11 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   copyFileSync(join(home, "a"), join(home, "alone"));
   const { stdout } = await run(["verify", "alone", "--server", url], { home });
   assert.match(stdout, /verified, current as of .*The mirror is \d+ \w+ old.*proof from +the mirror at.*anchors/s);
+  assert.match(stdout, /did not sign the search that found this entry/);
+  writeFileSync(join(home, "unknown"), "never registered");
+  const unknown = await json(`verify unknown --server ${url}`);
+  assert.deepEqual([unknown.verdict, unknown.unsignedSearch, a.unsignedSearch], ["not_found", true, undefined]);
+  assert.match(unknown.summary, /lists no entry .* the server left its entry out, or it was never registered/);
   const refreshed = await json(`proof refresh a.proof b.proof --server ${url}`);
   assert.deepEqual([refreshed.code, refreshed.currentAsOf, refreshed.anchors > 0], [0, asOf, true]);
   assert.equal((await json("verify b --offline")).verdict, "revoked");

@@ -125,6 +125,7 @@ export function reportJson(file: string, report: FileReport): object {
     vouchedBy,
     currentAsOf: report.currentAsOf === undefined ? undefined : iso(report.currentAsOf),
     mirrorAsOf: report.mirrorAsOf === undefined ? undefined : iso(report.mirrorAsOf),
+    unsignedSearch: report.unsignedSearch,
     ended,
     ownEntry,
     ownProof,

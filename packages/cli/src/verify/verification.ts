@@ -78,6 +78,8 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly unanswered?: true | undefined;
   /** If a mirror answered: the time of its copy, in whole seconds since 1970. */
   readonly mirrorAsOf?: number | undefined;
+  /** The verdict rests on a search that the log did not sign, so the server may have left out an entry. */
+  readonly unsignedSearch?: true | undefined;
   /** Shown to the user whatever the verdict. */
   readonly warnings: readonly string[];
 }
@@ -125,7 +127,7 @@ async function reportOn(question: Question, context: VerifyContext, where: Where
   // `takesKeysOfProofs` is set because the user may have been given a proof from a log that is not known here yet.
   const { readPdf = async () => undefined } = context;
   const answer = await judgePdf(question, { ...context, takesKeysOfProofs: true }, readPdf);
-  const report = describeAnswer(answer, question, context, reached, where);
+  const report = withUnsignedSearch(describeAnswer(answer, question, context, reached, where), answer);
   const mirrorAsOf = reached !== undefined && "status" in reached ? reached.mirror?.asOf : undefined;
   if (mirrorAsOf === undefined) return report;
   return {
@@ -133,6 +135,14 @@ async function reportOn(question: Question, context: VerifyContext, where: Where
     mirrorAsOf,
     summary: `${report.summary.replace(/[^.!?]$/, "$&.")} ${describeMirror(mirrorAsOf)}`,
   };
+}
+
+function withUnsignedSearch(report: FileReport, { isSearchUnsigned }: Answer): FileReport {
+  if (!isSearchUnsigned) return report;
+  const caveat =
+    "The log did not sign the search that found this entry, so an earlier one of the same content, perhaps revoked, may be left out. The file's own proof settles that.";
+  const summary = report.verdict === "verified" ? `${report.summary} ${caveat}` : report.summary;
+  return { ...report, summary, unsignedSearch: true };
 }
 
 function describeAnswer(
@@ -208,7 +218,7 @@ const nextStep =
   "Ask the agency for the proof or for the original file: a scan, a photo or a messenger's copy never matches.";
 
 function withoutProof(
-  { outcome, obstacle, why }: Answer,
+  { outcome, obstacle, why, isSearchUnsigned }: Answer,
   who: string,
   treeSize: number,
   sought: string | undefined,
@@ -234,9 +244,11 @@ function withoutProof(
     default:
   }
   if (outcome !== "not_found") return open(`${missing}, and none could be fetched: ${why} ${saysNothing}`);
-  const none = `${sought === undefined ? "" : `${missing}, and `}${who} has no entry with this hash (log size ${treeSize})`;
-  const meaning =
-    "Do not rely on it yet: it was never registered there, or was changed since, perhaps by a single letter";
+  const none = `${sought === undefined ? "" : `${missing}, and `}${who} ${isSearchUnsigned ? "lists" : "has"} no entry with this hash (log size ${treeSize})`;
+  const causes = "it was never registered there, or was changed since, perhaps by a single letter";
+  const meaning = isSearchUnsigned
+    ? `That is the server's word, which the log did not sign. Do not rely on the file yet: the server left its entry out, or ${causes}`
+    : `Do not rely on it yet: ${causes}`;
   return noProof("not_found", "fail", `${none}. ${meaning}. ${nextStep}`, who);
 }
 

@@ -24,6 +24,7 @@ import {
 } from "./known-logs.ts";
 import { createNotaryClient, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
 import type { MirrorCopy, NotaryStatus } from "./resources.ts";
+import { type AnswerWatch, type WatchedFetch, watchAnswers } from "./signed-answers.ts";
 
 export interface ReachedNotary {
   readonly url: string;
@@ -31,6 +32,8 @@ export interface ReachedNotary {
   readonly status: NotaryStatus;
   /** Set if the address is a mirror's. `notary` then answers from its files. */
   readonly mirror?: MirrorCopy | undefined;
+  /** Whether the log's key signed the answers of `notary`. Without it they count as unsigned. */
+  readonly answers?: AnswerWatch | undefined;
   /**
    * The enrolled issuers. They are fetched once, however many files are verified.
    * @throws as `NotaryClient.listIssuers`
@@ -44,11 +47,18 @@ export interface ReachedNotary {
 export type Reached = ReachedNotary | { readonly url: string; readonly error: AttestryError };
 
 /** Does not throw on a bad address or a bad answer. */
-export async function reachNotary(options: NotaryClientOptions): Promise<Reached> {
+export function reachNotary(options: NotaryClientOptions): Promise<Reached> {
+  return reachWatched(options, watchAnswers(options.fetch));
+}
+
+/** As `reachNotary`, for a caller that sends further requests through `answers`. */
+export async function reachWatched(options: NotaryClientOptions, answers: WatchedFetch): Promise<Reached> {
   const { url } = options;
   try {
-    const client = createNotaryClient(options);
-    const opened = await openIfMirror(client, await client.status(), options);
+    const client = createNotaryClient({ ...options, fetch: answers.fetch });
+    const shown = await client.status();
+    answers.expect(shown);
+    const opened = await openIfMirror(client, shown, options);
     const { notary } = opened;
     let issuers: Promise<readonly EnrolledIssuer[]> | undefined;
     const listIssuers = (): Promise<readonly EnrolledIssuer[]> =>
@@ -56,7 +66,12 @@ export async function reachNotary(options: NotaryClientOptions): Promise<Reached
         issuers = undefined; // a failure is not remembered
         throw error;
       });
-    return { url, ...opened, issuers: () => (issuers ??= listIssuers()) };
+    return {
+      url,
+      ...opened,
+      ...(opened.mirror === undefined && { answers }),
+      issuers: () => (issuers ??= listIssuers()),
+    };
   } catch (error) {
     if (isAttestryError(error)) return { url, error };
     throw error;

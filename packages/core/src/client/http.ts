@@ -109,7 +109,8 @@ function parseBase(url: string): URL {
   return base;
 }
 
-async function readBody(response: Response, limit: number): Promise<Uint8Array> {
+/** @throws MALFORMED_REQUEST if it is longer than `limit` bytes */
+export async function readBody(response: Response, limit: number): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let length = 0;
   const reader = response.body?.getReader(); // not every browser can iterate over a stream

@@ -13,8 +13,8 @@ import type { Trust } from "../trust.ts";
 import { noCache } from "../verify/cache.ts";
 import { withNothingLater } from "../verify/later.ts";
 import type { VerifyOptions } from "../verify/options.ts";
-import type { Check, Report, Verdict } from "../verify/report.ts";
-import { isOpen, verify } from "../verify/verify.ts";
+import type { Report } from "../verify/report.ts";
+import { verify } from "../verify/verify.ts";
 import { isInLog } from "./ask-later.ts";
 import {
   type CheckedNotary,
@@ -29,7 +29,11 @@ import {
 import { keysBeside, type LogKeys, type Pins, proofItself } from "./known-logs.ts";
 import { askLedgers, type LedgerNode } from "./ledger-nodes.ts";
 import { type Judgement, lookUp } from "./look-up.ts";
-import { askRecordStatus, type NotaryContact, type Withdrawal } from "./record-status.ts";
+import { type Answer, isSettled, type Obstacle, type Outcome, outcomeOf, reasonOf } from "./outcome.ts";
+import { askRecordStatus, type NotaryContact } from "./record-status.ts";
+import { rulesOutEarlier, withIssuerInDoubt } from "./withdrawal.ts";
+
+export type { Answer, Obstacle, Outcome };
 
 export interface Question {
   /** SHA-256 of the file: 32 bytes; left out when there is none to compare. */
@@ -60,47 +64,6 @@ export interface JudgeContext {
   readonly takesKeysOfProofs?: boolean | undefined;
 }
 
-/**
- * The verdicts of `verify()`, and the outcomes that need a notary:
- * - `registered`: all but the content is proven, and there is no file to compare yet
- * - `other_file`: the proof does not match the file, and the file has an entry of its own
- * - `issuer_revoked`: proven, but registered after its issuer's enrollment was revoked. An entry from before that
- *   stays `verified`, and `ended` is set
- * - `unreachable`: there is no proof, and the notary that might have one cannot be reached
- */
-export type Outcome = Verdict | "registered" | "other_file" | "issuer_revoked" | "unreachable";
-
-/**
- * Why there is no verdict without a proof file: no notary was asked, or the notary shows untrusted keys, may lack the
- * entry, has too many entries of the content to check, or returns a damaged proof.
- */
-export type Obstacle = "not_asked" | "other_keys" | "behind" | "too_many" | "damaged_copy";
-
-export interface Answer {
-  readonly outcome: Outcome;
-  readonly contact: NotaryContact;
-  /** Why the notary could not be asked for everything, in a sentence for people. */
-  readonly why?: string | undefined;
-  readonly obstacle?: Obstacle | undefined;
-  /** Absent when there was no proof to check. */
-  readonly report?: Report | undefined;
-  /** The first check that prevents a better verdict. */
-  readonly reason?: Check | undefined;
-  readonly proofFrom?: "file" | "notary" | undefined;
-  /** The most complete proof file, for saving. */
-  readonly proof?: Uint8Array | undefined;
-  /** Entry of the file itself, where the proof is another file's. */
-  readonly ownEntry?: number | undefined;
-  readonly ended?: Withdrawal | undefined;
-  /** Other issuers with valid entries of the same content, when the first entry, which was judged, is withdrawn. */
-  readonly others: readonly string[];
-  /** The same issuer's other records of the content, which were withdrawn while this one is valid. */
-  readonly withdrawn: readonly Report[];
-  readonly warnings: readonly Warning[];
-  /** If a mirror answered: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
-  readonly mirrorAsOf?: number | undefined;
-}
-
 const nothingBeside = { others: [], withdrawn: [], warnings: [] };
 
 /** Does not throw on bad input from a file, a proof, a notary or a ledger. */
@@ -122,25 +85,27 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
   if ("error" in reached) return unreachable(reached.error.message);
   const judgeFound = (proof: Uint8Array): Promise<Answer> => judgeProof(proof, "notary", question, context, notary);
   // "Not found" counts only from a notary whose keys are trusted.
-  const behind = reached.status.behind ?? whyTooOld(reached, notary.trust);
-  const absent: Answer = !isTrusted
-    ? obstructed("other_keys", "other_keys")
-    : behind !== undefined
-      ? obstructed("behind", "behind", String(behind))
-      : { outcome: "not_found", contact: "reached", ...nothingBeside };
+  const absent = (): Answer => {
+    const behind = reached.status.behind ?? reached.answers?.behind ?? whyTooOld(reached, notary.trust);
+    if (!isTrusted) return obstructed("other_keys", "other_keys");
+    if (behind !== undefined) return obstructed("behind", "behind", String(behind));
+    return searched({ outcome: "not_found", contact: "reached", ...nothingBeside });
+  };
+  const searched = (answer: Answer): Answer =>
+    reached.answers?.areSigned ? answer : { ...answer, isSearchUnsigned: true };
   try {
     if (typeof record === "number") return await judgeFound(await reached.notary.proofFile(record));
     const sought = record ?? digest;
-    if (sought === undefined) return absent;
+    if (sought === undefined) return absent();
     const found = await lookUp(reached.notary, sought, async (proof) => judgementOf(await judgeFound(proof)));
     if (found.tooMany) return obstructed("too_many", "reached");
     const { answer, others } = found;
-    if (answer === undefined) return absent;
+    if (answer === undefined) return absent();
     if (answer.outcome === "invalid") return obstructed("damaged_copy", "reached", answer.report?.summary);
-    return { ...answer, others, withdrawn: found.withdrawn.flatMap(({ report }) => report ?? []) };
+    return searched({ ...answer, others, withdrawn: found.withdrawn.flatMap(({ report }) => report ?? []) });
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    return typeof record === "number" && error.code === "NOT_FOUND" ? absent : unreachable(error.message);
+    return typeof record === "number" && error.code === "NOT_FOUND" ? absent() : unreachable(error.message);
   }
 }
 
@@ -167,7 +132,8 @@ const statusOfOutcome: { readonly [outcome in Outcome]?: Judgement<Answer>["stan
 };
 
 function judgementOf(answer: Answer): Judgement<Answer> {
-  return { answer, standing: statusOfOutcome[answer.outcome] ?? "open", report: answer.report };
+  const outcome = answer.obstacle === "issuer_in_doubt" ? "issuer_revoked" : answer.outcome;
+  return { answer, standing: statusOfOutcome[outcome] ?? "open", report: answer.report };
 }
 
 async function judgeProof(
@@ -181,13 +147,13 @@ async function judgeProof(
   const { trust, newKeys, warnings } = await gatherTrust(proof, context, notary);
   const given = { trust, segments, rehash: context.rehash, cache: context.cache, ...(digest && { digest }) };
   const alone = await verify({ proof: bytes, ...given });
-  const { contact, why, ended, lost, ...news } = await askRecordStatus(
+  const { contact, why, issuers, lost, ...news } = await askRecordStatus(
     proof && { proof, report: alone, trust },
     notary,
   );
   const about = { ...given, ...news.later, source: await askSource(proof, alone, trust, notary) };
   let report =
-    (news.proof ?? news.inherited) === undefined && about.source === undefined
+    (news.proof ?? news.inherited ?? about.status) === undefined && about.source === undefined
       ? withNothingLater(alone, about.askedForLater)
       : await verify({ proof: bytes, ...about });
   let best = bytes;
@@ -210,9 +176,16 @@ async function judgeProof(
   warnings.push(...held.flatMap((keys) => pinKeys(context.pins, keys, proofItself)));
   if (lost !== undefined) warnings.push({ kind: "entry_lost", index: lost, url: notary.reached?.url ?? "" });
   const ownEntry = await findOwn(report, digest, notary);
-  const outcome = outcomeOf(report, { ownEntry, ended, hasFile: digest !== undefined });
-  const reason = reasonOf(report);
-  return { ...nothingBeside, outcome, contact, why, report, reason, proofFrom, proof: best, ownEntry, ended, warnings };
+  const outcome = outcomeOf(report, { ownEntry, ended: news.ended, hasFile: digest !== undefined });
+  const answer = { ...nothingBeside, outcome, contact, why, report, proofFrom, proof: best, ownEntry, warnings };
+  if (outcome === "issuer_revoked" && news.ended !== undefined && issuers !== "notary") {
+    const isOwnProof = proofFrom === "file" && best === bytes;
+    if (issuers !== "root" || !(isOwnProof || rulesOutEarlier(best, report, news.ended))) {
+      const doubted = withIssuerInDoubt(report, news.ended);
+      return { ...answer, outcome: "incomplete", obstacle: "issuer_in_doubt", report: doubted };
+    }
+  }
+  return { ...answer, reason: reasonOf(report), ended: issuers === "nothing" ? undefined : news.ended };
 }
 
 /**
@@ -272,47 +245,6 @@ async function gatherTrust(
   warnings.push(...asked.warnings.map((detail) => ({ kind: "ledger", detail }) as const));
   const ledgers = [...trust.ledgers, ...asked.ledgers];
   return { trust: { ...extended.trust, ledgers }, newKeys: extended.keys, warnings };
-}
-
-/** The first failed or undecided check other than the content check. */
-function openBesideContent({ checks }: Report): Check | undefined {
-  return checks.find((check) => check.name !== "content" && (check.status === "fail" || isOpen(check)));
-}
-
-function isSettled(report: Report): boolean {
-  const { verdict } = report;
-  return verdict === "revoked" || verdict === "superseded" || openBesideContent(report) === undefined;
-}
-
-interface Beside extends Pick<Answer, "ownEntry" | "ended"> {
-  readonly hasFile: boolean;
-}
-
-function outcomeOf(report: Report, { ownEntry, ended, hasFile }: Beside): Outcome {
-  const { verdict } = report;
-  if (verdict === "altered" && ownEntry !== undefined) return "other_file";
-  // An entry registered after its issuer was revoked gets no status proof, which a trust file may require.
-  const lacksOnlyStatus =
-    verdict === "incomplete" && report.checks.filter(isOpen).every(({ name }) => name === "status");
-  if ((verdict === "verified" || lacksOnlyStatus) && ended !== undefined && !isBefore(report, ended))
-    return "issuer_revoked";
-  if (verdict === "incomplete" && !hasFile && openBesideContent(report) === undefined) return "registered";
-  return verdict;
-}
-
-/**
- * Whether it was registered while its issuer was still enrolled. The log's own clock is good enough here, because the
- * end of the enrollment is also the log's claim.
- */
-function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal): boolean {
-  const registered = Math.min(registeredAt ?? Number.POSITIVE_INFINITY, notAfter?.time ?? Number.POSITIVE_INFINITY);
-  return registered <= Date.parse(at) / 1000;
-}
-
-function reasonOf({ verdict, checks }: Report): Check | undefined {
-  if (verdict === "verified") return undefined;
-  const failed = checks.find(({ name, status }) => status === "fail" && name !== "content" && name !== "later");
-  return failed ?? checks.find(isOpen);
 }
 
 /** Looks up the file's own entry, if the proof is for another file. */

@@ -7,9 +7,10 @@ import { createKeyedLock, createLock } from "../async/lock.ts";
 import { pause, retry } from "../async/retry.ts";
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
-import { type Reached, reachNotary } from "./check-notary.ts";
+import { type Reached, reachWatched } from "./check-notary.ts";
 import { createSend, type Send } from "./http.ts";
 import { getJson, type NotaryClientOptions } from "./notary-client.ts";
+import { watchAnswers } from "./signed-answers.ts";
 
 /** An item of `GET /v1/entry-states`. */
 export interface EntryState {
@@ -28,11 +29,12 @@ const patience = 30;
 
 /** Connects to a notary like `reachNotary`, but queues and batches the requests of concurrent `judge()` calls. */
 export async function reachNotaryForMany(options: NotaryClientOptions): Promise<Reached> {
-  const reached = await reachNotary(options);
+  const answers = watchAnswers(options.fetch);
+  const reached = await reachWatched(options, answers);
   if ("error" in reached) return reached;
   const { notary } = reached;
   const enqueue = createQueue();
-  const stateOf = gatherStates(createSend(options));
+  const stateOf = gatherStates(createSend({ ...options, fetch: answers.fetch }));
   return {
     ...reached,
     notary: {
@@ -42,7 +44,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       find: (query) => enqueue(() => notary.find(query)),
     },
     async isUnchanged({ index, leafHash }) {
-      if (reached.mirror !== undefined) return false; // only a mirror's status proof counts
+      if (reached.mirror !== undefined) return false; // it has no such route
       const state = await stateOf(index);
       return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
     },

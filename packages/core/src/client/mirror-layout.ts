@@ -141,9 +141,11 @@ export async function readSignedRoot(bytes: Uint8Array, keys: KeyHistory): Promi
   throw new AttestryError("VERIFY_UNTRUSTED", "The log's current keys did not sign the root of its map.");
 }
 
-/** Whether these are all the revoked issuers, as far as the root's statement tells. */
+/** Whether the revoked ones among these issuers are the right ones, as far as the root's statement tells. */
 export function hasAllRevoked(issuers: readonly EnrolledIssuer[], { stated }: SignedRoot): boolean {
-  const revoked = issuers.map(({ thumbprint, revokedAt = "" }) => ({ thumbprint, at: Date.parse(revokedAt) / 1000 }));
+  const revoked = issuers.flatMap(({ thumbprint, revokedAt }) =>
+    revokedAt === undefined ? [] : [{ thumbprint, at: Date.parse(revokedAt) / 1000 }],
+  );
   return stated.revokedIssuers === undefined || equalBytes(hashRevokedIssuers(revoked), stated.revokedIssuers);
 }
 

@@ -8,9 +8,10 @@ import { type AttestryError, isAttestryError } from "../errors.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 import type { Since, VerifyOptions } from "../verify/options.ts";
 import type { EnrolledIssuer } from "./api-types.ts";
-import { askLater, showNewer, showsTrustedKeys, type Verified } from "./ask-later.ts";
+import { askLater, type News, showNewer, showsTrustedKeys, type Verified } from "./ask-later.ts";
 import type { CheckedNotary, ReachedNotary } from "./check-notary.ts";
 import { findInherited } from "./find-inherited.ts";
+import type { Backing, IssuersBasis } from "./unsigned-answers.ts";
 
 /**
  * The result of contacting the notary. `another_log`: the proof is of a log that the notary does not serve. `behind`:
@@ -37,6 +38,8 @@ export interface RecordStatus {
   /** Index of the proven entry, when the notary has none or another there. */
   readonly lost?: number | undefined;
   readonly ended?: Withdrawal | undefined;
+  /** What `ended` rests on. */
+  readonly issuers?: IssuersBasis | undefined;
 }
 
 /** Asks the notary of the proof's log. Does not throw on a bad answer. */
@@ -61,48 +64,71 @@ export async function askRecordStatus(
     isUnchanged(verified, reached).then(async (is) => (is ? nothingNew : askLater(notary, status, verified))),
     askEnrolment(verified.proof, reached),
   ]);
+  if (news.kind === "other_keys") return otherKeys;
+  if (news.kind === "another_log") {
+    const why = `${who} serves another log (${status.origin}).`;
+    return { contact: "another_log", why, ...(await askOtherLog(verified.proof, reached)) };
+  }
+  if (news.kind === "told" && (news.gap ?? enrolment.gap) === undefined)
+    return confirm(news, enrolment.ended, reached, verified);
   const { ended } = enrolment;
-  switch (news.kind) {
-    case "told": {
-      const { proof, later } = news;
-      const gap = news.gap ?? enrolment.gap;
-      const contact = gap?.code === "UNAVAILABLE_LOG" ? "behind" : "unreachable";
-      if (gap !== undefined) return { contact, why: gap.message, proof, later: { later }, ended };
-      const askedForLater = `the ${kind} at ${reached.url}, at tree size ${status.treeSize}`;
-      const { maxStatusAge } = verified.trust;
-      const isWanted = proof !== undefined && (maxStatusAge !== undefined || kind === "mirror");
-      const { why, ...proved } = isWanted ? await askStatus(reached, proof, maxStatusAge ?? 0) : {};
-      // Anybody can run a mirror, so its word that there is nothing later counts only with the log's proof.
-      if (kind === "mirror" && why !== undefined) return { contact: "behind", why, proof, later: { later }, ended };
-      return { contact: "reached", why, proof, later: { later, askedForLater, ...proved }, ended };
-    }
-    case "absent":
-      return { contact: "reached", why: `${who} does not have this entry.`, lost: news.proven, ended };
-    case "another_log":
-      return {
-        contact: "another_log",
-        why: `${who} serves another log (${status.origin}).`,
-        ...(await askOtherLog(verified.proof, reached)),
-      };
-    case "other_keys":
-      return otherKeys;
-    default: {
-      const isStale = kind === "mirror" && news.error.code === "UNAVAILABLE_LOG";
-      return { contact: isStale ? "behind" : "unreachable", why: news.error.message, ended };
-    }
+  const withdrawal = ended && { ended, issuers: (await findBacking(reached, verified)).issuers };
+  if (news.kind === "absent")
+    return { contact: "reached", why: `${who} does not have this entry.`, lost: news.proven, ...withdrawal };
+  const told = news.kind === "told" ? news : undefined;
+  const gap = news.kind === "failed" ? news.error : (told?.gap ?? enrolment.gap);
+  const isBehind = gap?.code === "UNAVAILABLE_LOG" && (told !== undefined || kind === "mirror");
+  const known = told && { proof: told.proof, later: { later: told.later } };
+  return { contact: isBehind ? "behind" : "unreachable", why: gap?.message, ...known, ...withdrawal };
+}
+
+/** An answer that there is nothing later counts if the log's key signed it, or if the log's map proves it. */
+async function confirm(
+  { proof, later }: Extract<News, { kind: "told" }> | typeof nothingNew,
+  ended: Withdrawal | undefined,
+  reached: ReachedNotary,
+  verified: Verified,
+): Promise<RecordStatus> {
+  const { maxStatusAge } = verified.trust;
+  const isSigned = reached.answers?.areSigned === true;
+  const index = proof === undefined ? verified.report.entry?.index : parseProofFile(proof).receipts[0]?.index;
+  const isWanted = !isSigned || (proof !== undefined && maxStatusAge !== undefined);
+  const { why, status } = isWanted ? await askStatus(reached, index ?? 0, maxStatusAge ?? 0) : {};
+  const { issuers, laterBy, ...backing } = isSigned ? ownWord : await findBacking(reached, verified, status);
+  const since = { later: [...later], ...(status && { status }) };
+  const told = { proof, later: since, ended, issuers };
+  if (later.some((one) => laterBy !== undefined && issuerOf(one) === laterBy)) return { contact: "reached", ...told };
+  const doubt = isSigned ? undefined : (why ?? backing.why);
+  if (doubt !== undefined) return { contact: "behind", why: doubt, ...told };
+  const kind = reached.mirror === undefined ? "notary" : "mirror";
+  const askedForLater = `the ${kind} at ${reached.url}, at tree size ${reached.status.treeSize}`;
+  return { contact: "reached", why, ...told, later: { ...since, askedForLater } };
+}
+
+const ownWord: Backing = { issuers: "notary" };
+
+async function findBacking(reached: ReachedNotary, verified: Verified, status?: Uint8Array): Promise<Backing> {
+  if (reached.answers?.areSigned) return ownWord;
+  return (await import("./unsigned-answers.ts")).checkUnsigned(reached, verified, status);
+}
+
+function issuerOf(proof: Uint8Array): string | undefined {
+  try {
+    return parseProofFile(proof).statement.issuer;
+  } catch (error) {
+    if (isAttestryError(error)) return undefined; // `verify` reports the defect
+    throw error;
   }
 }
 
-/** @param current the notary's proof of the entry */
 async function askStatus(
   { notary }: ReachedNotary,
-  current: Uint8Array,
+  index: number,
   maxStatusAge: number,
 ): Promise<{ readonly status?: Uint8Array; readonly why?: string }> {
   try {
     // Ask for half the allowed age, to leave room for transit time and clock differences.
-    const maxAge = Math.max(10, Math.floor(maxStatusAge / 2));
-    return { status: await notary.statusProof(parseProofFile(current).receipts[0]?.index ?? 0, maxAge) };
+    return { status: await notary.statusProof(index, Math.max(10, Math.floor(maxStatusAge / 2))) };
   } catch (error) {
     if (isAttestryError(error)) return { why: `The notary gave no status proof: ${error.message}` };
     throw error;

@@ -24,6 +24,7 @@ import { historyRoutes } from "../notary/routes/history.ts";
 import { logRoutes } from "../notary/routes/log.ts";
 import { batchRoutes, statementRoutes } from "../notary/routes/registration.ts";
 import { searchRoutes } from "../notary/routes/search.ts";
+import { addAnswerSigning } from "../notary/routes/signed-answers.ts";
 import { statusRoutes } from "../notary/routes/status.ts";
 import { statusProofRoutes } from "../notary/routes/status-proofs.ts";
 import type { Notices } from "../notices/notices.ts";
@@ -158,6 +159,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
   addBehindHook(app, notary);
+  addAnswerSigning(app, notary);
   addRouteLimits(app, rateLimits !== undefined, options.registers);
   await openApi(app);
   for (const routes of groups) await app.register(routes, context);

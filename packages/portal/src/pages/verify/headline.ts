@@ -21,6 +21,7 @@ export function headlineOf(words: VerifyWords, answer: Answer, language: Languag
   const usual = words.verdicts.outcomes[outcome];
   if (outcome === "superseded" && extractOf(report) !== undefined) return words.verdicts.extract.outdated;
   if (answer.revisionLength !== undefined) return words.added;
+  if (outcome === "not_found" && answer.isSearchUnsigned) return { ...usual, sentence: words.unsignedSearch.not_found };
   if (answer.row !== undefined && (outcome === "verified" || outcome === "altered"))
     return { ...usual, sentence: words.row[outcome] };
   if (recording === undefined) return usual;

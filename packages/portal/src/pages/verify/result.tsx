@@ -170,6 +170,7 @@ function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode
       {isTold && isOpen && contact !== "reached" && contact !== "not_asked" && (
         <p class="verdict__caution">{words.cautions[contact]}</p>
       )}
+      {answer.isSearchUnsigned && outcome === "verified" && <p>{words.unsignedSearch.found}</p>}
       {answer.mirrorAsOf !== undefined && <MirrorAge at={answer.mirrorAsOf} />}
     </>
   );

@@ -151,6 +151,14 @@ export const words = {
     too_many: "This notary has too many records of this content to find the first. Add the file’s proof file.",
     damaged_copy:
       "This notary has the content, but its copy of the proof is damaged. That says nothing about the file. Add the file’s proof file, or ask the agency for it.",
+    issuer_in_doubt:
+      "This server says that the signer is no longer accepted, but does not prove that this applies to the record. Ask the notary itself.",
+  },
+  unsignedSearch: {
+    not_found:
+      "This server lists no record of exactly this content, but cannot prove that there is none. The file may never have been registered, or have been changed since. Add its proof file, or ask the agency for it.",
+    found:
+      "This server cannot prove that there is no earlier record of this content, which may be revoked. To be sure, add the file’s proof file.",
   },
   ended: "The notary has not accepted this signer since",
   currentAsOf: "Current as of",

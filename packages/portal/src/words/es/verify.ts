@@ -150,6 +150,14 @@ export const words: typeof en = {
       "Este servicio tiene demasiados asientos de este contenido para encontrar el primero. Añada el archivo de prueba.",
     damaged_copy:
       "Este servicio tiene el contenido, y su copia de la prueba está dañada. Eso no dice nada sobre el archivo. Añada su archivo de prueba, o pídalo a la agencia.",
+    issuer_in_doubt:
+      "Este servidor dice que ya no se acepta al firmante, pero no prueba que eso afecte a este asiento. Pregunte al propio servicio.",
+  },
+  unsignedSearch: {
+    not_found:
+      "Este servidor no muestra ningún asiento de exactamente este contenido, pero no puede probar que no exista. Puede que el archivo nunca se haya registrado, o que haya cambiado después. Añada su archivo de prueba, o pídalo a la agencia.",
+    found:
+      "Este servidor no puede probar que no haya un asiento anterior de este contenido, que podría estar revocado. Para asegurarse, añada el archivo de prueba.",
   },
   ended: "El servicio no acepta a este firmante desde el",
   currentAsOf: "Vigente a fecha de",

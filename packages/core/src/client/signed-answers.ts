@@ -1,0 +1,137 @@
+/**
+ * A notary signs its answers to a verifier, so that no other server can pass for it (docs/format/answers.md). Its
+ * receipt key may be in a key vault, so that key only certifies an answer key, which the notary keeps in memory.
+ */
+import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
+import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
+import { type PublicKey, publicKey, type Signer, sha256, verifySignature } from "../crypto/index.ts";
+import { isAttestryError } from "../errors.ts";
+import { readBody } from "./http.ts";
+import type { NotaryStatus } from "./resources.ts";
+
+export const answerHeaders = {
+  /** In the answer to `GET /v1/status`. Mirrors and earlier notaries are sent no header that they may not allow. */
+  offer: "x-attestry-signs",
+  challenge: "x-attestry-challenge",
+  certificate: "x-attestry-answer-key",
+  signature: "x-attestry-signature",
+} as const;
+
+/** The routes whose answers a verdict takes without a proof. */
+export const signedRoutes: readonly string[] = [
+  "/v1/entries",
+  "/v1/entries/:index/proof",
+  "/v1/entry-states",
+  "/v1/issuers",
+];
+
+const signedPath = new RegExp(`(${signedRoutes.join("|").replace(":index", "\\d+")})$`);
+
+export interface SignedAnswer {
+  readonly challenge: string;
+  /** The request's path, from `/v1/` on, with its query. */
+  readonly target: string;
+  readonly status: number;
+  /** The header `x-attestry-behind`; empty without one. */
+  readonly behind: string;
+  readonly body: Uint8Array;
+}
+
+export function answerToBeSigned({ challenge, target, status, behind, body }: SignedAnswer): Uint8Array {
+  return encodeUtf8(`attestry answer\n${challenge}\n${target}\n${status}\n${behind}\n${encodeHex(sha256(body))}\n`);
+}
+
+function keyToBeSigned(origin: string, key: string, until: string): Uint8Array {
+  return encodeUtf8(`attestry answer key\n${origin}\n${key}\n${until}\n`);
+}
+
+/**
+ * The value of the header `certificate`.
+ * @param until whole seconds since 1970
+ */
+export async function certifyAnswerKey(origin: string, key: PublicKey, until: number, by: Signer): Promise<string> {
+  const named = encodeBase64Url(key.bytes);
+  const signature = await by.sign(keyToBeSigned(origin, named, String(until)));
+  return [encodeBase64Url(by.publicKey.bytes), named, until, encodeBase64Url(signature)].join(".");
+}
+
+/** What is known about all answers of one server so far. */
+export interface AnswerWatch {
+  /** Whether the receipt key in the server's status vouches for every one. If not, anybody may have written them. */
+  readonly areSigned: boolean;
+  /** Why the notary may lack entries, if an answer said so. */
+  readonly behind: string | undefined;
+}
+
+export interface WatchedFetch extends AnswerWatch {
+  /** Asks for signatures and checks them. An answer without a valid one is passed on all the same. */
+  readonly fetch: typeof fetch;
+  /** Names the keys to check with, once the status was fetched. */
+  expect(status: Pick<NotaryStatus, "origin" | "receiptKey">): void;
+}
+
+const longestAnswer = 64 * 1024 * 1024;
+
+export function watchAnswers(send: typeof fetch = fetch): WatchedFetch {
+  let log: Pick<NotaryStatus, "origin" | "receiptKey"> | undefined;
+  let areSigned = false;
+  let behind: string | undefined;
+  const answerKeys = new Map<string, PublicKey>(); // by certificate; each notary behind a balancer has its own
+
+  async function certifiedKey(certificate: string): Promise<PublicKey | undefined> {
+    const [by = "", key = "", until = "", signature = ""] = certificate.split(".");
+    if (!(Number(until) > Date.now() / 1000)) return undefined;
+    if (answerKeys.has(certificate)) return answerKeys.get(certificate);
+    const receiptKey = publicKey("ES256", decodeBase64Url(by));
+    if (log?.receiptKey !== thumbprintUri(keyThumbprint(receiptKey))) return undefined;
+    if (await verifySignature(receiptKey, keyToBeSigned(log.origin, key, until), decodeBase64Url(signature)))
+      answerKeys.set(certificate, publicKey("ES256", decodeBase64Url(key)));
+    return answerKeys.get(certificate);
+  }
+
+  async function isSigned(answer: SignedAnswer, headers: Headers): Promise<boolean> {
+    try {
+      const key = await certifiedKey(headers.get(answerHeaders.certificate) ?? "");
+      const signature = decodeBase64Url(headers.get(answerHeaders.signature) ?? "");
+      return key !== undefined && (await verifySignature(key, answerToBeSigned(answer), signature));
+    } catch (error) {
+      if (isAttestryError(error)) return false;
+      throw error;
+    }
+  }
+
+  return {
+    get areSigned() {
+      return areSigned;
+    },
+    get behind() {
+      return behind;
+    },
+    expect(status) {
+      log = status;
+    },
+    async fetch(address, init) {
+      if (log === undefined) {
+        const response = await send(address, init);
+        areSigned = response.headers.has(answerHeaders.offer);
+        return response;
+      }
+      const { pathname, search } = new URL(String(address));
+      const path = signedPath.exec(pathname)?.[0];
+      if (!areSigned || path === undefined || init?.method !== "GET") return send(address, init);
+      const challenge = encodeHex(crypto.getRandomValues(new Uint8Array(16)));
+      const asking = new Headers(init.headers);
+      asking.set(answerHeaders.challenge, challenge);
+      const response = await send(address, { ...init, headers: asking });
+      const { status, headers } = response;
+      const isAbsence = status === 404 && /problem/i.test(headers.get("content-type") ?? "");
+      if (!response.ok && !isAbsence) return response; // a failure, from which nothing is concluded
+      const body = await readBody(response, longestAnswer);
+      const said = headers.get("x-attestry-behind") ?? undefined;
+      behind ??= said;
+      if (!(await isSigned({ challenge, target: path + search, status, behind: said?.trim() ?? "", body }, headers)))
+        areSigned = false;
+      return new Response(body.length === 0 ? null : (body as BodyInit), { status, headers });
+    },
+  };
+}

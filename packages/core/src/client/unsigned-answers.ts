@@ -1,0 +1,69 @@
+/**
+ * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, an earlier notary,
+ * or anybody who claims to be a notary: what it says of itself never lowers what it must prove.
+ */
+import { isAttestryError } from "../errors.ts";
+import { parseStatusProof } from "../map/status-proof.ts";
+import { emptyTrust } from "../trust.ts";
+import { clocksDiffer } from "../verify/not-before.ts";
+import { examineStatus } from "../verify/status.ts";
+import { isoTime } from "../verify/step.ts";
+import type { Verified } from "./ask-later.ts";
+import type { ReachedNotary } from "./check-notary.ts";
+import { hasAllRevoked, readSignedRoot, type SignedRoot } from "./mirror-layout.ts";
+
+/**
+ * What the server's list of revoked issuers rests on.
+ * - `notary`: the notary's own word. Then its time of an entry's registration counts too.
+ * - `root`: the hash in a root statement
+ * - `nothing`: the word of a server that anybody may run
+ */
+export type IssuersBasis = "notary" | "root" | "nothing";
+
+export interface Backing {
+  readonly issuers: IssuersBasis;
+  /** Why it is not proved that nothing has revoked the entry or its issuer. */
+  readonly why?: string | undefined;
+  /** The issuer of a later statement that the map lists. */
+  readonly laterBy?: string | undefined;
+}
+
+/**
+ * Does not throw on a bad answer.
+ * @param status the server's status proof of the entry, if it gave one
+ */
+export async function checkUnsigned(
+  reached: ReachedNotary,
+  { proof: { statement }, report, trust }: Verified,
+  status: Uint8Array | undefined,
+): Promise<Backing> {
+  try {
+    // An entry from after its issuer's revocation has no status proof, but any record has one with a root.
+    const withRoot = status ?? (await reached.notary.recordStatusProof({ register: "-", record: "-" }));
+    const root = await readSignedRoot(parseStatusProof(withRoot).root, reached.status);
+    const now = Math.floor(Date.now() / 1000);
+    const isRecent = now - root.asOf <= clocksDiffer;
+    if (!hasAllRevoked(await reached.issuers(), root))
+      return { issuers: "nothing", why: "The server's list of revoked issuers is not the one that the log signed." };
+    const issuers = basisOf(root, isRecent && reached.mirror === undefined);
+    // The verdict shows a mirror's age, and a trust file's greatest age is checked with the status proof.
+    if (!isRecent && reached.mirror === undefined && trust.maxStatusAge === undefined)
+      return { issuers, why: `The server's status proof is from ${isoTime(root.asOf)}: its copy of the log is old.` };
+    if (status === undefined) return { issuers };
+    // The log's signature is enough here, as it is for a notary's answer. `verify` also asks for the witnesses.
+    const { logs, revokers } = trust;
+    const earlier = { statement, origin: report.entry?.origin, trust: { ...emptyTrust, logs, revokers } };
+    const check = await examineStatus(earlier, { carried: undefined, given: status }, now);
+    if (check.status === "pass") return { issuers };
+    return { issuers, why: check.detail, laterBy: check.facts?.["by"] as string | undefined };
+  } catch (error) {
+    if (!isAttestryError(error)) throw error;
+    return { issuers: "nothing", why: `The server did not prove its answer: ${error.message}` };
+  }
+}
+
+/** A recent root without the issuers' hash shows that the notary is of a version that can only give its word. */
+function basisOf({ stated }: SignedRoot, mayBeNotary: boolean): IssuersBasis {
+  if (stated.revokedIssuers !== undefined) return "root";
+  return mayBeNotary ? "notary" : "nothing";
+}

@@ -1,0 +1,67 @@
+/** Signs the answers that a verifier takes on the notary's word, if it sends a challenge (docs/format/answers.md). */
+import { sign } from "node:crypto";
+import { encodeBase64Url, encodeUtf8 } from "@attestry/core";
+import { answerHeaders, answerToBeSigned, certifyAnswerKey, signedRoutes } from "@attestry/core/answers";
+import { createLock } from "@attestry/core/lock";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { generatePrivateKey, publicKeyOf } from "../../keys/pkcs8.ts";
+import type { Notary } from "../notary.ts";
+
+/** In seconds. A key is replaced long before it ends, so answers stay signed while a key vault is down. */
+const [lifetime, renewAfter, retryAfter] = [86_400, 3600, 10];
+
+interface AnswerKey {
+  readonly certificate: string;
+  sign(data: Uint8Array): Uint8Array;
+}
+
+/** Call it before the routes are added. */
+export function addAnswerSigning(app: FastifyInstance, notary: Pick<Notary, "origin" | "signForLedger">): void {
+  const lock = createLock();
+  let key: AnswerKey | undefined;
+  let renewAt = 0;
+
+  async function renewIfDue(): Promise<void> {
+    const now = Math.floor(Date.now() / 1000);
+    if (now < renewAt) return;
+    try {
+      const made = await generatePrivateKey("ES256");
+      key = {
+        certificate: await certifyAnswerKey(notary.origin, publicKeyOf(made), now + lifetime, notary.signForLedger),
+        sign: (data) => sign("sha256", data, { key: made, dsaEncoding: "ieee-p1363" }),
+      };
+      renewAt = now + renewAfter;
+    } catch (err) {
+      app.log.warn({ err }, "the key that signs answers was not renewed");
+      renewAt = Date.now() / 1000 + retryAfter;
+    }
+  }
+
+  async function signAnswer(request: FastifyRequest, reply: FastifyReply, payload: unknown): Promise<unknown> {
+    const challenge = request.headers[answerHeaders.challenge];
+    const body = typeof payload === "string" ? encodeUtf8(payload) : payload;
+    if (typeof challenge !== "string" || !/^[0-9a-f]{32}$/.test(challenge)) return payload;
+    if (request.method !== "GET" || !(body instanceof Uint8Array)) return payload;
+    const renewal = lock.run(renewIfDue);
+    if (key === undefined || Date.now() / 1000 - renewAt > lifetime / 2) await renewal;
+    if (key === undefined) return payload;
+    const behind = String(reply.getHeader("x-attestry-behind") ?? "").trim();
+    const signature = key.sign(
+      answerToBeSigned({ challenge, target: request.url, status: reply.statusCode, behind, body }),
+    );
+    reply.header(answerHeaders.certificate, key.certificate);
+    reply.header(answerHeaders.signature, encodeBase64Url(signature));
+    reply.header("cache-control", "no-store");
+    return payload;
+  }
+
+  async function offer(_request: FastifyRequest, reply: FastifyReply, payload: unknown): Promise<unknown> {
+    reply.header(answerHeaders.offer, "answers");
+    return payload;
+  }
+
+  app.addHook("onRoute", (route) => {
+    const hook = route.url === "/v1/status" ? offer : signedRoutes.includes(route.url) ? signAnswer : undefined;
+    if (hook !== undefined && route.method === "GET") route.onSend = [route.onSend ?? [], hook].flat();
+  });
+}
