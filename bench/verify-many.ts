@@ -49,7 +49,7 @@ export const benchVerifyMany: Bench = async ({ folder, quick }) => {
       limit: { name: "notarizing them", value: median(rounds.map(({ notarize }) => notarize[clock])) },
       target: { of: "ratio", atMost: 1 },
     });
-    return [figure("offline", "wall"), figure("online", "wall"), figure("online", "processor")];
+    return (["wall", "processor"] as const).flatMap((clock) => [figure("offline", clock), figure("online", clock)]);
   } finally {
     await notary.stop();
   }
