@@ -237,8 +237,9 @@ async function judgeAll(
   const atOnce = verifying.ledgers === undefined ? maxEntryStates : 16;
   const remaining = outcomes.entries();
   const judgeRemaining = async (): Promise<void> => {
-    for (const [at, { file, digest, error }] of remaining) {
-      const judging = digest && judgeFile(file.path, digest, locateProof(file), verifying).catch(asAttestryError);
+    for (const [at, { file, digest, start, error }] of remaining) {
+      const judging =
+        digest && judgeFile(file.path, digest, locateProof(file), verifying, start).catch(asAttestryError);
       results[at] = [file, (await judging) ?? asAttestryError(error)];
     }
   };
@@ -247,9 +248,8 @@ async function judgeAll(
 }
 
 function show(file: string, report: FileReport, output: Output, inDetail: boolean): ExitCode {
-  output.line(verdictLine(file, report, output));
-  for (const line of inDetail ? detailLines(report, output) : hashLines(report)) output.line(line);
-  for (const line of differenceLines(report)) output.line(line);
+  const details = inDetail ? detailLines(report, output) : hashLines(report);
+  output.line([verdictLine(file, report, output), ...details, ...differenceLines(report)].join("\n"));
   for (const warning of report.warnings) output.note(plain(warning));
   if (output.takesValues) output.value(reportJson(file, report));
   return exitOf[report.verdict];

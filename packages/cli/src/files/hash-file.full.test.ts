@@ -153,6 +153,21 @@ test("many files are hashed in order, and an unreadable one does not affect the 
   }
 });
 
+test("each small file's first bytes come with its hash, and none of the file before it", async (t) => {
+  const root = folder(t);
+  const contents = Array.from({ length: 40 }, (_, at) => Buffer.alloc(at % 12, at));
+  const files = contents.map((_, at) => ({ path: join(root, `f${at}`), relative: `f${at}` }));
+  for (const [at, { path }] of files.entries()) if (at !== 20) writeFileSync(path, contents[at]!);
+  const expected = contents.map((content, at) => (at === 20 ? undefined : hex(content.subarray(0, 8))));
+  for (const count of [15, 40]) {
+    const { outcomes } = await hashAll(files.slice(0, count));
+    assert.deepEqual(
+      outcomes.map(({ start }) => start),
+      expected.slice(0, count),
+    );
+  }
+});
+
 test("more threads are started when hashing is the bottleneck", async (t) => {
   if (availableParallelism() === 1) return t.skip("there is one processor core: more threads would gain nothing");
   const path = join(folder(t), "sparse");

@@ -1,6 +1,6 @@
 /** Reads PDFs from disk, and the proofs inside sealed ones. */
 import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
-import { beginsLikePdf, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
+import { beginsLikePdf, decodeHex, encodeSeal, maxSealedPdfLength, openSealedPdf } from "@attestry/core";
 import type { ReadPdf } from "@attestry/core/client/judge";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
@@ -22,9 +22,10 @@ export function readPdf(path: string): Uint8Array | undefined {
   }
 }
 
-export function pdfReader(path: string): ReadPdf {
+/** @param start the file's first bytes in hexadecimal, if they were read already; then only a PDF is opened again */
+export function pdfReader(path: string, start?: string): ReadPdf {
   return async (use) => {
-    const pdf = readPdf(path);
+    const pdf = start === undefined || beginsLikePdf(decodeHex(start)) ? readPdf(path) : undefined;
     return pdf && use(pdf);
   };
 }

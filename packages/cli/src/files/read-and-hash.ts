@@ -12,6 +12,8 @@ export interface HashedFile {
   readonly digest: Uint8Array;
   /** In bytes. */
   readonly size: number;
+  /** For a file that one read took whole: its first eight bytes in hexadecimal, which tell its kind. */
+  readonly start?: string | undefined;
 }
 
 // Up to a certain size, reading and hashing alternately from one buffer that fits the processor's second-level cache is
@@ -44,7 +46,8 @@ export async function readAndHash(path: string, onBytes: (count: number) => void
 function hashSmall(descriptor: number, { size: expected }: Stats): HashedFile {
   let count = readSync(descriptor, buffer, 0, buffer.length, null);
   if (count === expected && count < buffer.length) {
-    return { digest: hash("sha256", buffer.subarray(0, count), "buffer"), size: count };
+    const start = buffer.toString("hex", 0, Math.min(count, 8));
+    return { digest: hash("sha256", buffer.subarray(0, count), "buffer"), size: count, start };
   }
   const state = createHash("sha256");
   let size = 0;

@@ -22,15 +22,19 @@ export interface ProofLocation {
   readonly folder?: string | undefined;
 }
 
-/** @param path undefined for content that cannot be read again */
+/**
+ * @param path undefined for content that cannot be read again
+ * @param start as `HashedFile.start`; it saves opening the file again to see whether it is a PDF or a video
+ */
 export async function judgeFile(
   path: string | undefined,
   whole: Uint8Array,
   location: ProofLocation | undefined,
   verifying: VerifyContext,
+  start?: string,
 ): Promise<FileReport> {
   const own = location?.required === false ? { ...location, path: proofOfVersion(location.path, whole) } : location;
-  return withSameName(await judgeByProof(path, whole, own, verifying), location?.path, verifying);
+  return withSameName(await judgeByProof(path, whole, own, verifying, start), location?.path, verifying);
 }
 
 async function judgeByProof(
@@ -38,8 +42,10 @@ async function judgeByProof(
   whole: Uint8Array,
   location: ProofLocation | undefined,
   given: VerifyContext,
+  start: string | undefined,
 ): Promise<FileReport> {
-  const verifying = path === undefined ? given : { ...given, rehash: rehasher(path, whole), readPdf: pdfReader(path) };
+  const verifying =
+    path === undefined ? given : { ...given, rehash: rehasher(path, whole), readPdf: pdfReader(path, start) };
   const credential = await readCredentialFile(path);
   const digest = credential?.digest ?? whole;
   if (location === undefined || !(location.required || existsSync(location.path))) {
@@ -60,7 +66,7 @@ async function judgeByProof(
   );
   const report = withRestoreHint(verified, location.path, path);
   const at = report.notAfter?.time ?? Date.now() / 1000;
-  const camera = path && (await cameraSignature(path, verifying.trust, at));
+  const camera = path && (await cameraSignature(path, verifying.trust, at, start));
   const told = { ...report, hash: whole, ...(camera && { camera }) };
   return withCredential(withOwnProof(told, path ?? standardInput, location.path, digest), credential);
 }

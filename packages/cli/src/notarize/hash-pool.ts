@@ -20,6 +20,8 @@ export interface HashOutcome {
   readonly file: FoundFile;
   readonly size: number;
   readonly digest?: Uint8Array;
+  /** As `HashedFile.start`. */
+  readonly start?: string | undefined;
   readonly error?: AttestryError;
   /** The file's statement, if a thread signed one; or the status of its proof, if no statement is needed. */
   readonly statement?: Uint8Array | Exclude<ProofStatus, "open">;
@@ -221,7 +223,7 @@ function outcomesOf(files: readonly FoundFile[], result: GroupResult): HashOutco
     const failure = failed.get(slot);
     if (failure === undefined) {
       const digest = result.digests.subarray(slot * 32, slot * 32 + 32);
-      if (statements === undefined) return { file, size, digest };
+      if (statements === undefined) return { file, size, digest, start: result.starts[slot] };
       const end = start + (statementLengths?.[slot] ?? 0);
       const statement = result.proofStatuses?.[slot] ?? statements.subarray(start, end);
       start = end;

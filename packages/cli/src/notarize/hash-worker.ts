@@ -24,6 +24,8 @@ export interface GroupResult {
   /** 32 bytes per file. */
   readonly digests: Uint8Array;
   readonly sizes: Float64Array;
+  /** As `HashedFile.start`. */
+  readonly starts: readonly (string | undefined)[];
   readonly failures: readonly { readonly slot: number; readonly code: string; readonly message: string }[];
   /** The signed statements, concatenated; absent if the thread did not sign. */
   readonly statements?: Uint8Array;
@@ -83,23 +85,25 @@ async function handleGroup(files: readonly FoundFile[]): Promise<GroupResult> {
   return { ...hashed, ...stated, took: hashing + performance.now() - resumed };
 }
 
-type Hashed = Pick<GroupResult, "digests" | "sizes" | "failures">;
+type Hashed = Pick<GroupResult, "digests" | "sizes" | "starts" | "failures">;
 
 async function hashGroup(files: readonly FoundFile[]): Promise<Hashed> {
   const digests = new Uint8Array(files.length * 32);
   const sizes = new Float64Array(files.length);
+  const starts = files.map((): string | undefined => undefined);
   const failures: GroupResult["failures"][number][] = [];
   for (const [slot, { path }] of files.entries()) {
     try {
-      const { digest, size } = await readAndHash(path, (count) => parentPort?.postMessage(count));
+      const { digest, size, start } = await readAndHash(path, (count) => parentPort?.postMessage(count));
       digests.set(digest, slot * 32);
       sizes[slot] = size;
+      starts[slot] = start;
     } catch (error) {
       const { code = "", message } = error as NodeJS.ErrnoException;
       failures.push({ slot, code, message });
     }
   }
-  return { digests, sizes, failures };
+  return { digests, sizes, starts, failures };
 }
 
 async function stateGroup(

@@ -8,26 +8,28 @@ import { withContent } from "../verify/segments.ts";
  * Undefined when the file is neither a video nor JPEG, or nothing in it is signed.
  * @param trust certificates of camera makers and of time stamp authorities that are trusted, DER
  * @param at seconds since 1970 at which they must have been valid
+ * @param start the file's first eight bytes in hexadecimal, if they were read already
  */
 export async function cameraSignature(
   path: string,
   trust: Pick<Trust, "issuerRoots" | "cameraRoots" | "timeStampRoots"> | undefined,
   at: number,
+  start: string = readStart(path),
 ): Promise<CameraSignature | undefined> {
-  if (!mayBeSigned(path)) return undefined;
+  // MP4, JPEG, Matroska, MPEG-TS, and H.264 or H.265 without a container.
+  if (!/^(.{8}66747970|ffd8|1a45dfa3|47|(00)?000001)/.test(start)) return undefined;
   const roots = [...(trust?.cameraRoots ?? []), ...(trust?.issuerRoots ?? [])];
   const options = { roots, stampRoots: trust?.timeStampRoots, at };
   const { findCameraSignature } = await import("@attestry/core/camera");
   return withContent(path, (content) => findCameraSignature(content, options));
 }
 
-function mayBeSigned(path: string): boolean {
+function readStart(path: string): string {
   const file = openSync(path, "r");
   try {
     const head = Buffer.alloc(8);
     readSync(file, head, 0, 8, 0);
-    // MP4, JPEG, Matroska, MPEG-TS, and H.264 or H.265 without a container.
-    return /^(.{8}66747970|ffd8|1a45dfa3|47|(00)?000001)/.test(head.toString("hex"));
+    return head.toString("hex");
   } finally {
     closeSync(file);
   }
