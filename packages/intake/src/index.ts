@@ -6,7 +6,7 @@ export { type Mapping, mappingJson, parseMapping } from "./register/mapping.ts";
 export { moneyProblems } from "./register/money.ts";
 export type { DecimalMark } from "./register/numbers.ts";
 export { type OwnRow, ownColumns, rowsOf } from "./register/own-table.ts";
-export { chooseMapping, type ImportWarning, planImport, readFiles } from "./register/plan.ts";
+export { chooseMapping, type ImportWarning, planImport, planOptionsOf, readFiles } from "./register/plan.ts";
 export type { GatheredRecord, RefusedRow } from "./register/records.ts";
 export { acceptedOf, type Outcome, sampleOf, sendRecords } from "./register/send.ts";
 export { parseShare, type Share } from "./register/share.ts";

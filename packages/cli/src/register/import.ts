@@ -13,6 +13,7 @@ import {
   type Outcome,
   parseMapping,
   planImport,
+  planOptionsOf,
   readFiles,
   sendRecords,
   type Table,
@@ -53,12 +54,12 @@ export async function importTable(
   const { table } = read;
   const token = bearerToken(options, "a token with the role registrar");
   const client = createRegisterClient({ url: serverUrl(options.server), token, timeout: 120_000 });
-  const hasHolders = parseRules((await client.rules(register)).text).held.length > 0;
+  const { hasHolders, expected } = planOptionsOf(parseRules((await client.rules(register)).text));
   const dryRun = options.dryRun === true;
   const { mapping, isProposed } = chooseMapping(table, named, hasHolders);
   if (isProposed && !dryRun) throw noMapping(table, hasHolders, [register, path], options);
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
-  const plan = await planImport(read, mapping, { hasHolders, decimal: decimalMark(options.decimal), crs });
+  const plan = await planImport(read, mapping, { hasHolders, expected, decimal: decimalMark(options.decimal), crs });
   const progress = createProgress(dryRun ? "Looking" : "Importing", !output.json, "records");
   progress.setTotal(plan.records.length, 0);
   const sending = { source, dryRun, onSent: progress.addFiles };
@@ -144,6 +145,7 @@ const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {
   crossed: "its outline crosses itself",
   overlap: "its outline overlaps that of",
   "no-outline": "it has no outline of an area, so it is on no map",
+  "no-value": "it has no value for",
   unowned: "no row of the table names this row of the parcels, so it is left out",
 };
 

@@ -37,13 +37,6 @@ export function nameColumns(columns: readonly string[]): string[] {
   return given === undefined || family === undefined ? [] : [given, find("middlename") ?? [], family].flat();
 }
 
-/** The column with the land's own address. That field is public, so it must never be an owner's postal address. */
-export function addressColumn(columns: readonly string[]): string | undefined {
-  return columns.find((column) =>
-    /^((property|prop|site|situs|physical)(address|addr)|situs)$/.test(plainName(column)),
-  );
-}
-
 type Named = Readonly<Record<string, readonly string[] | { readonly text: string }>>;
 
 /**

@@ -3,10 +3,19 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { parseRules, shippedRules } from "@attestry/core/register";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/sqlite.ts";
 import { readShape } from "../outline/polygons.ts";
-import { chooseMapping, type FileOptions, type Plan, type PlanOptions, planImport, readFiles } from "./plan.ts";
+import {
+  chooseMapping,
+  type FileOptions,
+  type Plan,
+  type PlanOptions,
+  planImport,
+  planOptionsOf,
+  readFiles,
+} from "./plan.ts";
 
 const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, "../../samples", name));
 
@@ -64,7 +73,7 @@ test("joining owners to parcels measured in feet gives the same titles, in degre
         number: "4711",
         holders: ["Ana Moreau", "José Müller"].map((holder) => ({ name: holder, share: [1, 2] })),
         parcels: [{ number: "4711", area: 4994 }],
-        fields: { APN: "02-022-001", Recorded: "2008-11-10", ADDRESS: "1 Cañada Road" },
+        fields: { APN: "02-022-001", Recorded: "2008-11-10", address: "1 Cañada Road" },
       },
       name,
     );
@@ -202,4 +211,37 @@ test("a file that cannot be imported gets an error that names its type and what 
   ];
   for (const [file, message, options] of cases)
     await assert.rejects(plan(file, options), { name: "AttestryError", message });
+});
+
+test("the land's address is proposed for searches, and an owner's postal address is not", async () => {
+  for (const [head, cells, address, note] of [
+    ["ADDRESS", "1 Mill St", "1 Mill St", /^ADDRESS is taken as the land's address, which is public/],
+    ["Dirección", "Calle Mayor 1", "Calle Mayor 1", /is taken as the land's address/],
+    ["address,SitusAddre", "9 Elm St,1 Mill St", "1 Mill St", /^$/],
+    ["SITUS_FTYPE,SITUS_ADDR_NUM,SITUS_FNAME", "St,1,Mill", "1 Mill St", /^$/],
+    ["address", "P.O. Box 7", undefined, /^A search will not look in address/],
+    ["MAIL_ADDR,Owner Address", "9 Elm St,9 Elm St", undefined, /^$/],
+  ] as const) {
+    const { records, notes } = await plan(`APN,OWNER,${head}\n1-1,Al Ash,${cells}`);
+    assert.equal(records[0]?.record.fields?.["address"], address, head);
+    assert.match(notes.join(), note, head);
+  }
+  const joined = await plan("APN,OWNER,ADDRESS\n1-1,Al,9 Elm St", {
+    parcels: strToU8("APN,ADDRESS\n1-1,1 Mill St"),
+    on: "APN",
+  });
+  assert.deepEqual(joined.records[0]?.record.fields, { ADDRESS: "9 Elm St", address: "1 Mill St" });
+});
+
+test("a birth without a date is imported with a warning, also under rules that check no fields", async () => {
+  const rules = parseRules(shippedRules.get("births") ?? "");
+  const read = await readFiles(strToU8("number,name,DOB\nB1,Al,2020-03-14\nB2,Bo,"), { openDatabase });
+  const { mapping } = chooseMapping(read.table, undefined, false);
+  for (const fields of [rules.fields, {}]) {
+    const { records, warnings } = await planImport(read, mapping, planOptionsOf({ ...rules, fields }));
+    assert.deepEqual(
+      [records.length, warnings],
+      [2, [{ code: "no-value", row: 3, number: "B2", other: "date-of-birth" }]],
+    );
+  }
 });

@@ -1,9 +1,11 @@
 /** From an office's files to the records that an import would make. Nothing here asks the notary. */
+import type { Rules } from "@attestry/core/register";
 import { type OpenOptions, openTable } from "../files/open.ts";
 import { convertOutlines } from "../outline/column.ts";
 import { findFaults } from "../outline/faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import { addressNotes } from "./address-columns.ts";
 import { type Joined, joinParcels } from "./join.ts";
 import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
@@ -42,10 +44,10 @@ export function chooseMapping(
  * the file of parcels.
  */
 export interface ImportWarning {
-  readonly code: "crossed" | "overlap" | "no-outline" | "unowned";
+  readonly code: "crossed" | "overlap" | "no-outline" | "no-value" | "unowned";
   readonly row: number;
   readonly number: string;
-  /** The record that it overlaps. */
+  /** The record that it overlaps, or the field that has no value. */
   readonly other?: string;
 }
 
@@ -59,8 +61,19 @@ export interface Plan extends Gathered {
 
 export interface PlanOptions {
   readonly hasHolders: boolean;
+  /** The fields that every record should have. */
+  readonly expected?: readonly string[] | undefined;
   readonly decimal?: DecimalMark | undefined;
   readonly crs?: string | undefined;
+}
+
+/** What a register's rules mean for an import. Earlier rules of births require no field, but a date is expected there too. */
+export function planOptionsOf({ register, held, fields }: Rules): Pick<PlanOptions, "hasHolders" | "expected"> {
+  const required = Object.entries(fields).flatMap(([name, rule]) => (rule.required.length > 0 ? name : []));
+  return {
+    hasHolders: held.length > 0,
+    expected: required.length === 0 && register === "births" ? ["date-of-birth"] : required,
+  };
 }
 
 /** @throws USAGE */
@@ -76,9 +89,14 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
     ...gathered,
     warnings: [
       ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
+      ...findMissingValues(gathered.records, options.expected ?? []),
       ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
     ],
-    notes: [...(table.notes ?? []), ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : [])],
+    notes: [
+      ...(table.notes ?? []),
+      ...(options.hasHolders ? addressNotes(table, mapping) : []),
+      ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
+    ],
     leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
   };
 }
@@ -88,6 +106,14 @@ const bareAmounts =
 
 function hasBareAmounts({ records }: Gathered): boolean {
   return records.some(({ record }) => record.entries?.some(({ amount, currency }) => amount && !currency));
+}
+
+function findMissingValues(records: readonly GatheredRecord[], expected: readonly string[]): ImportWarning[] {
+  return expected.flatMap((field) =>
+    records
+      .filter(({ record }) => record.fields?.[field] === undefined)
+      .map(({ rows: [row = 0], record }) => ({ code: "no-value" as const, row, number: record.number, other: field })),
+  );
 }
 
 function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {

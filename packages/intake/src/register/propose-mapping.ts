@@ -1,10 +1,11 @@
 /** Mappings for tables that come without one: from the usual names, or proposed for review. */
 import { isWellKnownText } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
+import { addressColumns } from "./address-columns.ts";
 import { isLandAreaHead, isPercentHead } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
 import { columnsOf, type Mapping, type Part, type Source, usual } from "./mapping.ts";
-import { addressColumn, furtherHolderColumns, nameColumns, namedColumns, plainName } from "./named-columns.ts";
+import { furtherHolderColumns, nameColumns, namedColumns, plainName } from "./named-columns.ts";
 
 /**
  * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
@@ -114,27 +115,25 @@ function isUnitOf(column: string, area: string): boolean {
 
 /** Maps each column to a field with its own name, or with the name that the rules use. */
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
-  const split = hasHolders || columns.some((column) => plainName(column) === "name") ? [] : nameColumns(columns);
-  const address = columns.includes("address") ? undefined : addressColumn(columns);
-  const known = new Set(split.length > 0 ? ["name"] : []);
+  const hasName = columns.some((column) => plainName(column) === "name");
+  const [joined, split] = hasHolders
+    ? ["address", addressColumns(table, columns)]
+    : ["name", hasName ? [] : nameColumns(columns)];
+  const known = new Set(split.length > 0 ? [joined] : []);
   const fields = columns
     .filter((column) => !split.includes(column))
     .map((column) => {
       const position = table.columns.indexOf(column);
       const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
-      const usualName = isOutline
-        ? "outline"
-        : hasHolders
-          ? column === address
-            ? "address"
-            : undefined
-          : birthField(column);
+      // Under its own name, a column `address` that is not the land's would become public.
+      const ownersAddress = column === "address" ? "postal address" : undefined;
+      const usualName = isOutline ? "outline" : hasHolders ? ownersAddress : birthField(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
     });
-  return { ...Object.fromEntries(fields), ...(split.length > 0 && { name: split }) };
+  return { ...Object.fromEntries(fields), ...(split.length > 0 && { [joined]: split }) };
 }
 
 /** The field's name in the rules of births, so that their steps can correct it later. */

@@ -64,6 +64,7 @@ export const words = {
     crossed: "its outline crosses itself",
     overlap: "its outline overlaps that of",
     "no-outline": "it has no outline of an area, so it is on no map",
+    "no-value": "it has no value for",
     unowned: "no row of the table names this row of the parcels, so it is left out",
   },
   leftOut: (columns: string): string => `These columns are left out: ${columns}.`,

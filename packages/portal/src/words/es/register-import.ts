@@ -64,6 +64,7 @@ export const words: typeof en = {
     crossed: "su contorno se cruza consigo mismo",
     overlap: "su contorno se superpone al de",
     "no-outline": "no tiene contorno, así que no figura en ningún mapa",
+    "no-value": "no tiene valor para",
     unowned: "ninguna fila de la tabla nombra esta fila de las parcelas, así que se omite",
   },
   leftOut: (columns) => `Se omiten estas columnas: ${columns}.`,

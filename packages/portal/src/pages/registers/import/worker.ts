@@ -12,6 +12,7 @@ import {
   type Outcome,
   parseMapping,
   planImport,
+  planOptionsOf,
   readFiles,
   sampleOf,
   sendRecords,
@@ -68,7 +69,7 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     Object.entries(settings).flatMap(([name, value]) => (value.trim() === "" ? [] : [[name, value.trim()]])),
   );
   const client = createRegisterClient({ url: location.origin, fetch: fetchAs(session), timeout: 120_000 });
-  const hasHolders = parseRules((await client.rules(register)).text).held.length > 0;
+  const { hasHolders, expected } = planOptionsOf(parseRules((await client.rules(register)).text));
   const named = text === undefined ? undefined : parseMapping(text, "The mapping");
   const bytes = await bytesOf(table);
   const read = await readFiles(bytes, {
@@ -86,6 +87,7 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
   });
   const plan = await planImport(read, mapping, {
     hasHolders,
+    expected,
     crs,
     decimal: decimal === "," || decimal === "." ? decimal : undefined,
   });

@@ -1,0 +1,61 @@
+/** Finds the land's address in a table of titles. That field is public, so it must not be an owner's postal address. */
+import type { Table } from "../table/table.ts";
+import { columnsOf, type Mapping } from "./mapping.ts";
+import { plainName } from "./named-columns.ts";
+
+const land = "(property|prop|site|situs|physical|phys|parcel|location|loc)";
+/** A shapefile cuts the names of its columns to ten characters: SITUS_ADDR, SitusAddre. */
+const address = "(full|street)?(address|addres|addre|addr|add)";
+const ofLand = new RegExp(`^(${land}${address}1?|situs|prop(erty)?loc(ation)?|lage|lagebezeichnung)$`);
+const ofAnybody = new RegExp(`^(${address}|adresse|anschrift|direccion|indirizzo|endereco)$`);
+const forMail = /\b(p\.? ?o\.? box|c\/o|postfach|apartado|bo[iî]te postale)\b/i;
+
+/** The parts of a split address, in the order in which they are written. */
+const parts = {
+  number: "(addr|address|house|street|str|st)?(number|num|no)",
+  before: "predir|fdpre",
+  street: "street(name)?|strname|stname|fname",
+  type: "(street|str|st|f)(type|suffix)",
+  after: "postdir|sufdir|fdsuf",
+} as const;
+
+/** A join puts "parcels: " before a name that both files have. */
+const nameOf = (column: string): string => plainName(column.replace(/^parcels: /, ""));
+
+/** The columns whose texts together are the land's address; none if the table seems to have no such address. */
+export function addressColumns(table: Table, columns: readonly string[]): string[] {
+  const whole = columns.find((column) => ofLand.test(nameOf(column)));
+  if (whole !== undefined) return [whole];
+  const find = (part: string): string[] =>
+    columns.filter((column) => new RegExp(`^(property|prop|site|situs)(${part})$`).test(nameOf(column))).slice(0, 1);
+  if (find(parts.street).length > 0) return Object.values(parts).flatMap(find);
+  // The columns of the file of parcels come last.
+  const likely = columns.findLast((column) => ofAnybody.test(nameOf(column)) && !hasMailboxes(table, column));
+  return likely === undefined ? [] : [likely];
+}
+
+function hasMailboxes({ columns, rows }: Table, column: string): boolean {
+  const at = columns.indexOf(column);
+  return rows.some(({ cells }) => forMail.test(cells[at] ?? ""));
+}
+
+/** Tells of a column that becomes public on a guess, or of addresses that no search will find. */
+export function addressNotes({ columns }: Table, { fields = {}, isOwn }: Mapping): string[] {
+  if (isOwn) return [];
+  const source = fields["address"] ?? fields["place"];
+  if (source === undefined) {
+    const like = columns.filter((column) => [ofLand, ofAnybody].some((names) => names.test(nameOf(column))));
+    return like
+      .slice(0, 1)
+      .map(
+        (one) =>
+          `A search will not look in ${one}. If it is the land's address, which is public, map it to the field "address".`,
+      );
+  }
+  return columnsOf({ number: source })
+    .filter((column) => column !== "address" && ofAnybody.test(nameOf(column)))
+    .map(
+      (one) =>
+        `${one} is taken as the land's address, which is public. If it is where the owners live, map it to another field.`,
+    );
+}
