@@ -211,6 +211,7 @@ function addApplications(command: Command): void {
   approve.description("Shows an application, and signs it with your key.");
   addSigner(approve);
   approve.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
+  approve.addOption(new Option("--dry-run", "only show it; sign nothing").conflicts("all"));
   approve.addOption(
     new Option("--all", "also the applications that were lodged with it to identify the same person").conflicts("lift"),
   );

@@ -32,7 +32,7 @@ import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
 import { readDocuments, storeDocuments } from "./documents.ts";
 import { openParty, openSigner, type SigningOptions } from "./pass.ts";
-import { type ApplicationWords, requestText, wordsFor } from "./words.ts";
+import { type ApplicationWords, nameLimitText, requestText, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -130,7 +130,8 @@ export async function lodge(
   assign = false,
 ): Promise<ApplicationState> {
   const lodged = await client.apply(asked.draft.register, encodeStep(asked.draft), values, { assign });
-  if (lodged.state === "refused" || isAsAsked(parseStep(decodeBase64Url(lodged.step)), asked)) return lodged;
+  if (lodged.state === "refused" || isAsAsked(parseStep(decodeBase64Url(lodged.step)), asked, lodged.buildsOn))
+    return lodged;
   throw new AttestryError("VERIFY_DIGEST", "The notary returned a different step than requested. Nothing was signed.");
 }
 
@@ -176,14 +177,12 @@ function isWhole(record: RecordNow): record is RegisterRecord {
 function asNotified(rules: Rules, rule: StepRule, record: RecordNow): RecordNow {
   const notified = notifiedRecord(rules, rule, record.number);
   if (notified !== undefined) return { ...record, version: notified.version };
-  throw new AttestryError(
-    "USAGE",
-    "--notified is for a declaration of a birth, in a register that is not on a ledger.",
-  );
+  throw new AttestryError("USAGE", "--notified is for a declaration of a birth.");
 }
 
 export interface ApproveOptions extends SigningOptions {
   readonly lift?: readonly string[];
+  readonly dryRun?: boolean;
 }
 
 export async function approveApplication(
@@ -195,7 +194,8 @@ export async function approveApplication(
   // With the key's pass the notary also shows the names, and the warnings that concern its holder.
   const { signer, client } = await openParty(options, output);
   const described = await describeApplication(client, register, number);
-  printApproval(described, output);
+  printApproval(described, output, options.dryRun);
+  if (options.dryRun) return print(described.application, output, described.words);
   return print(await sign(client, register, described.application, signer, options.lift), output, described.words);
 }
 
@@ -206,12 +206,15 @@ interface Described {
 }
 
 /** Prints what is about to be approved. @throws as `checkShown` */
-export function printApproval({ application, step, words }: Described, output: Output): void {
+export function printApproval({ application, step, words }: Described, output: Output, isDry = false): void {
   checkShown(application);
   const { application: number, state, warnings = [], requests = [] } = application;
   if (state !== "received" && state !== "waiting") return;
-  output.line(`You approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`);
-  for (const line of [...words.changes, ...requests.map(requestText)]) output.line(`  ${plain(line)}`);
+  output.line(
+    `You ${isDry ? "would " : ""}approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`,
+  );
+  for (const line of [...words.changes, ...nameLimitText(application), ...requests.map(requestText)])
+    output.line(`  ${plain(line)}`);
   for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
 }
 

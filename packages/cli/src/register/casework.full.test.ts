@@ -98,6 +98,8 @@ for (const [where, args] of [
         ["a charter", false],
       ],
     );
+    const early = await text("approve", "land", number, "--dry-run", "--key", "bank.pem");
+    assert.match(early, /^You would approve.*shown once another official.*still to approve: Old Savings Bank/s);
     await approve(sale, "officer", "senior");
     assert.match(await text("approve", "land", number, "--key", "bank.pem"), /from Ana Moreau .* to Carl Ruiz /);
     const sold = await show("1", 3);

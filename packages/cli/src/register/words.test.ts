@@ -29,3 +29,19 @@ test("people are called by their names, and a name that does not match its hash 
   const byName = `00000000${"a".repeat(56)}`;
   assert.match(wordsFor(change, [], record).missing({ as: "losers", party: byName }), /has no key yet: withdraw this/);
 });
+
+test("a split says who gets each part, and a new order of charges says which comes first", () => {
+  const [owner, bank] = ["a".repeat(64), "b".repeat(64)];
+  const record = {
+    holders: [{ party: owner, share: "1/1", name: "A. Moreau" }],
+    entries: [{ id: "2.0", kind: "mortgage", party: bank, name: "Kent Bank" }],
+  };
+  const change: Change[] = [
+    { verb: "open", record: "1b", holders: [{ party: owner, share: [1, 1] }], parcels: [{ number: "P2", area: 260 }] },
+    { verb: "set", ranks: ["2.0", "1.1"] },
+  ];
+  assert.deepEqual(wordsFor(change, [], record).changes, [
+    "opens 1b; parcel P2 of 260 m²; A. Moreau (aaaaaaaaaaaaaaaa…) holds 1/1",
+    "changes the order of the charges to: the mortgage 2.0 of Kent Bank (bbbbbbbbbbbbbbbb…); entry 1.1",
+  ]);
+});

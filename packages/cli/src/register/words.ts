@@ -66,6 +66,12 @@ export function wordsFor(
     return name === undefined ? `${standing(party)}${party}` : `${name} (${party.slice(0, 16)}…)`;
   };
 
+  function entryText(id: string): string {
+    const entry = entries.find((one) => one.id === id);
+    const whose = entry?.party === undefined ? "" : ` of ${person(entry.party)}`;
+    return `${entry === undefined ? "entry" : `the ${entry.kind}`} ${id}${whose}`;
+  }
+
   function changeText(one: Change): string {
     switch (one.verb) {
       case "move":
@@ -80,19 +86,27 @@ export function wordsFor(
         const amount = one.amount === undefined ? "" : ` of ${moneyText({ ...one, amount: one.amount })}`;
         return `adds ${/^[aeiou]/.test(one.kind) ? "an" : "a"} ${one.kind}${amount}${one.party ? ` for ${person(one.party, texts.get(one.digest ?? ""))}` : ""}`;
       }
-      case "end": {
-        const entry = entries.find(({ id }) => id === one.entry);
-        const whose = entry?.party === undefined ? "" : ` of ${person(entry.party)}`;
-        return `ends ${entry === undefined ? "entry" : `the ${entry.kind}`} ${one.entry}${whose}`;
-      }
+      case "end":
+        return `ends ${entryText(one.entry)}`;
       case "set": {
         const text = texts.get(one.digest ?? "");
-        if (one.field === undefined) return "changes the order of the charges";
+        if (one.field === undefined)
+          return `changes the order of the charges to: ${(one.ranks ?? []).map(entryText).join("; ")}`;
         return `sets ${isNameField(one.field) ? "the name" : one.field}${text === undefined ? "" : `: ${text.slice(0, 200)}`}`;
       }
-      case "open":
+      case "open": {
+        const nameOf = (party: Party): string | undefined =>
+          texts.get(one.fields?.find(({ name }) => name === nameFieldOf(party))?.digest ?? "");
+        return [
+          `opens ${one.record ?? "the record"}`,
+          ...(one.parcels ?? []).map(
+            ({ number, area }) => `parcel ${number}${area === undefined ? "" : ` of ${area} m²`}`,
+          ),
+          ...one.holders.map(({ party, share }) => `${person(party, nameOf(party))} holds ${share.join("/")}`),
+        ].join("; ");
+      }
       case "close":
-        return `${one.verb}s ${one.record ?? "the record"}`;
+        return `closes ${one.record ?? "the record"}`;
       case "link":
         return `links it: ${one.kind}${one.record === undefined ? "" : ` ${one.record}`}`;
     }
@@ -112,6 +126,22 @@ export function wordsFor(
       return as === "order" ? "a court" : (reasons[as] ?? `somebody in office as ${as}`);
     },
   };
+}
+
+const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, string | undefined>> = {
+  all: undefined,
+  affected: "You see only the names of those whose rights change.",
+  "after-owner":
+    "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
+  "after-official":
+    "The record's other names are shown once another official who decides this has approved, so that nobody learns them by applying.",
+  none: "The rules do not show you the names and values that the record has. A registrar can compare them for you.",
+};
+
+/** Why names are withheld from this reader; empty if none are. */
+export function nameLimitText({ nameAccess }: ApplicationState): string[] {
+  const text = nameAccess === undefined ? "Names are shown only to the application's parties." : nameLimits[nameAccess];
+  return text === undefined ? [] : [text];
 }
 
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {

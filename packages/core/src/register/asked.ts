@@ -1,9 +1,10 @@
 /** Checks, before anybody signs, that a notary returned exactly the requested step. */
 import { commitStep } from "./ledger/commitment.ts";
 import { numbersGiven, withNumbers } from "./numbers.ts";
-import type { RecordState } from "./record.ts";
+import type { Hash, RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
 import { type Step, stepHash } from "./step.ts";
+import { notifiedRecord } from "./unexamined.ts";
 
 export interface AskedFor {
   readonly rules: Rules;
@@ -16,9 +17,12 @@ export interface AskedFor {
 /**
  * Whether the stored step is the requested draft. The notary may add only the number and time of arrival, the numbers
  * of new records, and the ledger commitment, which is recomputed here.
+ * @param buildsOn from the notary's answer; it counts only if the applicant cannot see the record
  */
-export function isAsAsked(stored: Step, { draft, ...known }: AskedFor): boolean {
+export function isAsAsked(stored: Step, { draft, ...known }: AskedFor, buildsOn?: Hash): boolean {
   const step: Step = { ...stored, ledger: undefined };
   if (stepHash({ ...step, at: draft.at }) !== stepHash(withNumbers(draft, numbersGiven(draft, stored)))) return false;
-  return stepHash(commitStep({ ...known, step, now: stored.at.time })) === stepHash(stored);
+  const rule = draft.version > 0 ? known.rules.steps[draft.name] : undefined;
+  const record = known.record ?? (rule && notifiedRecord(known.rules, rule, draft.record, buildsOn));
+  return stepHash(commitStep({ ...known, record, step, now: stored.at.time })) === stepHash(stored);
 }

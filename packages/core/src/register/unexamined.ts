@@ -4,9 +4,10 @@
  */
 import { deadline } from "./days.ts";
 import { checkInstrument, type Decision, findRule, orRefusal, type Question } from "./engine.ts";
+import { nobody } from "./ledger/record.ts";
 import { listMissing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
-import type { RecordState } from "./record.ts";
+import type { Hash, RecordState } from "./record.ts";
 import type { Rules, StepRule } from "./rules.ts";
 
 /** Decides to wait or to refuse, never to register. An invalid application gets a refusal, not an exception. */
@@ -32,16 +33,27 @@ export function decideUnexamined({
 
 /**
  * What an applicant knows of a record that they may not see, if the step either opens a record or continues one that
- * has just been opened, as a declaration continues a hospital's report. Undefined for other steps, and on a ledger, where
- * the applicant must check a commitment to the whole record.
+ * has just been opened, as a declaration continues a hospital's report. Undefined for other steps.
+ * @param made on a ledger, the hash of the step that opened the record; only the notary can tell it to the applicant
  */
 export function notifiedRecord(
   { register, ledger }: Rules,
   { from }: StepRule,
   number: string,
+  made: Hash = nobody,
 ): RecordState | undefined {
   const state = from.find((one) => one !== "none");
-  if (ledger !== undefined || state === undefined || !from.includes("none")) return undefined;
+  if (state === undefined || !from.includes("none")) return undefined;
   const lists = { holders: [], entries: [], parcels: [], fields: [], links: [], reliances: [] };
-  return { register, number, state, version: 1, since: 1, base: 1, ...lists, changed: { number: 0, time: 0 } };
+  return {
+    register,
+    number,
+    state,
+    version: 1,
+    since: 1,
+    base: 1,
+    ...lists,
+    ...(ledger && { ledger: { ...ledger, version: 1, made, steps: nobody } }),
+    changed: { number: 0, time: 0 },
+  };
 }

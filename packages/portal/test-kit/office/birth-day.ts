@@ -34,14 +34,16 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await follow(page, words.mine.declare);
   await page.getByLabel(births.fields.name).fill("Lucía Díaz Núñez");
   const born = new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10);
-  // Off a ledger, the parent completes the hospital's report.
+  // On a ledger, the parent completes the hospital's report. Off it, the parent opens the record.
   const report = {
     about: ["births", "new", "notify"],
     change: [opening],
     set: { "date-of-birth": born },
     assign: true,
   } as const;
-  const reported = day.isOnLedger ? undefined : (await countyAt(day.server).apply(report, people.hospital)).record;
+  const reported = day.isOnLedger
+    ? (await day.settled("births", (await countyAt(day.server).apply(report, people.hospital)).application)).record
+    : undefined;
   await (reported === undefined ? fill(page, "set-date-of-birth", born) : fill(page, "notified", reported));
   await fill(page, "set-place-of-birth", "Kent General Hospital");
   await fill(page, "set-sex", "female");

@@ -25,7 +25,7 @@ import { workbookOf } from "./workbook.ts";
 const deed = testFile("deed.txt", new TextEncoder().encode("Ana Moreau sells her half of 4711 to Cleo Okafor\n"));
 const title = "/registers/land/records/4711";
 
-export async function importCounty({ desk, people, registrar }: Day): Promise<void> {
+export async function importCounty({ desk, people, registrar, anybody }: Day): Promise<void> {
   const owners = await workbookOf([
     ["Title No", "APN", "Owner", "Share", "Mortgagee", "Amount"],
     ["4711", "02-022-001", "Ana Moreau", "1/2", "Old Savings Bank", "90000 EUR"],
@@ -46,6 +46,10 @@ export async function importCounty({ desk, people, registrar }: Day): Promise<vo
   await sees(page, "02-022-001, 4,994 m²");
   await press(page, importing.go(2));
   await heading(page, importing.imported(2));
+  assert.deepEqual(
+    (await anybody.search("land", "1 cañada")).map(({ number }) => number),
+    ["4711"],
+  );
   const { entries, outline } = await registrar.record("land", "4711");
   assert.deepEqual([entries.map(({ name }) => name), outline !== undefined], [["Old Savings Bank"], true]);
 }
@@ -117,6 +121,8 @@ export async function sell(day: Day): Promise<void> {
   await sees(page, "Send me alerts");
   await sees(page, "Mortgage for Present lender");
   await look(page, "record-phone");
+  await press(page, "Show with your passkey");
+  await sees(page, "Mortgage for Old Savings Bank");
   await follow(page, "Apply for a change");
   await page.getByRole("link", { name: "Transfer" }).waitFor();
   await look(page, "apply-choose-phone");
@@ -141,6 +147,7 @@ export async function sell(day: Day): Promise<void> {
   await phone.open(cleo, page.url());
   await heading(page, "Your approval is needed");
   await sees(page, "Kent Bank");
+  await sees(page, "If it concerns you, show your passkey before you approve.");
   await page.locator("input[type=file]").first().setInputFiles(own);
   await sees(page, "No, this is another file.");
   await page.locator("input[type=file]").first().setInputFiles(deed);

@@ -213,15 +213,23 @@ test("neither an official's signature nor a notice of their own shows a stranger
     await startSale(t);
   const names = async (who: Person, { application }: { readonly application: number }) =>
     (await clientOf(server, who).application("land", application)).names?.map(({ name }) => name);
+  const access = async (who: Person, { application }: { readonly application: number }) =>
+    (await clientOf(server, who).application("land", application)).nameAccess;
+  assert.deepEqual(await Promise.all([buyer, officer, owner, person()].map((who) => access(who, sale))), [
+    "after-owner",
+    "after-official",
+    "all",
+    undefined,
+  ]);
   await approve(sale, surveyor, officer);
   assert.equal(await names(buyer, sale), undefined);
   assert.deepEqual(await names(officer, sale), ["Ana Moreau", "Old Savings Bank"]);
 
   const heir = person();
   const inheritance = await apply({ ...asked, name: "inherit", change: move(owner.party, heir) }, heir, surveyor);
-  assert.equal(await names(heir, inheritance), undefined);
+  assert.deepEqual([await names(heir, inheritance), await access(heir, inheritance)], [undefined, "after-official"]);
   await approve(inheritance, senior);
-  assert.deepEqual(await names(heir, inheritance), ["Ana Moreau"]);
+  assert.deepEqual([await names(heir, inheritance), await access(heir, inheritance)], [["Ana Moreau"], "affected"]);
 
   for (const { application } of [sale, inheritance]) await registrar.refuse("land", application, "no");
   const change: Change[] = [{ verb: "add", kind: "notice", party: buyer.party }];

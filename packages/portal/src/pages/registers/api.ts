@@ -63,7 +63,8 @@ export async function lodge(
   const { draft } = asked;
   const application = await registersAs(session).apply(draft.register, encodeStep(draft), values, { assign: true });
   const step = parseStep(decodeBase64Url(application.step));
-  if (application.state !== "refused" && !isAsAsked(step, asked)) throw new AttestryError("VERIFY_DIGEST");
+  if (application.state !== "refused" && !isAsAsked(step, asked, application.buildsOn))
+    throw new AttestryError("VERIFY_DIGEST");
   return { application, step };
 }
 

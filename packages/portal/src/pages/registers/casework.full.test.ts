@@ -87,6 +87,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
   await counter.getByLabel("Send a copy to the office").waitFor();
   await look(counter, "casework-on-paper");
   await press(counter, "Apply");
+  await counter.getByText("once an official who decides this, other than you, has approved").waitFor();
   await press(counter, "Approve with your passkey");
   await counter.getByText("The office has received what you sent.").waitFor();
   const sale = Number(/applications\/(\d+)/.exec(counter.url())?.[1]);

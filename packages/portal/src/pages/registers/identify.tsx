@@ -13,19 +13,19 @@ import type { Terms } from "./terms.ts";
 export interface IdentifyProps {
   readonly terms: Terms;
   readonly register: string;
-  /** Shows this section even in a public register, where a pass adds only free text and unlisted applications. */
+  /** Shows this section even in a public register, where a pass adds only names, free text and unlisted applications. */
   readonly always?: boolean;
-  /** Set if the page's section for signing already says where passkeys work, so that this one need not. */
-  readonly besideSigning?: boolean;
+  /** Shows nothing where passkeys do not work: another section says so, or the page is of use without one. */
+  readonly quietly?: boolean | undefined;
 }
 
-export function Identify({ terms, register, always = false, besideSigning = false }: IdentifyProps): VNode | null {
+export function Identify({ terms, register, always = false, quietly = false }: IdentifyProps): VNode | null {
   const { busy, error, run } = useAction();
   const { value: rules } = useRemote(() => fetchRules(register), register);
   const { identify: words } = terms;
   const hasPass = currentPass() !== undefined;
   if (rules === undefined || (!always && !hasPass && isPublicRegister(rules))) return null;
-  if (!canSignAt(rules.page)) return besideSigning ? null : <Elsewhere words={terms.elsewhere} page={rules.page} />;
+  if (!canSignAt(rules.page)) return quietly ? null : <Elsewhere words={terms.elsewhere} page={rules.page} />;
   const toggle = (): Promise<boolean> =>
     run(async () => {
       if (hasPass) forgetPass();

@@ -28,6 +28,18 @@ export const words = {
     "No holder or officer has signed this application, so only those whom it concerns see what it would change.",
   changes: "What changes",
   noChange: "Nothing in the record itself.",
+  /** Why the page lacks names, by what the notary shows to this reader. */
+  unnamed: {
+    stranger:
+      "Names are shown only to those whom this application concerns. If it concerns you, show your passkey before you approve.",
+    "after-owner":
+      "The other names are shown once an owner has approved, so that nobody can learn them just by applying. If an owner must approve, you can wait for that.",
+    "after-official":
+      "The other names are shown once an official who decides this, other than you, has approved. That way nobody can learn them just by applying. You can wait for that.",
+    affected: "You see only the names of those whose rights change.",
+    none: "The register’s rules do not show you the names and details that this record already has. A registrar can compare them for you.",
+    all: "For some people the register has no name to show you. Ask the applicant who they are before you approve.",
+  },
   documents: {
     heading: (count: number): string => (count === 1 ? "Supporting document" : `${count} supporting documents`),
     compare: "Is it the one that you signed? Drop your copy here or",

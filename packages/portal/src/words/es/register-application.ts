@@ -29,6 +29,17 @@ export const words: typeof en = {
   withheld:
     "Ningún titular ni funcionario ha firmado esta solicitud; solo quienes tienen parte en ella ven qué cambiaría.",
   noChange: "Nada en la inscripción misma.",
+  unnamed: {
+    stranger:
+      "Los nombres solo se muestran a quienes concierne esta solicitud. Si le concierne, muestre su llave de acceso antes de aprobar.",
+    "after-owner":
+      "Los demás nombres se muestran cuando un titular haya aprobado, para que nadie los averigüe con solo presentar una solicitud. Si debe aprobar un titular, puede esperar a que lo haga.",
+    "after-official":
+      "Los demás nombres se muestran cuando haya aprobado un funcionario que decide el caso y que no sea usted. Así nadie los averigua con solo presentar una solicitud. Puede esperar hasta entonces.",
+    affected: "Solo ve los nombres de aquellos cuyos derechos cambian.",
+    none: "Las reglas del registro no le muestran los nombres y datos que ya constan en esta inscripción. Un registrador puede cotejarlos por usted.",
+    all: "De algunas personas el registro no tiene un nombre que mostrarle. Pregunte al solicitante quiénes son antes de aprobar.",
+  },
   documents: {
     heading: (count) => (count === 1 ? "El documento que lo respalda" : `Los ${count} documentos que lo respaldan`),
     compare: "¿Es el que usted firmó? Suelte aquí su copia o",

@@ -27,6 +27,8 @@ export interface Outcome {
   readonly application: Application;
   /** Why it waits or is refused, if the rules have just said so. */
   readonly decision?: Decision;
+  /** See `Committed`; only for an application that has just arrived. */
+  readonly buildsOn?: string;
 }
 
 /**

@@ -8,7 +8,6 @@ import type { RegisterValue } from "@attestry/core/client";
 import {
   type Approval,
   checkApprovals,
-  commitStep,
   encodeStep,
   type Hash,
   hashesIn,
@@ -40,6 +39,7 @@ import { noApplication, type ReadContext, type RegisterContext, type Transaction
 import { longestUnsigned } from "../state/seal.ts";
 import type { Secret } from "../store.ts";
 import { advance, advanceAlone, approveAsNotary, type Outcome, reconsiderAfter, reconsiderWaiting } from "./advance.ts";
+import { commit } from "./commit.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { assignNumbers } from "./numbers.ts";
@@ -112,7 +112,7 @@ async function receive(
   return tx.withNextNumber(draft.register, async (number) => {
     const dated = { ...draft, at: { number, time: tx.now() } };
     const arrived = assign ? await assignNumbers(tx, rules, dated, !seesAllRecords(rules, sender)) : dated;
-    const step = rules.ledger === undefined ? arrived : commitStep(await evaluator.question(arrived, []));
+    const { step, ...told } = await commit(tx, evaluator, { rules, step: arrived, isExamined });
     const application = createApplication(step, encodeStep(step));
     const decision = await (isExamined ? evaluator.decide(step, []) : evaluator.ask(step, []));
     if (decision.decision === "refuse" && !isUnsigned(decision)) {
@@ -122,7 +122,7 @@ async function receive(
     // Expired applications are deleted only after the number was assigned, so that their numbers are not reused.
     await tx.dropUnsigned(tx.now() - longestUnsigned);
     tx.allowance.store(application, application.bytes.length + Buffer.byteLength(JSON.stringify(values)), address);
-    return { application: await tx.putApplication(application, application, secrets) };
+    return { application: await tx.putApplication(application, application, secrets), ...told };
   });
 }
 

@@ -161,6 +161,19 @@ export const applicationSchema: TSchema = resource("ApplicationState", "An appli
       description: "The names in its records; for its parties, once an owner has signed it",
     }),
   ),
+  nameAccess: Type.Optional(
+    Type.String({
+      enum: ["all", "affected", "after-owner", "after-official", "none"],
+      description:
+        "Which names in its records a party is shown while it is pending. affected: of those whose rights change. after-owner, after-official: the others follow once an owner, or an official who decides it, has signed. none: the rules show none",
+    }),
+  ),
+  buildsOn: Type.Optional(
+    Type.String({
+      description:
+        "On a ledger, for a new application that completes a hidden record: the hash of that record's first step, which is needed to check the commitment",
+    }),
+  ),
   values: Type.Optional(
     Type.Array(
       resource("RegisterValue", "A value that a hash in a step stands for; `salt` has 16 bytes, base64url", {

@@ -58,6 +58,8 @@ export interface Sealer {
   lookUpsOf(name: string): readonly Uint8Array[];
   /** The search key of the outlines in a square of the index map. */
   lookUpOfCell(cell: string): Uint8Array;
+  /** A hash that stands in for that of a missing item. It is the same each time, and cannot be told from a real one. */
+  decoyOf(item: string): Hash;
 }
 
 /** A key of 32 bytes for one use, from the registers' key. */
@@ -103,6 +105,7 @@ export function createSealer(dataKey: Uint8Array): Sealer {
     lookUpOf,
     lookUpsOf: (name) => [lookUpOf(name), keyed(plainName(name))],
     lookUpOfCell: keyed,
+    decoyOf: (item) => createHmac("sha256", deriveKey(dataKey, "register decoys")).update(item).digest("hex"),
   };
 }
 

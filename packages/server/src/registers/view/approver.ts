@@ -50,16 +50,19 @@ export function warningsFor(rules: Rules, { step, approvals }: Application, rela
 /**
  * The names in the records of a pending application, for its parties. Anybody can name themselves in an application, and
  * an officer may sign it before the owner has seen it. So an official's signature alone does not show a title's names.
+ * `nameAccess` lets pages and commands say why a name is missing.
  */
 export async function showNames(
   context: ReadContext,
   rules: Rules,
   application: Application,
   { viewer, grants, isParty }: Relation,
-): Promise<NonNullable<ApplicationState["names"]>> {
+): Promise<Pick<ApplicationState, "names" | "nameAccess">> {
   const { step, approvals } = application;
+  const seesAll = isGranted(grants, "names");
+  if (isDecided(application) || !(isParty || seesAll)) return {};
   const mayKnow = isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
-  if (!mayKnow || isDecided(application) || rules.held.length === 0) return [];
+  if (!mayKnow || rules.held.length === 0) return { nameAccess: seesAll || step.version === 0 ? "all" : "none" };
   const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
   const records = (await readRights(context, rules, step)).filter(({ number }) =>
     [step.record, ...closed].includes(number),
@@ -70,7 +73,8 @@ export async function showNames(
   const showsAll = ({ holders }: RecordState): boolean =>
     examines || holders.some(({ party }) => signers.includes(party) || viewer.parties.includes(party));
   // A ground, such as a checked identity or a death, replaces the owner's approval once an examiner has accepted it.
-  const isGrounded = rules.steps[step.name]?.ground !== undefined && isExaminer(rules, { parties: signers }, step);
+  const hasGround = rules.steps[step.name]?.ground !== undefined;
+  const isGrounded = hasGround && isExaminer(rules, { parties: signers }, step);
   const named = isGrounded ? partiesIn(step.change) : [];
   const lists = records
     .filter((record) => isGrounded || showsAll(record) || isRecordParty(viewer, [record]))
@@ -81,7 +85,10 @@ export async function showNames(
       const isShown = (party: Party): boolean => showsAll(record) || [...named, ...viewer.parties].includes(party);
       return [...names].flatMap(([party, name]) => (isShown(party) ? { party, name } : []));
     });
-  return (await Promise.all(lists)).flat();
+  const names = (await Promise.all(lists)).flat();
+  const awaited = hasGround || isExaminer(rules, viewer, step) ? "after-official" : "after-owner";
+  const limited = isGrounded && !isExaminer(rules, viewer, step) ? "affected" : awaited;
+  return { ...(names.length > 0 && { names }), nameAccess: seesAll || records.every(showsAll) ? "all" : limited };
 }
 
 /** Adds what a title's parties know anyway: their own names, and for an owner those of the lenders. */

@@ -131,7 +131,8 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
     sent: Sent = "step",
   ): Promise<ApplicationState> {
     const relation = (await relationTo(context, rules, viewer, outcome.application, sent)) as Relation;
-    return showApplication(outcome.application, described, relation);
+    const { application, buildsOn } = outcome;
+    return { ...showApplication(application, described, relation), ...(buildsOn && { buildsOn }) };
   }
 
   async function mayKnowOrder(number: string, records: readonly RecordState[]): Promise<boolean> {
@@ -221,7 +222,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
       if (relation === undefined) return undefined;
       const described = await describe(application, warningsFor(rules, application, relation));
       const names = await showNames(context, rules, application, relation);
-      const state = { ...showApplication(application, described, relation), ...(names.length > 0 && { names }) };
+      const state = { ...showApplication(application, described, relation), ...names };
       const values = await showValues(context, rules, application, relation);
       return shown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },

@@ -4,7 +4,7 @@
  */
 
 import { recordStateOf } from "@attestry/core/client";
-import { isForOthers, type Missing, notifiedRecord, type Party, preview } from "@attestry/core/register";
+import { commitStep, isForOthers, type Missing, notifiedRecord, type Party, preview } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -38,6 +38,7 @@ import { Ask, Requests } from "./requests.tsx";
 import { SayingNo } from "./saying-no.tsx";
 import { Sign } from "./sign.tsx";
 import { Together } from "./together.tsx";
+import { Unnamed } from "./unnamed.tsx";
 import "../../../style/registers.scss";
 
 export function Page({ words, route }: PageProps<ApplicationWords>): VNode {
@@ -168,12 +169,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   // The page can show the parties' names only with a pass, so the user is offered one before approving.
   const offersPass = isOpen && currentPass() === undefined && session !== undefined && !may(session, "register:read");
   const identify = (
-    <Identify
-      terms={terms}
-      register={step.register}
-      always={offersPass || hasFreeText(application)}
-      besideSigning={isOpen}
-    />
+    <Identify terms={terms} register={step.register} always={offersPass || hasFreeText(application)} quietly={isOpen} />
   );
   const main = (
     <div>
@@ -210,6 +206,7 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
           after={afterwards(after)}
         />
       )}
+      {isOpen && <Unnamed words={words.unnamed} shown={shown} people={people} />}
       {offersPass && identify}
       <Documents words={words.documents} shown={shown} session={session} onRead={setReading} onAdded={onChanged} />
       {rules.steps[step.name]?.replaces && <Together words={words} shown={shown} onSigned={onChanged} />}
@@ -253,14 +250,11 @@ function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof p
   const unseen = rule !== undefined && step.version > 0 ? notifiedRecord(rules, rule, step.record) : undefined;
   // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
   // change. The notary decides whether its rules still apply.
-  return preview({
-    rules: { ...rules, hash: step.rules },
-    record: record ? recordStateOf(record) : unseen,
-    others: joined.map(recordStateOf),
-    step,
-    approvals: [],
-    now,
-  });
+  const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals: [], now };
+  if (record !== undefined || unseen === undefined)
+    return preview({ ...asked, record: record && recordStateOf(record) });
+  // The form has checked the commitment to a hidden record, with a hash that the notary tells only once.
+  return preview({ ...asked, record: unseen, step: commitStep({ ...asked, record: unseen }) });
 }
 
 function isUndecided({ state }: { readonly state: string }): boolean {

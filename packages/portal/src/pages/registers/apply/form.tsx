@@ -100,7 +100,10 @@ export function ApplyForm(props: ApplyFormProps): VNode {
     await run(async () => {
       // The next page shows the application, which in a non-public register only its parties may see.
       if (!isPublicRegister(rules) && currentPass() === undefined) await signPass();
-      const { application: lodged } = await lodge({ rules, record: before, others: joined, draft: step }, asked.values);
+      const { application: lodged } = await lodge(
+        { rules, record: record && before, others: joined, draft: step },
+        asked.values,
+      );
       if (lodged.state === "refused") {
         if (lodged.reason === "VERSION" || lodged.reason === "RULES") await catchUp();
         setRefused(whyRefused(words.terms, lodged));

@@ -53,7 +53,9 @@ export function Page({ words: usual, route }: PageProps<RegisterWords>): VNode {
       {!record && !problem && <p role="status">{words.loading}</p>}
       {record && <Found words={words} record={record} rules={rules} isStaff={isStaff} />}
       {record && session && isStaff && <Extract words={words} record={record} session={session} />}
-      {(problem || record) && !isStaff && <Identify terms={words.terms} register={register} />}
+      {(problem || record) && !isStaff && (
+        <Identify terms={words.terms} register={register} always quietly={rules && isPublicRegister(rules)} />
+      )}
     </div>
   );
 }

@@ -1,0 +1,25 @@
+/** Tells whoever is asked to approve why the page lacks names. */
+import { type Party, partiesIn } from "@attestry/core/register";
+import type { VNode } from "preact";
+import type { ApplicationWords } from "../context.ts";
+import type { People } from "../people.ts";
+import type { Loaded } from "./load.ts";
+
+export interface UnnamedProps {
+  readonly words: ApplicationWords["unnamed"];
+  readonly shown: Loaded;
+  readonly people: People;
+}
+
+export function Unnamed({ words, shown, people }: UnnamedProps): VNode | null {
+  const { application, step, record, joined } = shown;
+  const rights = [...(record === undefined ? [] : [record]), ...joined].flatMap(({ holders, entries }) => [
+    ...holders,
+    ...entries,
+  ]);
+  const parties: Party[] = [...rights.flatMap(({ party }) => party ?? []), ...partiesIn(step.change)];
+  const lacksName = parties.some((party) => !people.isYou(party) && people.nameOf(party) === undefined);
+  const { nameAccess } = application;
+  if (!lacksName && nameAccess !== "none") return null;
+  return <p class="unnamed">{words[nameAccess ?? "stranger"]}</p>;
+}

@@ -1,0 +1,36 @@
+/** Adds the ledger's commitment to a step that has just arrived. */
+import { commitStep, type Hash, ledgerRecord, notifiedRecord, type Rules, type Step } from "@attestry/core/register";
+import type { ReadContext } from "../state/context.ts";
+import { skipMismatch } from "../state/mismatch.ts";
+import type { Evaluator } from "./evaluator.ts";
+
+export interface Committed {
+  readonly step: Step;
+  /** What an applicant who cannot see the record needs to check the commitment. */
+  readonly buildsOn?: Hash;
+}
+
+/**
+ * A sender who may not see the record gets a commitment to what they know of it: that it is new, or that a hospital has
+ * reported it. If that is wrong, the application is refused once an official signs it. So the answer does not help to
+ * guess the number of a report.
+ */
+export async function commit(
+  context: ReadContext,
+  evaluator: Evaluator,
+  { rules, step, isExamined }: { readonly rules: Rules; readonly step: Step; readonly isExamined: boolean },
+): Promise<Committed> {
+  if (rules.ledger === undefined) return { step };
+  const rule = rules.steps[step.name];
+  const assumed = rule && notifiedRecord(rules, rule, step.record);
+  if (isExamined || rule === undefined || (step.version > 0 && assumed === undefined))
+    return { step: commitStep(await evaluator.question(step, [])) };
+  const lodged = { rules, step, now: step.at.time };
+  if (step.version === 0) return { step: commitStep({ ...lodged, record: undefined }) };
+  const found = await evaluator.read(step.record).catch(skipMismatch(undefined));
+  const buildsOn =
+    found?.version === 1 && found.state === assumed?.state
+      ? ledgerRecord(rules, found).made
+      : (await context.secrets()).decoyOf(`${step.register} ${step.record}`);
+  return { step: commitStep({ ...lodged, record: notifiedRecord(rules, rule, step.record, buildsOn) }), buildsOn };
+}
