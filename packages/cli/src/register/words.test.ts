@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeBase64Url } from "@attestry/core";
 import { type Change, hashOfValue, nameFieldOf } from "@attestry/core/register";
-import { wordsFor } from "./words.ts";
+import { nameLimitText, wordsFor } from "./words.ts";
 
 test("people are called by their names, and a name that does not match its hash is not shown", () => {
   const [owner, buyer] = ["a".repeat(64), "b".repeat(64)];
@@ -44,4 +44,10 @@ test("a split says who gets each part, and a new order of charges says which com
     "opens 1b; parcel P2 of 260 m²; A. Moreau (aaaaaaaaaaaaaaaa…) holds 1/1",
     "changes the order of the charges to: the mortgage 2.0 of Kent Bank (bbbbbbbbbbbbbbbb…); entry 1.1",
   ]);
+});
+
+test("a key without a name is explained, even to a reader who may see all names", () => {
+  const { changes } = wordsFor([{ verb: "add", kind: "entitled", party: "a".repeat(64) }]);
+  assert.match(nameLimitText({ nameAccess: "all" }, changes).join(), /has no name to show you/);
+  assert.deepEqual(nameLimitText({ nameAccess: "all" }, ["sets name: Ana"]), []);
 });

@@ -128,8 +128,8 @@ export function wordsFor(
   };
 }
 
-const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, string | undefined>> = {
-  all: undefined,
+const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, string>> = {
+  all: "The register has no name to show you for a key that is printed in full. Ask the applicant whose it is.",
   affected: "You see only the names of those whose rights change.",
   "after-owner":
     "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
@@ -138,10 +138,14 @@ const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, s
   none: "The rules do not show you the names and values that the record has. A registrar can compare them for you.",
 };
 
-/** Why names are withheld from this reader; empty if none are. */
-export function nameLimitText({ nameAccess }: ApplicationState): string[] {
-  const text = nameAccess === undefined ? "Names are shown only to the application's parties." : nameLimits[nameAccess];
-  return text === undefined ? [] : [text];
+/** Why this reader lacks names; empty if they have all. @param changes the lines that they are shown */
+export function nameLimitText(
+  { nameAccess }: Pick<ApplicationState, "nameAccess">,
+  changes: readonly string[],
+): string[] {
+  if (nameAccess === undefined) return ["Names are shown only to the application's parties."];
+  const hasBareKey = changes.some((line) => /\b[0-9a-f]{64}\b/.test(line));
+  return nameAccess === "all" && !hasBareKey ? [] : [nameLimits[nameAccess]];
 }
 
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
