@@ -143,6 +143,7 @@ function counted(value: number, what: "record" | "row"): string {
 
 const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {
   crossed: "its outline crosses itself",
+  duplicate: "it has the same name and date of birth as",
   overlap: "its outline overlaps that of",
   "no-outline": "it has no outline of an area, so it is on no map",
   "no-value": "it has no value for",

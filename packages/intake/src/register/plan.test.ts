@@ -245,3 +245,17 @@ test("a birth without a date is imported with a warning, also under rules that c
     );
   }
 });
+
+test("a birth that is in the file twice gets a warning, and a twin does not", async () => {
+  const rows = [
+    "B1,Ana Díaz,2020-03-14",
+    "B2,Eva Díaz,2020-03-14",
+    'B3,"DIAZ, Ana",2020-03-14',
+    "B4,Ana Díaz,2021-03-14",
+  ];
+  const read = await readFiles(strToU8(["number,name,DOB", ...rows].join("\n")), { openDatabase });
+  const { warnings } = await planImport(read, chooseMapping(read.table, undefined, false).mapping, {
+    hasHolders: false,
+  });
+  assert.deepEqual(warnings, [{ code: "duplicate", row: 4, number: "B3", other: "B1" }]);
+});

@@ -44,10 +44,10 @@ export function chooseMapping(
  * the file of parcels.
  */
 export interface ImportWarning {
-  readonly code: "crossed" | "overlap" | "no-outline" | "no-value" | "unowned";
+  readonly code: "crossed" | "duplicate" | "overlap" | "no-outline" | "no-value" | "unowned";
   readonly row: number;
   readonly number: string;
-  /** The record that it overlaps, or the field that has no value. */
+  /** The record that it overlaps or repeats, or the field that has no value. */
   readonly other?: string;
 }
 
@@ -90,6 +90,7 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
     warnings: [
       ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
       ...findMissingValues(gathered.records, options.expected ?? []),
+      ...(options.hasHolders ? [] : findDuplicates(gathered.records)),
       ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
     ],
     notes: [
@@ -114,6 +115,24 @@ function findMissingValues(records: readonly GatheredRecord[], expected: readonl
       .filter(({ record }) => record.fields?.[field] === undefined)
       .map(({ rows: [row = 0], record }) => ({ code: "no-value" as const, row, number: record.number, other: field })),
   );
+}
+
+/** Births with the same name and date as an earlier one. Twins differ in their names. */
+function findDuplicates(records: readonly GatheredRecord[]): ImportWarning[] {
+  const first = new Map<string, string>();
+  return records.flatMap(({ rows: [row = 0], record: { number, fields = {} } }) => {
+    const { name, "date-of-birth": date } = fields;
+    if (name === undefined || date === undefined) return [];
+    const words = name
+      .normalize("NFKD")
+      .replace(/\p{M}/gu, "")
+      .toLowerCase()
+      .split(/[\s,]+/);
+    const key = [date, ...words.sort()].join(" ");
+    const other = first.get(key);
+    if (other === undefined) first.set(key, number);
+    return other === undefined ? [] : [{ code: "duplicate" as const, row, number, other }];
+  });
 }
 
 function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {

@@ -62,6 +62,7 @@ export const words = {
     `Row ${row}${number ? `, ${number}` : ""}:`,
   warnings: {
     crossed: "its outline crosses itself",
+    duplicate: "it has the same name and date of birth as",
     overlap: "its outline overlaps that of",
     "no-outline": "it has no outline of an area, so it is on no map",
     "no-value": "it has no value for",

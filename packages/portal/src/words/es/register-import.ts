@@ -62,6 +62,7 @@ export const words: typeof en = {
   row: ({ row, number }) => `Fila ${row}${number ? `, ${number}` : ""}:`,
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
+    duplicate: "tiene el mismo nombre y la misma fecha de nacimiento que",
     overlap: "su contorno se superpone al de",
     "no-outline": "no tiene contorno, así que no figura en ningún mapa",
     "no-value": "no tiene valor para",
