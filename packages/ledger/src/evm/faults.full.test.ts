@@ -24,6 +24,8 @@ import { proposeAction, readConsortium } from "./consortium.ts";
 import type { Address, Hex } from "./contract.ts";
 import { deployContract } from "./deploy.ts";
 import { createEvmLedger, type EvmLedgerOptions } from "./evm-ledger.ts";
+import { openRpc } from "./rpc.ts";
+import { type SentTransaction, sendTransaction } from "./send.ts";
 
 const folders: string[] = [];
 after(() => {
@@ -255,6 +257,15 @@ test("if a foreign transaction takes the anchor's nonce, the anchor is sent agai
   );
   assert.equal(await setting.countAnchors(), 1);
   assert.equal(await nonceOf(chain, setting.account.address), ours.nonce + 2);
+});
+
+test("if another notary takes the nonce between signing and sending, that is a passing fault", async (t) => {
+  const { setting, chain } = await begin(t);
+  await chain.control("evm_setAutomine", false);
+  const { account } = setting;
+  const sending = { rpc: openRpc(chain.url), chainId: chain.chainId, account, to: account.address };
+  const save = async ({ nonce }: SentTransaction): Promise<void> => void (await sendForeign(setting, nonce, 50n));
+  await assert.rejects(sendTransaction({ ...sending, data: async () => "0x", save }), { code: "UNAVAILABLE_LEDGER" });
 });
 
 test("an outbid transaction is replaced by one with a higher fee and the same nonce", async (t) => {

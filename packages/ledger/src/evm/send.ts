@@ -177,8 +177,10 @@ async function deliver({ rpc, account }: Sending, sent: SentTransaction): Promis
   // or its nonce may have been used.
   const known = await rpc.call("eth_getTransactionByHash", [sent.hashes.at(-1)]);
   if (known !== null) return sent;
-  const { confirmed } = await readNonces(rpc, account.address);
-  if (confirmed > sent.nonce) {
+  const { confirmed, pending } = await readNonces(rpc, account.address);
+  // Notaries of one database share the account, so another's transaction may be pending with this nonce. A replacement
+  // expects one there: its own predecessor.
+  if ((sent.hashes.length === 1 ? pending : confirmed) > sent.nonce) {
     throw new AttestryError(
       "UNAVAILABLE_LEDGER",
       "The account's nonce was used meanwhile. The transaction will be sent again.",
