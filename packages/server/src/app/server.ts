@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { isAttestryError, keyThumbprint } from "@attestry/core";
 import { type Logger, pino } from "pino";
 import { openAccess } from "../access/access.ts";
+import { hostAmong } from "../anchoring/evm/own-chain.ts";
 import { checkNoDemo, checkNoWitness, createDataFolder, openAdminToken } from "../folder/data-folder.ts";
 import { checkRestored } from "../folder/folder-state.ts";
 import { adjustReserve } from "../folder/reserve.ts";
@@ -241,7 +242,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const warnings = [...moved, ...(pdfSigning?.warnings ?? []), ...(unprinted === undefined ? [] : [unprinted])];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
-  const ledger = options.anchoring?.find((one) => one.registers !== undefined)?.registers;
+  const hosting = options.anchoring?.find((one) => one.registers !== undefined);
+  const ledger = hosting?.registers && hostAmong(peers, hosting, hosting.registers);
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
   setImmediate(notary.startAnchoring); // loaded after the server has answered its first caller: the drivers load slowly
   peers?.offer(leading);

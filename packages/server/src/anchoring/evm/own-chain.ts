@@ -1,0 +1,34 @@
+/** Each notary has a local chain of its own, so the notaries of a database cannot share a register's contract there. */
+import { AttestryError } from "@attestry/core";
+import { isSameAddress } from "@attestry/core/register";
+import type { Peers } from "../../peers/peers.ts";
+import type { LedgerConfig, RegisterHost } from "../ledger-config.ts";
+
+const message =
+  "The register's contract is on another notary's local chain. Give all notaries one ledger with --ledger " +
+  "(docs/register-rules.md). If that chain is lost, stop the other notaries, and start this one again.";
+
+/**
+ * The ledger as a host for registers. Beside other notaries, a local chain does not replace a contract that it lacks:
+ * that would take the register away from the notary whose chain has it.
+ */
+export async function hostAmong(
+  peers: Pick<Peers, "status"> | undefined,
+  { isLocal }: Pick<LedgerConfig, "isLocal">,
+  opening: Promise<RegisterHost>,
+): Promise<RegisterHost> {
+  const host = await opening;
+  if (peers === undefined || isLocal !== true) return host;
+  /** Remembered, since each attempt deploys a contract, and since the other notary may only be restarting. */
+  const elsewhere = new Set<string | undefined>();
+  return {
+    async openRegister(known, log) {
+      if (!elsewhere.has(known?.contract)) {
+        const ledger = await host.openRegister(known, log);
+        if (known === undefined || isSameAddress(known, ledger.address) || peers.status().running === 1) return ledger;
+        elsewhere.add(known.contract);
+      }
+      throw new AttestryError("POLICY_LEDGER", message);
+    },
+  };
+}
