@@ -13,7 +13,9 @@ import { localLedger } from "../../anchoring/evm/local.ts";
 
 const postgres = postgresForTests();
 
-test("another notary's local chain takes over the anchors, but no register", { skip: postgres.skip ?? false }, async (t) => {
+test("another notary's local chain takes over the anchors, but no register", {
+  skip: postgres.skip ?? false,
+}, async (t) => {
   const database = await (await postgres.server()).createDatabase();
   const optionsFor = (data: string) => {
     const anchoring = [localLedger({ folder: join(data, "ledger"), everyMs: 200 })];
