@@ -7,6 +7,7 @@ type Container = "mp4" | "riff" | "matroska" | "transport stream";
 
 /** Bytes of a transport stream's packet (ISO 13818-1 §2.4.3.2). */
 const packetLength = 188;
+const syncByte = 0x47;
 /** A file of QuickTime may begin with any of these atoms; one of ISO 14496-12 begins with the first (§4.3). */
 const firstBoxes: ReadonlySet<string> = new Set(["ftyp", "moov", "mdat", "wide"]);
 
@@ -16,7 +17,14 @@ function containerOf(head: Uint8Array): Container | undefined {
   if (firstBoxes.has(textOf(head, 4))) return "mp4";
   if (textOf(head, 0) === "RIFF") return "riff";
   if (textOf(head, 0) === "\x1aE\xdf\xa3") return "matroska";
-  return head[0] === 0x47 && head[packetLength] === 0x47 ? "transport stream" : undefined;
+  return strideOf(head) === undefined ? undefined : "transport stream";
+}
+
+/** The distance between a transport stream's packets. AVCHD puts four bytes before each. */
+function strideOf(head: Uint8Array): number | undefined {
+  return [packetLength, packetLength + 4].find((stride) =>
+    [stride, 2 * stride].every((end) => head[end - packetLength] === syncByte),
+  );
 }
 
 /**
@@ -39,8 +47,11 @@ export async function endsEarly(content: Content): Promise<boolean> {
       return head.length < 8 || 8 + new DataView(head.buffer, head.byteOffset).getUint32(4, true) > content.size;
     case "matroska":
       return segmentEnd(head) > content.size;
-    case "transport stream":
-      return content.size % packetLength !== 0;
+    case "transport stream": {
+      // A copy that was given its full length first ends with zeros.
+      const last = content.size - packetLength;
+      return content.size % (strideOf(head) as number) !== 0 || (await content.read(last, last + 1))[0] !== syncByte;
+    }
     case undefined:
       return false;
   }

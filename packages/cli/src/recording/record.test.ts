@@ -206,6 +206,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
     "transport",
   );
   writeFileSync(at("SLOW.ts"), stream.subarray(0, 1000));
+  writeFileSync(at("STALLED.ts"), stream.subarray(0, 20 * 188));
   writeFileSync(at("NEXT.MP4.part"), video(4));
   mkdirSync(join(card, "System Volume Information"));
   writeFileSync(join(card, "System Volume Information/WPSettings.dat"), "written by Windows");
@@ -223,8 +224,11 @@ test("a watched folder signs each complete file once, even under a reused name, 
   await hears(/NEXT\.MP4\.part is passed over/);
   appendFileSync(at("SLOW.tlog"), flightLog(4).subarray(32));
   appendFileSync(at("SLOW.ts"), stream.subarray(1000));
+  utimesSync(at("SLOW.ts"), 1e9, 1e9); // as a copy that keeps the camera's time ends
   await hears(/EDITED\.MP4\.proof/, /REUSED\.MP4\.proof/, /REUSED\.SRT\.proof/, /SLOW\.tlog\.proof/, /SLOW\.ts\.proof/);
-  assert.equal(existsSync(proofOf("CUT.MP4")), false);
+  assert.deepEqual([existsSync(proofOf("CUT.MP4")), existsSync(proofOf("STALLED.ts"))], [false, false]);
+  appendFileSync(at("STALLED.ts"), stream.subarray(20 * 188));
+  utimesSync(at("STALLED.ts"), 1e9, 1e9);
 
   const firstProofs = ["EDITED.MP4", "REUSED.MP4"].map((name) => readFileSync(proofOf(name)));
   appendFileSync(at("CUT.MP4"), video(3).subarray(2_000_000));
@@ -232,6 +236,8 @@ test("a watched folder signs each complete file once, even under a reused name, 
   writeFileSync(at("REUSED.MP4"), video(5));
   for (const name of ["EDITED.MP4", "REUSED.MP4"]) utimesSync(at(name), 1e9, 1e9); // as a copy that keeps the camera's time
   await hears(/EDITED\.MP4 was changed after it was signed/, /REUSED\.MP4\.proof\.1/, /CUT\.MP4\.proof/);
+  await hears(/STALLED\.ts\.proof/);
+  assert.doesNotMatch(said, /STALLED\.ts (has grown|is signed as it is)/);
   child.kill("SIGINT");
   assert.equal((await once(child, "close"))[0], 1);
   assert.match(said, /Files that are edited or unreadable, and not signed: 1\.\n.*Files that are passed over: 2\./);
@@ -242,7 +248,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
 
   const { values } = await runJson(["verify", card, "--proof", out, "--exclude", "*.part", ...notaryArgs], { home });
   const verdicts = values.map(({ file, verdict }) => `${file.split("/").at(-1)} ${verdict}`);
-  const others = ["REUSED.MP4", "REUSED.SRT", "SLOW.tlog", "SLOW.ts"].map((name) => `${name} verified`);
+  const others = ["REUSED.MP4", "REUSED.SRT", "SLOW.tlog", "SLOW.ts", "STALLED.ts"].map((name) => `${name} verified`);
   assert.deepEqual(verdicts.sort(), ["CUT.MP4 verified", "EDITED.MP4 altered", ...others]);
   const slow = values.find(({ file }) => file === at("SLOW.ts"));
   assert.deepEqual([slow.segments.unit, /as bytes/.test(slow.summary)], ["seconds", false]);

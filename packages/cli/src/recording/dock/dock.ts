@@ -5,22 +5,18 @@
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { endsEarly, isAppendOnly, proofPathOf } from "@attestry/agent";
+import { isAppendOnly, proofPathOf } from "@attestry/agent";
 import { isAttestryError } from "@attestry/core";
 import { canBeSigned, encodeFileSubject } from "@attestry/core/file-subject";
 import { pause } from "@attestry/core/retry";
 import { fileError } from "../../errors.ts";
 import { plain } from "../../terminal/output.ts";
-import { withContent } from "../../verify/segments.ts";
 import { readHead, signFile } from "../files.ts";
 import type { Recording } from "../recording.ts";
+import { endingOf, isFinished } from "./ending.ts";
 import { type DockedFile, scanFolder } from "./scan.ts";
 import { compareWithSigned } from "./versions.ts";
 
-/** Milliseconds without a write until a file counts as finished. */
-const quiet = 5000;
-/** Milliseconds without a write until a file counts as finished although it is shorter than its container declares. */
-const stalled = 120_000;
 /** Milliseconds. */
 const betweenScans = 500;
 
@@ -85,9 +81,7 @@ function seenAgain(file: DockedFile, before: Seen | undefined): Seen {
 async function take(seen: Seen, recording: Recording): Promise<boolean> {
   const { file, since, hasGrown, wasLive } = seen;
   const { path, name } = file;
-  const isCut = (): Promise<boolean> => withContent(path, endsEarly);
-  const isFinished = async (idle: number): Promise<boolean> => idle >= stalled || (idle >= quiet && !(await isCut()));
-  const isComplete = await isFinished(performance.now() - since);
+  const isComplete = await isFinished(path, performance.now() - since, hasGrown);
   const isFirst = !existsSync(proofPathOf(recording.folder, name, 1));
   if (!isComplete && !(hasGrown && isFirst && isAppendOnly(await readHead(path)))) return false;
 
@@ -110,10 +104,23 @@ async function take(seen: Seen, recording: Recording): Promise<boolean> {
     );
   if (version > 1 && found.kind === "new" && recording.device.uploads().some((one) => one.path === path))
     recording.note(`The earlier ${plain(name)} was replaced before it was uploaded, and is not in the vault.`);
-  if (isComplete && (await isCut())) recording.note(`${plain(name)} is cut short or damaged. It is signed as it is.`);
-  await signFile(path, { name, version, isFinished: isComplete ? undefined : isFinished }, recording);
+  const tellEnding = async (): Promise<void> => {
+    const ending = await endingOf(path);
+    if (ending !== "whole") recording.note(`${plain(name)} ${doubts[ending]}`);
+  };
+  if (isComplete) await tellEnding();
+  const whileLive = isComplete ? undefined : (idle: number): Promise<boolean> => isFinished(path, idle, true);
+  await signFile(path, { name, version, isFinished: whileLive }, recording);
+  if (!isComplete) await tellEnding();
   return true;
 }
+
+const doubts = {
+  cut: "is cut short or damaged. It is signed as it is.",
+  unknown:
+    "is signed as it is, but may be incomplete: a transport stream does not show where it ends. Compare its size with " +
+    "the original's. A copy that keeps the file's date (cp -p) is known to be finished.",
+} as const;
 
 const whyAgain = {
   new: "has other content than before, and is signed as a further recording.",

@@ -1,0 +1,49 @@
+/** Tells a finished file in a watched folder from a copy that has stalled. */
+import { stat } from "node:fs/promises";
+import { endsEarly } from "@attestry/agent";
+import { containerOf } from "@attestry/core/frames";
+import { fileError } from "../../errors.ts";
+import { withContent } from "../../verify/segments.ts";
+
+/**
+ * `cut`: the file is shorter than its container declares. `unknown`: it is a transport stream, which declares no length
+ * and may end after any packet, and nothing else shows that its copy was finished.
+ */
+export type Ending = "whole" | "cut" | "unknown";
+
+/** Milliseconds without a write until a file counts as finished. */
+const quiet = 5000;
+/** Milliseconds without a write until a file counts as finished although it does not show that it is whole. */
+const stalled = 120_000;
+/** Milliseconds by which a file system may let a write set a file's two times apart. */
+const rounding = 100;
+
+/**
+ * @param idle milliseconds for which the file was seen without a write
+ * @param hasGrown whether it was seen growing. If not, its own time may show that it has been idle for longer.
+ * @throws USAGE_FILE
+ */
+export async function isFinished(path: string, idle: number, hasGrown: boolean): Promise<boolean> {
+  if (idle < quiet || idle >= stalled) return idle >= stalled;
+  const ending = await endingOf(path);
+  if (ending !== "unknown") return ending === "whole";
+  return !hasGrown && Date.now() - (await timesOf(path)).ctimeMs >= stalled;
+}
+
+/** @throws USAGE_FILE */
+export async function endingOf(path: string): Promise<Ending> {
+  const { mtimeMs, ctimeMs } = await timesOf(path);
+  // A write sets both times. They differ once the copy has ended by restoring the file's date, or by renaming it.
+  const isClosed = Math.abs(ctimeMs - mtimeMs) > rounding;
+  return withContent(path, async (content) => {
+    if (await endsEarly(content)) return "cut";
+    const isStream = containerOf(await content.read(0, Math.min(content.size, 1024))) === "transport";
+    return isStream && !isClosed ? "unknown" : "whole";
+  });
+}
+
+function timesOf(path: string): Promise<{ readonly mtimeMs: number; readonly ctimeMs: number }> {
+  return stat(path).catch((error: unknown) => {
+    throw fileError(error, path, "read");
+  });
+}
