@@ -112,6 +112,16 @@ export async function withChangedFrame(path: string, time: number): Promise<Uint
   return content.bytes.with(at, (content.bytes[at] as number) ^ 16);
 }
 
+/** The file of ffmpeg with edit lists that show only `length` seconds from `from` on, as a phone trims a video. */
+export function trimmed(file: Buffer, from: number, length: number): Buffer {
+  for (let at = file.indexOf("elst", file.lastIndexOf("moov")); at > 0; at = file.indexOf("elst", at + 1)) {
+    const timescale = file.readUInt32BE(file.indexOf("mdhd", at) + 16);
+    file.writeUInt32BE(Math.round(length * file.readUInt32BE(file.lastIndexOf("mvhd") + 16)), at + 12);
+    file.writeUInt32BE(file.readUInt32BE(at + 16) + Math.round(from * timescale), at + 16);
+  }
+  return file;
+}
+
 export function signFile(path: string): Promise<ProofFile> {
   return signVideo(readFileSync(path));
 }

@@ -18,6 +18,7 @@ import { createMp4Writer } from "../src/media/write-mp4.ts";
 import { createTransportWriter } from "../src/media/write-transport.ts";
 import type { Writer } from "../src/media/writer.ts";
 import { encodeMark, type Mark } from "../src/recording/mark.ts";
+import { elementOf as element, segmentOf } from "./matroska.ts";
 import { ed25519Signer } from "./note.ts";
 import { contentOf, noise } from "./recording.ts";
 
@@ -53,7 +54,7 @@ export function framesOf(seconds: number, seed = 1): Frame[] {
 
 /** H.264 and AAC in that container. */
 export function videoOf(frames: readonly Frame[], container: "mp4" | "transport" = "mp4"): Uint8Array {
-  if (container === "transport") return written(frames, transportWriter([27, 15]));
+  if (container === "transport") return streamOf(frames, [27, 15]);
   const source = { ...unread, container, brands: text("isom\0\0\0\0"), matrix, tracks: mp4Tracks };
   return written(frames, createMp4Writer(source, false));
 }
@@ -69,14 +70,12 @@ export function openGroupsOf(frames: readonly Frame[]): Uint8Array {
     const units = frame.units.map((unit) => unitOf(type, unit));
     pictures.splice(isOpen ? -2 : pictures.length, 0, { ...frame, settings, units });
   }
-  return written(pictures, transportWriter([36]));
+  return streamOf(pictures, [36]);
 }
 
 /** The pictures in Matroska, with a projection that turns them by these degrees (RFC 9559 §15.2). */
 export function matroskaOf(pictures: readonly Frame[], pose: { yaw?: number; roll?: number }): Uint8Array {
   const { yaw = 0, roll = 0 } = pose;
-  const element = (id: string, ...parts: Uint8Array[]): Uint8Array =>
-    concatBytes(Buffer.from(id, "hex"), numbers(4, [2 ** 28 + concatBytes(...parts).length]), ...parts);
   const float = (id: string, value: number): Uint8Array =>
     element(id, new Uint8Array(Float32Array.of(value).buffer).reverse());
   const one = Uint8Array.of(1);
@@ -89,8 +88,7 @@ export function matroskaOf(pictures: readonly Frame[], pose: { yaw?: number; rol
     const body = units.flatMap((unit) => [numbers(4, [unit.length]), unit]);
     return element("a3", Uint8Array.of(0x81), numbers(2, [time / 90]), Uint8Array.of(0), ...body);
   });
-  const segment = [element("1654ae6b", element("ae", ...track)), element("1f43b675", ...blocks)];
-  return concatBytes(element("1a45dfa3"), element("18538067", ...segment));
+  return segmentOf(track, blocks);
 }
 
 const unread = {
@@ -98,9 +96,10 @@ const unread = {
   frames: (): never => assert.fail("a writer reads no frames"),
 };
 
-function transportWriter(streamTypes: readonly number[]): Writer {
+/** A transport stream with a track of each of these types. */
+export function streamOf(frames: readonly Frame[], streamTypes: readonly number[]): Uint8Array {
   const tracks = streamTypes.map((type) => trackOf(type, type, new Uint8Array()));
-  return createTransportWriter({ ...unread, container: "transport", tracks });
+  return written(frames, createTransportWriter({ ...unread, container: "transport", tracks }));
 }
 
 function written(frames: readonly Frame[], writer: Writer): Uint8Array {

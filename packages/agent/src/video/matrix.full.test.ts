@@ -18,6 +18,7 @@ import {
   film,
   keyFrames,
   signFile,
+  trimmed,
   withChangedFrame,
   withoutFfmpeg,
 } from "../../test-kit/videos.ts";
@@ -76,16 +77,6 @@ function assertNamed(report: SegmentsReport | undefined, kind: string, from: num
   assert.equal(report?.isRemux, false);
 }
 
-/** The file of ffmpeg with edit lists that show only `length` seconds from `from` on, as a phone trims a video. */
-function trimmed(file: Buffer, from: number, length: number): Buffer {
-  for (let at = file.indexOf("elst", file.lastIndexOf("moov")); at > 0; at = file.indexOf("elst", at + 1)) {
-    const timescale = file.readUInt32BE(file.indexOf("mdhd", at) + 16);
-    file.writeUInt32BE(Math.round(length * file.readUInt32BE(file.lastIndexOf("mvhd") + 16)), at + 12);
-    file.writeUInt32BE(file.readUInt32BE(at + 16) + Math.round(from * timescale), at + 16);
-  }
-  return file;
-}
-
 describe("videos of every kind", { skip: withoutFfmpeg }, () => {
   for (const camera of process.env["ATTESTRY_TEST_MATRIX"] === "all" ? cameras : coveringSample()) {
     const seed = 1 + cameras.indexOf(camera);
@@ -131,9 +122,9 @@ describe("videos of every kind", { skip: withoutFfmpeg }, () => {
       // pictures are reordered over half a second.
       const isDelayed = camera.container === "ts" || (camera.isVariable && camera.hasBFrames);
       const adts = camera.sound === "aac" ? ["-bsf:a", "aac_adtstoasc"] : [];
-      // MP4 cannot hold uncompressed sound, and a transport stream joins several frames of MP2 and MP3 into one.
-      const few = camera.container === "ts" ? ["ts"] : [camera.container, "mkv"];
-      const others = camera.sound === "other" ? few : ["mp4", "ts", "mkv", "fragments.mp4"];
+      // MP4 and transport streams cannot hold QuickTime's uncompressed sound.
+      const isUncompressed = camera.sound === "other" && camera.container === "mov";
+      const others = isUncompressed ? ["mov", "mkv"] : ["mp4", "ts", "mkv", "fragments.mp4"];
       const remuxes = others.flatMap((other) => [
         ...(other === "fragments.mp4"
           ? ["-movflags", `frag_keyframe+empty_moov${isDelayed ? "+delay_moov" : ""}`, ...adts]

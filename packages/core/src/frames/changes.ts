@@ -18,6 +18,8 @@ import { hasRun, hidesFrames, lastAtMost } from "./place.ts";
 interface Match extends Found {
   /** If a signed run was matched: the offset to add to the file's times to get the recording's times. */
   readonly shift?: number;
+  /** If these frames are a signed run of which the file hides some: that run's position. */
+  readonly hidden?: number;
 }
 
 const kinds = ["missing", "altered", "moved", "repeated", "added"] as const;
@@ -25,13 +27,15 @@ const kinds = ["missing", "altered", "moved", "repeated", "added"] as const;
  * Milliseconds by which a remuxer may shift one track against the others. Without an edit list, a track can shift by a
  * few frames.
  */
-const drift = 300;
+export const drift = 300;
+/** See `toleranceOf`. */
+export const soundTolerance = 50;
 
 /**
  * Milliseconds by which a frame's time may differ from the signed time. Containers round times, and may compute the
  * times of sound frames from their lengths.
  */
-const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : 50);
+const toleranceOf = ({ track }: HashedTrack): number => (track.kind === "picture" ? 3 : soundTolerance);
 
 export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): SegmentsReport {
   const unused = new Set(tracks.filter(({ times }) => times.length > 0));
@@ -44,10 +48,14 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
     for (const pair of pairs.filter(({ track }) => track === undefined)) {
       const known = new Set(pair.runs.map(({ fingerprint }) => fingerprint));
       const scored = [...unused]
-        .filter(({ track }) => track.kind === pair.kind)
+        // Earlier versions signed the sound in a transport stream's private streams as data.
+        .filter(
+          ({ track }) => track.kind === pair.kind || (least > 0 && pair.kind === "data" && track.kind === "sound"),
+        )
         .map((track) => ({ track, score: track.times.filter((_, at) => known.has(track.fingerprintAt(at))).length }));
       pair.track = scored.filter(({ score }) => score >= least).sort((a, b) => b.score - a.score)[0]?.track;
       if (pair.track !== undefined) unused.delete(pair.track);
+      pair.kind = pair.track?.track.kind ?? pair.kind;
     }
   }
   const matched = pairs.map((pair) => ({ ...pair, found: pair.track ? match(pair.track, pair.runs, signed) : [] }));
@@ -94,7 +102,10 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
 
 /** The first runs, where the file lacks them, and the recording neither shows them nor needs them for what it shows. */
 function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] {
-  const needed = runs.findLastIndex(({ entry, from }) => entry === "clean" && from <= 0);
+  // Decoding that begins at an open key frame shows nothing before that frame.
+  const needed = runs.findLastIndex(
+    ({ entry, from, times }) => entry !== "none" && (entry === "open" ? (times[0] as number) : from) <= 0,
+  );
   const count = found.reduce((least, { segment = least }) => Math.min(least, segment), Math.max(0, needed));
   return runs.slice(0, count).map(({ times }, segment) => ({ segment, length: times.length }));
 }
@@ -136,8 +147,7 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     // In one of the two files, the first frame may have been lengthened, so that all tracks begin together.
     const early = position === 0 ? (run.times[0] as number) - own - (track.times[0] as number) : 0;
     const times = Math.abs(early) <= drift ? run.times.with(0, (run.times[0] as number) - early) : run.times;
-    if (!hasRun(track, position, { ...run, times }, own, toleranceOf(track))) return false;
-    return !hidesFrames(track, { run, position }, duration) || (run.number === 0 && track.track.kind !== "picture");
+    return hasRun(track, position, { ...run, times }, own, toleranceOf(track));
   };
   for (let position = 0; position < track.times.length; ) {
     const same = known.get(track.fingerprintAt(position)) ?? [];
@@ -156,9 +166,16 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     }
     if (strange > 0) found.push({ segment: undefined, length: strange });
     [next, shift, strange] = [segment + 1, shiftFor(position - run.times.length, run), 0];
-    found.push({ segment, length: run.times.length, shift });
+    const { length } = run.times;
+    // A remuxer may hide the first frames of sound, so that all tracks begin together.
+    const from = run.number === 0 && track.track.kind !== "picture" ? drift : 0;
+    const isHidden = hidesFrames(track, { run, position: position - length }, duration, from);
+    found.push(isHidden ? { segment: undefined, length, hidden: segment } : { segment, length, shift });
   }
-  return strange > 0 ? [...found, { segment: undefined, length: strange }] : found;
+  if (strange > 0) found.push({ segment: undefined, length: strange });
+  // A run that the file hides, as a trimmed copy does, is missing. Its frames are not foreign, unless they are a repeat.
+  const shown = new Set(found.flatMap(({ segment }) => segment ?? []));
+  return found.map((one) => (one.hidden === undefined || shown.has(one.hidden) ? one : { ...one, length: 0 }));
 }
 
 /** The runs that follow their predecessor, but earlier or later than in the recording. */

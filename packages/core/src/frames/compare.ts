@@ -9,9 +9,10 @@ import type { SourceProof } from "../statement/proof-file.ts";
 import { withAlignedSound } from "./align-sound.ts";
 import { findChanges } from "./changes.ts";
 import { findBreak } from "./cut-bytes.ts";
-import { hashFrames } from "./hashes.ts";
+import { type HashedTrack, hashFrames } from "./hashes.ts";
 import { endOf, parseFrames, type SignedFrames } from "./marks.ts";
 import { checkClip, checkRedacted, type Examined, joined, partsOf } from "./part.ts";
+import { hashBothPackings } from "./repack-sound.ts";
 
 type Recorded = SourceProof["proof"];
 
@@ -37,7 +38,7 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
     });
   if (!hasFrames && second === undefined) return byBytes();
   const { gaps, unit } = await compareRecording(recording, undefined);
-  const report = { ...findChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
+  const report = { ...fewestChanges(signed, file), gaps: unit === "seconds" ? gaps : [] };
   if (file.isMp4 && second === undefined && !report.isRemux && content.size !== first?.length) {
     const located = await byBytes();
     if (lost(located) < lost(report) && lost(located) < signed.duration - 1) return located;
@@ -48,6 +49,16 @@ export async function compareVideo(proof: Recorded, content: Content): Promise<S
   // after damage that stops the MP4 reader, so they may give the more precise report.
   const bySegments = await compareRecording(recording, content);
   return !hasFrames || lost(bySegments) <= lost(report) + 250 ? bySegments : report;
+}
+
+/** Compares the file with its sound as it is and repacked, and returns the report that finds more of the recording. */
+function fewestChanges(signed: SignedFrames, file: ExaminedFile): SegmentsReport {
+  const report = findChanges(signed, file);
+  if (report.isRemux || file.repacked === undefined) return report;
+  const other = findChanges(signed, { ...file, tracks: file.repacked });
+  const total = ({ missing, altered }: SegmentsReport): number =>
+    [...missing, ...altered].reduce((sum, { from, to }) => sum + to - from, 0);
+  return other.isRemux || total(other) < total(report) ? other : report;
 }
 
 /** The milliseconds in which any track is missing or altered. */
@@ -101,12 +112,19 @@ function signedOf({ frames }: Recorded): SignedFrames | undefined {
   }
 }
 
+interface ExaminedFile extends Examined {
+  readonly isMp4?: boolean;
+  readonly repacked?: readonly HashedTrack[] | undefined;
+}
+
 /** @param remuxOf the recording, if the content may be a remux of it */
-async function examine(content: Content, remuxOf?: SignedFrames): Promise<Examined & { readonly isMp4?: boolean }> {
+async function examine(content: Content, remuxOf?: SignedFrames): Promise<ExaminedFile> {
   const video = await openVideo(readerOf(content));
   if (video === undefined) return { tracks: [], flaws: { isDamaged: true, hasExtras: true } };
   return {
-    tracks: await hashFrames(remuxOf ? withAlignedSound(video, remuxOf) : video),
+    ...(remuxOf
+      ? await hashBothPackings(withAlignedSound(video, remuxOf), remuxOf)
+      : { tracks: await hashFrames(video) }),
     flaws: video.flaws,
     isMp4: video.container === "mp4",
   };

@@ -100,7 +100,12 @@ describe("a changed video", () => {
       ],
       [frames.map((frame) => (isPicture(frame) ? frame : moved(1)(frame))), ["moved 2 0-10"]],
       [frames.map((frame) => (during(6, 10)(frame) ? moved(5)(frame) : frame)), ["moved 1 6-7", "moved 2 6-7"]],
-      [frames.map(moved(-2)), ["altered 1 0-2", "altered 2 1-2"]],
+      [frames.map(moved(-0.6)), ["missing 1 0-1", "missing 2 0-1"]],
+      [
+        [...frames.filter(during(0, 2)).map(moved(-2)), ...frames],
+        ["added 1 0-0", "added 2 0-0"],
+      ],
+      [frames.map(moved(-2)), ["missing 1 0-2", "missing 2 0-2"]],
       [
         [...frames, ...frames.filter(during(0, 2)).map(moved(10))],
         ["repeated 1 0-2", "repeated 2 0-2"],

@@ -51,10 +51,14 @@ export function hasRun(track: HashedTrack, position: number, run: Run, shift: nu
   return times.every(isOnTime) && equalBytes(track.digestOf(position, times.length), digest);
 }
 
-/** Whether the file hides a frame of the run that the recording shows. @param duration of the recording */
-export function hidesFrames(track: HashedTrack, { run, position }: PlacedRun, duration: number): boolean {
+/**
+ * Whether the file hides a frame of the run that the recording shows.
+ * @param duration of the recording
+ * @param from frames before this time do not count
+ */
+export function hidesFrames(track: HashedTrack, { run, position }: PlacedRun, duration: number, from = 0): boolean {
   return (
-    !run.isTrimmed && run.times.some((time, at) => time >= 0 && time < duration && track.isHiddenAt(position + at))
+    !run.isTrimmed && run.times.some((time, at) => time >= from && time < duration && track.isHiddenAt(position + at))
   );
 }
 

@@ -195,7 +195,9 @@ function withTrimmedStarts(track: HashedTrack, cuts: readonly Cut[], starts: rea
   const possible = (isPicture ? cuts.map(({ position }) => position) : [...track.times.keys()]).filter(
     (at) => at >= from,
   );
-  const afterKeys = possible.filter((at) => isPicture && track.entryAt(at - 1) !== "none");
+  // An open key frame precedes pictures that are shown before it, so no cut follows it. ffmpeg ends there all the same.
+  const later = isPicture ? [...track.times.keys()].slice(possible[0] === first ? first : first + 1) : [];
+  const afterKeys = later.filter((at) => track.entryAt(at - 1) !== "none");
   const all = [...starts, ...possible.slice(0, mostHidden), ...afterKeys.slice(0, mostHiddenKeys)];
   return [...new Set(all)].sort((a, b) => a - b);
 }
@@ -211,7 +213,9 @@ function toRuns(track: HashedTrack, channel: number, origin: number, starts: rea
   return groups.map(({ start, times, from }, number) => {
     const last = times.reduce((most, time) => Math.max(most, time));
     const own = Math.round(last + durationAt(track, start + times.indexOf(last)));
-    const next = groups[number + 1]?.from;
+    // After a hidden open key frame, the run after the next begins earlier.
+    const following = groups.slice(number + 1, number + (track.track.kind === "picture" ? 3 : 2));
+    const next = following.length === 0 ? undefined : Math.min(...following.map((group) => group.from));
     // A picture is shown until the next one. Sound and data may pause.
     const to = next !== undefined && (track.track.kind === "picture" || next <= own + 2) ? next : own;
     const [fingerprint, digest] = [track.fingerprintAt(start), track.digestOf(start, times.length)];

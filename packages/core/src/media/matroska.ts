@@ -1,5 +1,6 @@
 /** Reads the frames of a Matroska file (RFC 9559), so that a recording that was remuxed to it is recognised. */
 import { aacSettings } from "./aac.ts";
+import { splitLace, variableAt } from "./matroska-lacing.ts";
 import {
   type Flaws,
   type Frame,
@@ -10,6 +11,7 @@ import {
   type Playback,
   pcmOf,
   type Read,
+  type SoundFormat,
   type Track,
   turnOf,
   Unreadable,
@@ -32,6 +34,10 @@ interface Decoder {
   readonly track: number;
   /** Ticks that are subtracted from each of the track's times (§5.1.4.1.25). */
   readonly delay: number;
+  /** The usual length of a frame in ticks; 0 if the track does not say. */
+  readonly usual: number;
+  /** Whether players discard some of the previous block's sound. */
+  isAfterPadding: boolean;
   decode(bytes: Uint8Array): Payload;
 }
 
@@ -40,6 +46,7 @@ const ids = {
   ...{ entry: 0xae, number: 0xd7, type: 0x83, codec: 0x86, settings: 0x63a2, encodings: 0x6d80 },
   ...{ enabled: 0xb9, video: 0xe0, projection: 0x7670, yaw: 0x7673, roll: 0x7675 },
   ...{ audio: 0xe1, rate: 0xb5, channels: 0x9f, depth: 0x6264, delay: 0x56aa },
+  ...{ usual: 0x23_e383, speed: 0x23_314f, duration: 0x9b, padding: 0x75a2 },
   ...{ time: 0xe7, group: 0xa0, block: 0xa1, simpleBlock: 0xa3 },
 };
 const codecs = new Map<string, Track["codec"]>([
@@ -47,6 +54,13 @@ const codecs = new Map<string, Track["codec"]>([
   ["V_MPEGH/ISO/HEVC", "h265"],
   ["A_AAC", "aac"],
 ]);
+const soundFormats = new Map<string, SoundFormat>([
+  ["A_MPEG/L2", "mpeg"],
+  ["A_MPEG/L3", "mpeg"],
+  ["A_AC3", "ac3"],
+]);
+/** Nanoseconds by which an encoder may fill up its last frame of sound. */
+const longestPadding = 100e6;
 const [block, largest] = [1024 * 1024, 64 * 1024 * 1024];
 
 export function openMatroska(read: Read): Matroska {
@@ -59,12 +73,29 @@ export function openMatroska(read: Read): Matroska {
       const [type, track] = [numberIn(fields.get(ids.type)), decoders.size];
       const name = String.fromCharCode(...(fields.get(ids.codec) ?? []).slice(0, 64));
       const [codec, pcm] = [codecs.get(name) ?? "other", name.startsWith("A_PCM/") ? findPcm(fields) : undefined];
-      if (fields.has(ids.encodings) || track >= maxTracks) throw new Unreadable();
+      const isScaled = (floatIn(fields.get(ids.speed)) || 1) !== 1;
+      if (fields.has(ids.encodings) || isScaled || track >= maxTracks) throw new Unreadable();
       const kind = type === 1 ? "picture" : type === 2 ? "sound" : "data";
-      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback: playbackOf(fields), pcm };
+      const [playback, soundFormat] = [playbackOf(fields), kind === "sound" ? soundFormats.get(name) : undefined];
+      tracks[track] = { kind, codec, timescale, view: new Uint8Array(), playback, pcm, soundFormat };
       const decode = createDecoder(codec, Uint8Array.from(fields.get(ids.settings) ?? []));
-      const delay = (numberIn(fields.get(ids.delay)) * timescale) / 1e9;
-      decoders.set(numberIn(fields.get(ids.number)), { track, delay, decode });
+      const ticksIn = (id: number): number => (numberIn(fields.get(id)) * timescale) / 1e9;
+      const timing = { delay: ticksIn(ids.delay), usual: ticksIn(ids.usual) };
+      decoders.set(numberIn(fields.get(ids.number)), { track, ...timing, isAfterPadding: false, decode });
+    };
+    /** §10.1: a block has its track, its time since the cluster's, flags, and its frames. */
+    const framesIn = (body: Uint8Array, group: ReadonlyMap<number, Uint8Array>, end: number): Frame[] => {
+      const [decoder, flags] = [decoders.get(numberAt(body, 0, 1) - 128), numberAt(body, 3, 1)];
+      if (decoder === undefined) throw new Unreadable();
+      const parts = splitLace(flags, body.subarray(4));
+      const start = time + ((numberAt(body, 1, 2) << 16) >> 16) - decoder.delay;
+      const step = numberIn(group.get(ids.duration)) / parts.length || decoder.usual;
+      // §5.1.3.5.7. Discarded sound is padding only at the end of the track; anywhere else, something is left out.
+      const padding = numberIn(group.get(ids.padding));
+      const isHidden = (flags & 8) > 0 || padding > longestPadding || decoder.isAfterPadding;
+      decoder.isAfterPadding = padding > 0;
+      const common = { track: decoder.track, duration: 0, isHidden, end };
+      return parts.map((bytes, at) => ({ ...common, time: start + at * step, ...decoder.decode(bytes) }));
     };
     for (let [offset, wanted] = [0, block]; ; ) {
       const bytes = await read(offset, offset + wanted, true);
@@ -73,7 +104,7 @@ export function openMatroska(read: Read): Matroska {
       const isLast = bytes.length < wanted;
       for (wanted = block; at + (isLast ? 1 : 12) <= bytes.length; ) {
         const { id, header, length } = elementAt(bytes, at);
-        const isEntered = id === ids.segment || id === ids.cluster || id === ids.group;
+        const isEntered = id === ids.segment || id === ids.cluster;
         const end = at + header + (isEntered ? 0 : length);
         if (end > bytes.length) {
           if (isLast || length > largest) throw new Unreadable();
@@ -85,22 +116,8 @@ export function openMatroska(read: Read): Matroska {
         if (id === ids.info) timescale = 1e9 / (numberIn(fieldsIn(body).get(ids.scale)) || 1e6);
         if (id === ids.tracks)
           for (const [one, entry] of childrenOf(body)) if (one === ids.entry) addTrack(fieldsIn(entry));
-        if (id === ids.block || id === ids.simpleBlock) {
-          // §10.1: the track, the time since the cluster's, and flags. Several frames in one block are not read.
-          const [decoder, flags] = [decoders.get(numberAt(body, 0, 1) - 128), numberAt(body, 3, 1)];
-          if (decoder === undefined || flags & 6) throw new Unreadable();
-          const placed = {
-            time: time + ((numberAt(body, 1, 2) << 16) >> 16) - decoder.delay,
-            duration: 0,
-            end: offset + end,
-          };
-          frames.push({
-            track: decoder.track,
-            ...placed,
-            isHidden: (flags & 8) > 0,
-            ...decoder.decode(body.subarray(4)),
-          });
-        }
+        if (id === ids.block || id === ids.simpleBlock) frames.push(...framesIn(body, fieldsIn(), offset + end));
+        if (id === ids.group) frames.push(...framesIn(onlyBlockIn(body), fieldsIn(body), offset + end));
         at = end;
       }
       yield frames;
@@ -117,6 +134,13 @@ function findPcm(fields: ReadonlyMap<number, Uint8Array>): Track["pcm"] {
   const rate = floatIn(audio.get(ids.rate)) || 8000;
   const size = (numberIn(audio.get(ids.channels)) || 1) * Math.ceil(numberIn(audio.get(ids.depth)) / 8);
   return rate >= 1000 && rate <= 1e6 && size > 0 && size <= 1024 ? pcmOf(rate, size) : undefined;
+}
+
+/** §5.1.3.5. Players differ in what they make of a group with several blocks. @throws Unreadable */
+function onlyBlockIn(group: Uint8Array): Uint8Array {
+  const [first, second] = childrenOf(group).filter(([id]) => id === ids.block || id === ids.simpleBlock);
+  if (first === undefined || second !== undefined) throw new Unreadable();
+  return first[1];
 }
 
 function fieldsIn(body: Uint8Array = new Uint8Array()): Map<number, Uint8Array> {
@@ -141,14 +165,10 @@ function createDecoder(codec: Track["codec"], given: Uint8Array): (bytes: Uint8A
   return (bytes) => ({ entry: "clean", settings, units: [bytes] });
 }
 
-/** RFC 8794 §4: the leading zeros of a number tell its length. */
 function elementAt(bytes: Uint8Array, at: number): Element {
-  const widthAt = (start: number): number => Math.clz32(numberAt(bytes, start, 1)) - 23;
-  const idWidth = widthAt(at);
-  const width = widthAt(at + idWidth);
-  if (idWidth > 4 || width > 8) throw new Unreadable();
-  const first = numberAt(bytes, at + idWidth, 1) & (255 >> width);
-  const length = first * 256 ** (width - 1) + numberAt(bytes, at + idWidth + 1, width - 1);
+  const idWidth = variableAt(bytes, at).width;
+  if (idWidth > 4) throw new Unreadable();
+  const { value: length, width } = variableAt(bytes, at + idWidth);
   return { id: numberAt(bytes, at, idWidth), header: idWidth + width, length };
 }
 

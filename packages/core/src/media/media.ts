@@ -25,7 +25,12 @@ export interface Track {
   readonly playback: Playback;
   /** Set for uncompressed sound, whose samples are too small to be frames themselves. */
   readonly pcm?: Pcm | undefined;
+  /** Set for sound whose frames a transport stream packs together. */
+  readonly soundFormat?: SoundFormat | undefined;
 }
+
+/** `mpeg`: MP2 or MP3. */
+export type SoundFormat = "mpeg" | "ac3";
 
 export interface Pcm {
   /** Samples a second. */

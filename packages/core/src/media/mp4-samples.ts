@@ -14,7 +14,7 @@ export interface Sample {
 }
 
 /** The samples of a track's tables. Uncompressed sound comes in pieces that never cross a frame's end. */
-export function* tableSamples({ tables, pcm }: Mp4Track, track: number): Generator<Sample, undefined> {
+export function* tableSamples({ tables, pcm, blocks }: Mp4Track, track: number): Generator<Sample, undefined> {
   const sizes = onlyBox(tables, "stsz");
   const [size, count] = [numberAt(sizes, 4, 4), numberAt(sizes, 8, 4)];
   const [nextDuration, nextDelay] = [runsOf(onlyBox(tables, "stts")), runsOf(optionalBox(tables, "ctts"))];
@@ -23,9 +23,12 @@ export function* tableSamples({ tables, pcm }: Mp4Track, track: number): Generat
   for (const chunk of chunksOf(tables)) {
     for (let [offset, left] = [chunk.offset, chunk.count]; left > 0; ) {
       if (number >= count) throw new Unreadable();
-      const taken = pcm === undefined ? 1 : Math.min(left, pcm.samplesPerFrame - (number % pcm.samplesPerFrame));
-      const length = pcm ? taken * pcm.bytesPerSample : size || numberAt(sizes, 12 + 4 * number, 4);
-      const duration = pcm === undefined ? nextDuration() : taken;
+      const taken = pcm ? Math.min(left, pcm.samplesPerFrame - (number % pcm.samplesPerFrame)) : (blocks?.samples ?? 1);
+      if (taken > left) throw new Unreadable();
+      const length = pcm
+        ? taken * pcm.bytesPerSample
+        : (blocks?.bytes ?? (size || numberAt(sizes, 12 + 4 * number, 4)));
+      const duration = pcm || blocks ? taken : nextDuration();
       const isListed = syncs && sync < numberAt(syncs, 4, 4) && numberAt(syncs, 8 + 4 * sync, 4) === number + 1;
       if (isListed) sync += 1;
       yield { track, offset, size: length, time: time + nextDelay(), duration, isSync: isListed ?? true };

@@ -2,7 +2,8 @@
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";
-import { numberAt, numbers, type Playback, pcmOf, type Track, turnOf, Unreadable } from "./media.ts";
+import { numberAt, numbers, type Playback, type SoundFormat, type Track, turnOf, Unreadable } from "./media.ts";
+import { type Blocks, blocksOf, groupingOf } from "./mp4-sound.ts";
 import { parseConfiguration } from "./nal.ts";
 
 export interface Mp4Track extends Track {
@@ -11,6 +12,8 @@ export interface Mp4Track extends Track {
   readonly settings: readonly Uint8Array[];
   /** For H.264 and H.265: bytes of each unit's length. */
   readonly lengthSize: number;
+  /** Set for ADPCM whose tables count single samples. */
+  readonly blocks?: Blocks | undefined;
   /** From the edit list, in ticks: what is added to each sample's time, and which times are then shown. */
   readonly edit: { readonly shift: number; readonly from: number; readonly to: number };
   /** The body of `stbl`. */
@@ -89,7 +92,7 @@ export function parseTrack(body: Uint8Array, movieHeader: Uint8Array, isFragment
       description,
     ),
     playback: playbackOf(kind, flags, layout, movieHeader),
-    pcm: kind === "sound" ? findPcm(entry, tables, timescale) : undefined,
+    ...(kind === "sound" && groupingOf(entry, onlyBox(tables, "stts"), onlyBox(tables, "stsz"), timescale)),
     // The header of a fragmented file is written before its length is known.
     edit: isFragmented && edit.to === edit.from ? { ...edit, to: Number.POSITIVE_INFINITY } : edit,
     header: { flags, layout, language, handler, mediaHeader, description },
@@ -139,9 +142,24 @@ const nalCodecs = new Map<string, "h264" | "h265">([
 /** The boxes in which other codecs keep their settings. */
 const settingBoxes = new Set(["av1C", "vpcC", "dOps", "dfLa", "dac3", "dec3", "alac", "glbl"]);
 
-function decoderOf(kind: Track["kind"], { type, body }: Box): Pick<Mp4Track, "codec" | "settings" | "lengthSize"> {
+const soundFormats = new Map<string | number, SoundFormat>([
+  ["ac-3", "ac3"],
+  ["AC-3", "ac3"], // ffmpeg keeps the name that a transport stream registered
+  [".mp2", "mpeg"],
+  [".mp3", "mpeg"],
+  // The object types of `esds` for ISO 13818-3 and ISO 11172-3.
+  [0x69, "mpeg"],
+  [0x6b, "mpeg"],
+]);
+
+type Decoding = Pick<Mp4Track, "codec" | "settings" | "lengthSize" | "soundFormat">;
+
+function decoderOf(kind: Track["kind"], { type, body }: Box): Decoding {
   if (kind === "data") return { codec: "other", settings: [], lengthSize: 0 };
   if (type === "encv" || type === "enca") unreadable(); // encrypted: keys and vectors are outside the frames
+  // ADPCM's frames say nothing of their channels, rate or coefficients.
+  if (kind === "sound" && blocksOf({ type, body }))
+    return { codec: "other", settings: [encodeUtf8(type), body], lengthSize: 0 };
   // §12.1.3, §12.2.3; QuickTime's later versions of a sound description are longer.
   const extensions = body.subarray(kind === "picture" ? 78 : ([28, 44, 64][numberAt(body, 8, 2)] ?? 28));
   const codec = nalCodecs.get(type);
@@ -151,7 +169,9 @@ function decoderOf(kind: Track["kind"], { type, body }: Box): Pick<Mp4Track, "co
   const { objectType = 0, config = new Uint8Array() } = stream === undefined ? {} : parseStream(stream);
   if (kind === "sound" && objectType === 0x40) return { codec: "aac", settings: [aacSettings(config)], lengthSize: 0 };
   const boxes = boxesIn(extensions).flatMap((box) => (settingBoxes.has(box.type) ? [box.body] : []));
-  return { codec: "other", settings: [config, ...boxes].filter(({ length }) => length > 0), lengthSize: 0 };
+  const settings = [config, ...boxes].filter(({ length }) => length > 0);
+  const soundFormat = kind === "sound" ? soundFormats.get(type === "mp4a" ? objectType : type) : undefined;
+  return { codec: "other", settings, lengthSize: 0, soundFormat };
 }
 
 /** The descriptors in `esds` (ISO 14496-1 §7.2.6.5 to §7.2.6.7). */
@@ -175,19 +195,6 @@ function parseStream(body: Uint8Array): { readonly objectType?: number; readonly
   at += 13;
   const length = enter(5);
   return { objectType, config: body.subarray(at, at + Math.max(0, length)) };
-}
-
-/** Undefined unless the track is uncompressed sound. */
-function findPcm({ body }: Box, tables: Uint8Array, timescale: number): Mp4Track["pcm"] {
-  const [durations, size] = [onlyBox(tables, "stts"), numberAt(onlyBox(tables, "stsz"), 4, 4)];
-  if (size === 0 || numberAt(durations, 4, 4) !== 1 || numberAt(durations, 12, 4) !== 1) return undefined;
-  if (size > 1) return pcmOf(timescale, size);
-  // Old QuickTime files give 1 as the size, and the true one in the description.
-  const isExtended = numberAt(body, 8, 2) === 1;
-  const bytesPerSample = isExtended ? numberAt(body, 36, 4) : (numberAt(body, 16, 2) * numberAt(body, 18, 2)) / 8;
-  if ((isExtended && numberAt(body, 28, 4) !== 1) || !Number.isInteger(bytesPerSample) || bytesPerSample < 1)
-    unreadable();
-  return pcmOf(timescale, bytesPerSample);
 }
 
 const plainBoxes: ReadonlyMap<string, RegExp> = new Map([

@@ -1,10 +1,22 @@
 /** One track of an MPEG transport stream: its packets (PES, ISO 13818-1 §2.4.3.6) as frames. */
 import { concatBytes } from "../bytes.ts";
 import { adtsHeaderLength, parseAdts } from "./aac.ts";
-import { type Flaws, type Frame, numberAt, numbers, type Track, Unreadable } from "./media.ts";
+import {
+  type Flaws,
+  type Frame,
+  numberAt,
+  numbers,
+  type SoundFormat,
+  type Track,
+  type TrackKind,
+  Unreadable,
+} from "./media.ts";
 import { createNalReader, splitByStartCode } from "./nal.ts";
 
 export interface TransportTrack extends Track {
+  /** A private stream may turn out to be sound only when its first packet is read. */
+  kind: TrackKind;
+  soundFormat: SoundFormat | undefined;
   readonly pid: number;
   /** Table 2-34. */
   readonly streamType: number;
@@ -23,17 +35,42 @@ export interface Stream {
 
 const codecs: Readonly<Record<number, Track["codec"]>> = { 27: "h264", 36: "h265", 15: "aac" };
 const [pictureTypes, soundTypes] = [new Set([1, 2, 16, 27, 36]), new Set([3, 4, 15, 17, 0x80, 0x81, 0x87])];
+const soundFormats: Readonly<Record<number, SoundFormat>> = { 3: "mpeg", 4: "mpeg", 129: "ac3" };
+/** The stream type under which DVB and others carry sound that ISO 13818-1 has no type for. */
+const privateType = 6;
+/** DVB's descriptors of AC-3, E-AC-3, DTS and AAC (ETSI EN 300 468 Table 12), and registered names of sound. */
+const privateSounds: ReadonlySet<number | string> = new Set([
+  ...[0x6a, 0x7a, 0x7b, 0x7c],
+  ...["AC-3", "EAC3", "DTS1", "DTS2", "DTS3", "Opus", "BSSD"],
+]);
 export const clockRate = 90_000;
 /** Time stamps have 33 bits, and start again after 26 hours. */
 export const clockPeriod: number = 2 ** 33;
 const largest = 64 * 1024 * 1024;
 
 export function trackOf(pid: number, streamType: number, descriptors: Uint8Array): TransportTrack {
-  const kind = pictureTypes.has(streamType) ? "picture" : soundTypes.has(streamType) ? "sound" : "data";
+  const names = streamType === privateType ? namesIn(descriptors) : [];
+  const kind = names.some((name) => privateSounds.has(name)) ? "sound" : kindOf(streamType);
+  const soundFormat = names.includes(0x6a) || names.includes("AC-3") ? "ac3" : soundFormats[streamType];
   const view = concatBytes(Uint8Array.of(streamType), descriptors);
   const codec = codecs[streamType] ?? "other";
   const playback = { turn: 0, isOff: false };
-  return { kind, codec, timescale: clockRate, view, playback, pid, streamType, descriptors, streamId: 0xbd };
+  const stream = { pid, streamType, descriptors, streamId: 0xbd };
+  return { kind, codec, soundFormat, timescale: clockRate, view, playback, ...stream };
+}
+
+function kindOf(streamType: number): TrackKind {
+  return pictureTypes.has(streamType) ? "picture" : soundTypes.has(streamType) ? "sound" : "data";
+}
+
+/** The tag of each descriptor; for a registration (§2.6.8), its four letters. */
+function namesIn(descriptors: Uint8Array): (number | string)[] {
+  const names: (number | string)[] = [];
+  for (let at = 0; at + 2 <= descriptors.length; at += 2 + (descriptors[at + 1] as number)) {
+    const tag = descriptors[at] as number;
+    names.push(tag === 5 ? String.fromCharCode(...descriptors.subarray(at + 2, at + 6)) : tag);
+  }
+  return names;
 }
 
 interface Surroundings {
@@ -54,6 +91,8 @@ interface Unit {
 export function createStream(track: TransportTrack, position: number, around: Surroundings): Stream {
   const { clock, flaws } = around;
   const split = createSplitter(track, position, around);
+  // Sound in a private stream is divided into frames as data is, since earlier versions signed it as data.
+  const isData = kindOf(track.streamType) === "data";
   let buffer = new Uint8Array(4096);
   let [length, reach, counter] = [0, 0, -1];
   let begun: { readonly isRandomAccess: boolean } | undefined;
@@ -73,6 +112,8 @@ export function createStream(track: TransportTrack, position: number, around: Su
       return;
     }
     track.streamId = packet[3] as number;
+    if (track.streamType === privateType && track.kind === "data" && track.streamId >> 5 === 0b110)
+      [track.kind, track.soundFormat] = ["sound", "mpeg"]; // Table 2-22: an audio stream
     const declared = numberAt(packet, 4, 2);
     if (declared > packet.length - 6) flaws.isDamaged = true;
     const payload = packet.slice(9 + (packet[8] as number), declared === 0 ? undefined : 6 + declared);
@@ -86,11 +127,11 @@ export function createStream(track: TransportTrack, position: number, around: Su
     endUnit();
     // Data without times, such as a drone's positions, belongs to the picture that it follows.
     const at = time ?? clock.latest;
-    flaws.hasExtras ||= Number.isNaN(at) || (time === undefined && track.kind !== "data");
+    flaws.hasExtras ||= Number.isNaN(at) || (time === undefined && !isData);
     if (Number.isNaN(at)) return;
-    if (track.kind !== "data" || Number.isNaN(clock.latest)) clock.latest = clock.latest > at ? clock.latest : at;
+    if (!isData || Number.isNaN(clock.latest)) clock.latest = clock.latest > at ? clock.latest : at;
     unit = { time: at, isRandomAccess, parts: [payload], end: reach };
-    if (track.kind === "data") endUnit();
+    if (isData) endUnit();
   }
 
   return {

@@ -1,0 +1,45 @@
+/** The frames that share a block of Matroska (RFC 9559 §10.3), as mkvmerge writes sound. */
+import { numberAt, Unreadable } from "./media.ts";
+
+const [none, xiph, fixed] = [0, 2, 4];
+
+/**
+ * @param flags the block's
+ * @param bytes what follows them
+ * @throws Unreadable
+ */
+export function splitLace(flags: number, bytes: Uint8Array): Uint8Array[] {
+  const lacing = flags & 6;
+  if (lacing === none) return [bytes];
+  const count = numberAt(bytes, 0, 1) + 1;
+  let at = 1;
+  const xiphSize = (): number => {
+    for (let size = 0; ; size += 255) {
+      const byte = numberAt(bytes, at++, 1);
+      if (byte < 255) return size + byte;
+    }
+  };
+  // After the first size, each is given as a signed difference from the one before.
+  const ebmlSize = (before: number | undefined): number => {
+    const { value, width } = variableAt(bytes, at);
+    at += width;
+    return before === undefined ? value : before + value - (2 ** (7 * width - 1) - 1);
+  };
+  const sizes: number[] = [];
+  while (sizes.length < count - 1)
+    sizes.push(lacing === fixed ? (bytes.length - 1) / count : lacing === xiph ? xiphSize() : ebmlSize(sizes.at(-1)));
+  sizes.push(sizes.reduce((rest, size) => rest - size, bytes.length - at));
+  if (sizes.some((size) => size <= 0 || !Number.isInteger(size))) throw new Unreadable();
+  return sizes.map((size) => {
+    at += size;
+    return bytes.subarray(at - size, at);
+  });
+}
+
+/** RFC 8794 §4: the leading zeros of a number tell its width in bytes. @throws Unreadable */
+export function variableAt(bytes: Uint8Array, at: number): { readonly value: number; readonly width: number } {
+  const first = numberAt(bytes, at, 1);
+  const width = Math.clz32(first) - 23;
+  if (width > 8) throw new Unreadable();
+  return { value: (first & (255 >> width)) * 256 ** (width - 1) + numberAt(bytes, at + 1, width - 1), width };
+}
