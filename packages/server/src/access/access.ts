@@ -12,22 +12,23 @@ import { localUserName } from "../log/issuers/issuers.ts";
 import type { Notary } from "../notary/notary.ts";
 import { leading } from "../peers/peers.ts";
 import type { RecordedAction } from "./action-event.ts";
+import { openAdminTokens } from "./admin-token.ts";
 import { type CookieJar, createCookie, type PublicAddress } from "./browser.ts";
 import { type Credentials, createCredentials } from "./credentials.ts";
 import { createEnrollment, type Enrollment, guardIssuers } from "./enrollment.ts";
 import { createIdentify, type Identify } from "./identify.ts";
 import { createInvitations, type Invitations } from "./invitations.ts";
+import { openLateEndings } from "./late-endings.ts";
 import { createLocalLinks, createSharedLinks } from "./links.ts";
 import { startMarkWriter } from "./mark-writer.ts";
-import { moveAccess } from "./move.ts";
+import { copyAccess, findUnshared, hasAccessToMove, recordShared, removeMovedAccess } from "./move.ts";
 import { type NotaryIssuer, openNotaryIssuer } from "./notary-issuer.ts";
 import { openProvider } from "./provider.ts";
 import { type ActionLog, createActionLog } from "./record-action.ts";
-import { adoptTokens, completeAction, findInterrupted } from "./recovery.ts";
+import { adoptTokens, completeAction, findInterrupted, findUnadopted } from "./recovery.ts";
 import { accessSchema } from "./schema.ts";
-import { hashSecret } from "./secrets.ts";
 import { createSessions, type Sessions } from "./sessions.ts";
-import { createAbandonedTest, createBehindCheck, followHistory, recordShared } from "./sharing.ts";
+import { checkOwnKey, createAbandonedTest, createBehindCheck, followHistory } from "./sharing.ts";
 import { createSignIn, type SignIn } from "./sign-in.ts";
 import { readSignInConfig } from "./sign-in-config.ts";
 import { accessStore } from "./sql-store.ts";
@@ -52,6 +53,15 @@ export interface Access {
   /** Signs the notary's own records, including the vault's custody events. */
   readonly ownIssuer: NotaryIssuer;
   readonly address: PublicAddress;
+  /** Whether `start` has anything to do at once. */
+  readonly hasUnrecorded: boolean;
+  /**
+   * Records what an earlier version or run has left, and finishes the move of `access.db`. Call it once the ledgers are
+   * being asked: nothing may be registered on an older copy of the log. Never rejects; a failure is logged.
+   */
+  start(): Promise<void>;
+  /** What the operator must know about this start. */
+  readonly warnings: readonly string[];
   close(): Promise<void>;
 }
 
@@ -79,21 +89,25 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const config = await readSignInConfig(folder.portal);
   const providers = await Promise.all(config.providers.map((one) => openProvider(one, folder.folder)));
   const ownIssuer = await openNotaryIssuer({ notary, path: folder.custodyKey, passphrase, now });
+  const keys = await readOwnKeys(folder);
+  if (peers !== undefined && !serveOnly) await checkOwnKey(peers.notes, ownIssuer, keys);
   await using opening = new AsyncDisposableStack();
   const tables = opening.adopt(await openTables(storage, accessSchema), (one) => one.close());
-  await moveAccess(storage, tables, serveOnly);
+  const moved = await copyAccess(storage, tables, ownIssuer.state);
   const store = accessStore(tables);
-  const keys = await readOwnKeys(folder);
   const markWriter = await startMarkWriter({ path: folder.mark, issuer: ownIssuer, keys, notary, logger });
   opening.defer(markWriter.close);
   const read = isShared
-    ? followHistory(store, ownIssuer, notary)
+    ? followHistory(store, ownIssuer, notary, markWriter.mark.heads)
     : once(() => readHistory(store, ownIssuer.state, false));
   let known: History | undefined;
   async function history(): Promise<History> {
     const next = await read();
-    if (next !== known)
-      for (const entry of next.lost) notary.state.mismatches.report("access", `the action of entry ${entry}`);
+    if (next === known) return next;
+    const { mismatches } = notary.state;
+    for (const entry of known?.lost ?? [])
+      if (!next.lost.includes(entry)) mismatches.clear("access", `the action of entry ${entry}`);
+    for (const entry of next.lost) mismatches.report("access", `the action of entry ${entry}`);
     known = next;
     return next;
   }
@@ -125,16 +139,17 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const complete = async (action: RecordedAction): Promise<void> =>
     completeAction({ store, history: await history(), actions, now }, action);
   for (const action of interrupted) await complete(action);
-  const later = (what: string) => (err: unknown) => {
-    if (!isAttestryError(err)) throw err;
-    logger.error({ err }, `${what} not in the log yet`);
-  };
-  if (first !== undefined && isShared && !serveOnly)
-    await recordShared(first, ownIssuer.state, actions, now()).catch(later("the move of earlier actions is"));
-  if (first !== undefined)
-    await adoptTokens({ store, history: await history(), actions, now }, ownIssuer.state).catch(
-      later("the secrets of an earlier version's tokens are"),
-    );
+  const late = await openLateEndings({ path: folder.unloggedEndings, actions, issuer: ownIssuer, peers, logger });
+  opening.defer(late.close);
+  const hasUnshared = first !== undefined && isShared && (await findUnshared(first, ownIssuer.state)).length > 0;
+  const hasUnadopted = first !== undefined && (await findUnadopted(first, ownIssuer.state)).length > 0;
+  const hasEarlier = hasUnshared || hasUnadopted || hasAccessToMove(storage);
+  async function recordEarlier(): Promise<void> {
+    if ((await notary.checkBehind()) !== undefined) return;
+    await adoptTokens({ store, history: await history(), actions, now }, ownIssuer.state, moved);
+    if (isShared) await recordShared(await history(), ownIssuer.state, actions, now());
+    await removeMovedAccess(notary);
+  }
   // The leader completes what a notary that died has begun, since that notary may never start again.
   peers?.onBeat(async () => {
     await history();
@@ -145,18 +160,17 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
       await complete(action);
     }
   });
-  // Folders of earlier versions each have their own token, and a balancer may send it to any notary.
-  peers?.tell("admin token", () => hashSecret(adminToken));
+  const adminFile = { path: folder.adminToken, token: adminToken };
+  const admin = await openAdminTokens({ ...adminFile, issuer: ownIssuer, late, catchUp: history, peers, logger });
   const credentials = createCredentials({ store, reader, actions, now });
-  const sessions = createSessions({ store, reader, issuer: ownIssuer, actions, now });
+  const sessions = createSessions({ store, reader, issuer: ownIssuer, actions, late, now });
   const invitations = createInvitations(store, reader, ownIssuer);
-  const links = isShared ? createSharedLinks({ invitations, actions, now, logger }) : createLocalLinks(now);
+  const links = isShared ? createSharedLinks({ invitations, late, now, logger }) : createLocalLinks(now);
   const address: PublicAddress = { publicUrl };
   const sessionCookie = createCookie("attestry-session", address);
   const identify = createIdentify({
     ...address,
-    adminToken,
-    isPeersToken: peers && ((token) => peers.heard("admin token").includes(hashSecret(token))),
+    isAdmin: admin.accepts,
     credentials,
     sessions: { sessions, cookie: sessionCookie },
   });
@@ -164,12 +178,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
   const enrollment = createEnrollment(guardParts, actions);
   notary.nameIssuers(enrollment.list);
   return {
-    async identify(request) {
-      const who = await identify(request);
-      // The check of a token or session has read what other notaries did. admin.token must work even if that fails.
-      if (isShared && who?.kind === "local") await history().catch(() => {});
-      return who;
-    },
+    identify,
     credentials,
     sessions,
     invitations,
@@ -181,6 +190,15 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     actions,
     ownIssuer,
     address,
+    hasUnrecorded: hasEarlier || late.isWaiting,
+    async start() {
+      if (hasEarlier)
+        await recordEarlier().catch((err: unknown) =>
+          logger.error({ err }, "the upgrade of tokens and actions is not finished; the next start continues it"),
+        );
+      await late.start();
+    },
+    warnings: admin.warnings,
     close: () => opened.disposeAsync(),
   };
 }

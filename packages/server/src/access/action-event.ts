@@ -12,6 +12,7 @@ export type ActionName =
   | "token-added"
   | "token-revoked"
   | "token-adopted"
+  | "admin-token-replaced"
   | "session-ended"
   | "link-used"
   | "actions-shared"

@@ -13,10 +13,8 @@ import { matcherOf } from "./secrets.ts";
 import type { Sessions } from "./sessions.ts";
 
 export interface IdentifyParts extends PublicAddress {
-  /** The token of the data folder. */
-  readonly adminToken?: string | undefined;
-  /** Whether a token is that of another notary's data folder, on the same database. */
-  readonly isPeersToken?: ((token: string) => boolean) | undefined;
+  /** Whether a token is the `admin.token` of a data folder. */
+  readonly isAdmin: (token: string) => boolean | Promise<boolean>;
   readonly credentials?: Credentials | undefined;
   readonly sessions?: { readonly sessions: Sessions; readonly cookie: CookieJar } | undefined;
 }
@@ -27,23 +25,17 @@ export interface IdentifyParts extends PublicAddress {
  */
 export type Identify = (request: FastifyRequest) => Promise<Principal | undefined>;
 
-export function createIdentify({ adminToken, isPeersToken, ...parts }: IdentifyParts): Identify {
-  const isOwn = adminToken === undefined ? (): boolean => false : matcherOf(adminToken);
-  const isAdmin = (token: string): boolean => isOwn(token) || isPeersToken?.(token) === true;
+export function createIdentify(parts: IdentifyParts): Identify {
   return async (request) => {
     const { authorization } = request.headers;
-    if (authorization !== undefined) return fromBearer(authorization, isAdmin, parts.credentials);
+    if (authorization !== undefined) return fromBearer(authorization, parts);
     return (await fromSession(request, parts)) ?? fromCertificate(request, parts);
   };
 }
 
-async function fromBearer(
-  header: string,
-  isAdmin: (token: string) => boolean,
-  credentials: Credentials | undefined,
-): Promise<Principal> {
+async function fromBearer(header: string, { isAdmin, credentials }: IdentifyParts): Promise<Principal> {
   const token = /^Bearer ([A-Za-z0-9._~+/=-]{1,200})$/i.exec(header)?.[1]; // RFC 6750 §2.1
-  if (token !== undefined && isAdmin(token)) return localPrincipal;
+  if (token !== undefined && (await isAdmin(token))) return localPrincipal;
   if (token !== undefined && credentials !== undefined) return credentials.findToken(token);
   throw new AttestryError("POLICY_UNAUTHORISED", undefined, { data: { why: "unknown token" } });
 }

@@ -1,12 +1,10 @@
 /** One-time links to the portal, for whoever has the data folder's token. Each works once, within ten minutes. */
-import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
 import type { Invitations } from "./invitations.ts";
+import type { LateEndings } from "./late-endings.ts";
 import { createOnceStore } from "./once.ts";
-import type { ActionLog } from "./record-action.ts";
 import { localPrincipal } from "./roles.ts";
 import { deriveSecret, newSecret } from "./secrets.ts";
-import { stateEnding } from "./state/endings.ts";
 
 export interface Links {
   /** A code for `/auth/local?code=`. Other notaries of the database accept it once `stored` has resolved. */
@@ -28,7 +26,7 @@ export function createLocalLinks(now: () => number): Links {
 
 export interface SharedLinksParts {
   readonly invitations: Invitations;
-  readonly actions: Pick<ActionLog, "perform">;
+  readonly late: LateEndings;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Pick<Logger, "error">;
@@ -38,13 +36,13 @@ export interface SharedLinksParts {
  * Links on a shared database. They are stored and ended like the enrollment codes of devices, so that a row that is put
  * back does not make a link work again. Their keys are derived differently, so neither code can serve as the other.
  */
-export function createSharedLinks({ invitations, actions, now, logger }: SharedLinksParts): Links {
+export function createSharedLinks({ invitations, late, now, logger }: SharedLinksParts): Links {
   const keyOf = (code: string): string => deriveSecret(code, "link");
+  const { name, kind } = localPrincipal;
   let storing: Promise<unknown> = Promise.resolve();
   return {
     make() {
       const code = newSecret();
-      const { name, kind } = localPrincipal;
       const stored = invitations.add(
         { key: keyOf(code), name, by: name, as: kind, expiresAt: now() + lifetime },
         now(),
@@ -55,12 +53,11 @@ export function createSharedLinks({ invitations, actions, now, logger }: SharedL
     async use(code) {
       await storing;
       const link = await invitations.find(keyOf(code));
-      if (link === undefined || link.expiresAt <= now() || !(await invitations.remove(link))) return false;
-      const states = [stateEnding(`code ${link.key}`, now())];
+      if (link === undefined || link.expiresAt <= now()) return false;
+      const what = `code ${link.key}` as const;
+      if (late.has(what) || !(await invitations.remove(link))) return false;
       // The operator must be able to sign in even while the log refuses entries.
-      return actions
-        .perform(localPrincipal, { action: "link-used", facts: {}, states }, async () => true)
-        .catch((error: unknown) => !isAttestryError(error) || error.code !== "CONFLICT_EXISTS");
+      return late.end({ what, action: "link-used", who: { name, kind }, facts: {}, time: now() });
     },
   };
 }

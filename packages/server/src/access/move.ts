@@ -1,40 +1,116 @@
-/** Moves the `access.db` that an earlier version left in a data folder into the shared database. */
-import { encodeHex, sha256 } from "@attestry/core";
+/**
+ * Moves the `access.db` that an earlier version left in a data folder into the shared database: first the rows, then a
+ * record of them in the log, and last the file is removed. Each step is safe to repeat after a crash.
+ */
+import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import { hasFile, removeFile } from "../db/left-file.ts";
 import { addMissingRows } from "../db/sql/rows.ts";
 import type { Sql, Tables } from "../db/sql/schema.ts";
 import { type Storage, storageOf } from "../db/storage.ts";
 import { openTables } from "../db/tables.ts";
+import type { OwnState } from "../log/map/own-state.ts";
+import { syncHighWaterMark } from "../log/store/high-water.ts";
+import type { Notary } from "../notary/notary.ts";
+import type { ActionLog } from "./record-action.ts";
+import { startPrincipal } from "./recovery.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
+import { accessStore, toCredential } from "./sql-store.ts";
+import { type Ended, readEnding, sharedEnding, stateEnding, unshared } from "./state/endings.ts";
+import { type History, readHistory } from "./state/history.ts";
+import { credentialOf, isSameCredential } from "./state/reader.ts";
+import type { Credential } from "./store.ts";
+
+export const hasAccessToMove = (storage: Storage): boolean => storage.isShared && hasFile(storage, accessSchema);
 
 /**
- * Adds the rows that the database lacks, in one transaction, and then removes the file. So it is safe to repeat after a
- * crash. Rows are copied as they are: the log still decides which of them count.
- * @param keepsFile whether the database may be an older copy, so that the folder must keep its file
- * @throws as `openTables`
+ * Adds the file's rows to the database, in one transaction. Edited rows are copied as they are, so that the notary still
+ * refuses them and the audit still finds them.
+ * @returns the file's credentials that fit the log
+ * @throws as `openTables` and `LogState.read`
  */
-export async function moveAccess(storage: Storage, shared: Tables<AccessTables>, keepsFile: boolean): Promise<void> {
-  if (!storage.isShared || !hasFile(storage, accessSchema)) return;
-  const file = await openTables(storageOf(storage.folder), accessSchema);
-  await shared.transaction((on) => copyRows(file, on)).finally(file.close);
-  if (!keepsFile) removeFile(storage, accessSchema);
+export async function copyAccess(storage: Storage, shared: Tables<AccessTables>, own: OwnState): Promise<Credential[]> {
+  if (!hasAccessToMove(storage)) return [];
+  await using opened = new AsyncDisposableStack();
+  const file = opened.adopt(await openTables(storageOf(storage.folder), accessSchema), (one) => one.close());
+  const store = accessStore(file);
+  const { expected } = await readHistory(store, own, true);
+  const fitting: Credential[] = [];
+  for (const row of await store.listCredentials()) {
+    const token = expected.tokens.get(row.id);
+    if (token === undefined || !isSameCredential(row, credentialOf(row.id, token, row))) continue;
+    if ((await readEnding(own, `unrecorded ${row.id}`))?.hasReason(row.key) !== false) fitting.push(row);
+  }
+  await shared.transaction((on) => copyRows(file, on, new Set(fitting.map(({ id }) => id))));
+  return fitting;
 }
 
-async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>): Promise<void> {
+async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>, fitting: Set<string>): Promise<void> {
   const { db } = on;
   const digestOf = ({ event }: { readonly event: Uint8Array }): string => encodeHex(sha256(event));
   const events = new Set((await db.selectFrom("actions").select("event").execute()).map(digestOf));
   for (const { sequence: _, ...row } of await from.selectFrom("actions").selectAll().orderBy("sequence").execute())
     if (!events.has(digestOf(row))) await db.insertInto("actions").values(row).execute();
-  const ids = new Set((await db.selectFrom("credentials").select("id").execute()).map(({ id }) => id));
+  const stored = (await db.selectFrom("credentials").selectAll().execute()).map(toCredential);
+  const known = new Map(stored.map((one) => [one.id, one]));
   for (const { place: _, ...row } of await from.selectFrom("credentials").selectAll().orderBy("place").execute()) {
-    if (!ids.has(row.id)) await db.insertInto("credentials").values(row).execute();
-    // A folder that was copied as a whole has the same tokens as its original, and may have revoked one of them.
-    else if (row.revoked_at !== null) {
-      const live = db.updateTable("credentials").where("id", "=", row.id).where("revoked_at", "is", null);
-      await live.set({ revoked_at: row.revoked_at }).execute();
-    }
+    const other = known.get(row.id);
+    if (other === undefined) await db.insertInto("credentials").values(row).execute();
+    if (other === undefined || !fitting.has(row.id)) continue;
+    // The database's row came from a copy of this folder, or was planted. Only its revocation and last use are kept.
+    const later = { revoked_at: other.revokedAt ?? row.revoked_at, last_used_at: other.lastUsedAt ?? row.last_used_at };
+    await db
+      .updateTable("credentials")
+      .set({ ...row, ...later })
+      .where("id", "=", row.id)
+      .execute();
   }
   await addMissingRows(on, "sessions", ["key"], await from.selectFrom("sessions").selectAll().execute());
   await addMissingRows(on, "invitations", ["key"], await from.selectFrom("invitations").selectAll().execute());
+}
+
+/** The actions that belong in the database although the log does not say so yet. Lost ones count, so that they stay lost. */
+export async function findUnshared({ actions, lost }: History, own: OwnState): Promise<Ended[]> {
+  const all = actions.map(({ event }) => sharedEnding(event));
+  for (const index of lost) {
+    const entry = await own.log.entry(index).catch(() => undefined); // a damaged entry is lost in any case
+    if (entry !== undefined) all.push(unshared(entry.statement.digest));
+  }
+  const unrecorded: Ended[] = [];
+  for (const what of all) if ((await readEnding(own, what)) === undefined) unrecorded.push(what);
+  return unrecorded;
+}
+
+/** Each takes 64 bytes of a statement. */
+const sharedAtOnce = 100;
+
+/**
+ * Records in the log that the database has the actions that came from a data folder. From then on, each notary can
+ * tell that such an action was deleted, rather than left in a folder that has not started since its upgrade.
+ * @throws as `ActionLog.record`
+ */
+export async function recordShared(history: History, own: OwnState, actions: ActionLog, now: number): Promise<void> {
+  for (let left = await findUnshared(history, own); left.length > 0; ) {
+    const states = left.splice(0, sharedAtOnce).map((what) => stateEnding(what, now));
+    try {
+      const facts = { actions: states.length };
+      await actions.perform(startPrincipal, { action: "actions-shared", facts, states }, async () => {});
+    } catch (error) {
+      if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
+      // Another notary has just recorded some of them, which voids this whole action.
+      const before = left.length + states.length;
+      left = await findUnshared(history, own);
+      if (left.length >= before) throw error;
+    }
+  }
+}
+
+/**
+ * Removes the file, unless the database may be an older copy: the rows would be lost when the newest copy is restored.
+ * @throws UNAVAILABLE_STORAGE
+ */
+export async function removeMovedAccess(notary: Pick<Notary, "storage" | "status" | "checkBehind">): Promise<void> {
+  const { storage } = notary;
+  if (!hasAccessToMove(storage) || (await notary.checkBehind()) !== undefined) return;
+  await syncHighWaterMark(storage.folder.folder, notary.status.head.size);
+  removeFile(storage, accessSchema);
 }

@@ -8,8 +8,9 @@ import { type RecordedAction, startName } from "./action-event.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { readEnding, stateEnding } from "./state/endings.ts";
+import type { ExpectedToken } from "./state/expected.ts";
 import type { History } from "./state/history.ts";
-import type { AccessStore, Action } from "./store.ts";
+import type { AccessStore, Action, Credential } from "./store.ts";
 
 export interface RecoveryParts {
   readonly store: AccessStore;
@@ -66,16 +67,29 @@ export async function completeAction(parts: RecoveryParts, interrupted: Recorded
 /**
  * The first release logged no hash of a token's secret. This records the one in the row, so that it cannot be replaced
  * from now on.
+ * @param moved the rows that have just come from the data folder. The database's copies of them may have been edited.
  * @throws as `ActionLog.record`
  */
-export async function adoptTokens({ store, history, actions, now }: RecoveryParts, own: OwnState): Promise<void> {
-  for (const [id, { key: known, kind, name, revokedBy }] of history.expected.tokens) {
-    if (known !== undefined || revokedBy !== undefined || (await readEnding(own, `unrecorded ${id}`))) continue;
-    const key = (await store.listCredentials()).find((row) => row.id === id)?.key ?? "";
+export async function adoptTokens(
+  { store, history, actions, now }: RecoveryParts,
+  own: OwnState,
+  moved: readonly Credential[],
+): Promise<void> {
+  for (const [id, { kind, name }] of await findUnadopted(history, own)) {
+    const key = [...moved, ...(await store.listCredentials())].find((row) => row.id === id)?.key ?? "";
     const states = [stateEnding(`unrecorded ${id}`, now(), key)];
     const action = { action: "token-adopted", facts: { id, kind, name }, details: { key }, states } as const;
     await actions.perform(startPrincipal, action, async () => {});
   }
+}
+
+/** The tokens that `adoptTokens` has yet to record. @throws as `LogState.read` */
+export async function findUnadopted({ expected }: History, own: OwnState): Promise<[string, ExpectedToken][]> {
+  const found: [string, ExpectedToken][] = [];
+  for (const [id, token] of expected.tokens)
+    if (token.key === undefined && token.revokedBy === undefined && !(await readEnding(own, `unrecorded ${id}`)))
+      found.push([id, token]);
+  return found;
 }
 
 /** Ignores NOT_FOUND, which means that the row is gone or already revoked. The log has the revocation either way. */

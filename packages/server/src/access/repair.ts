@@ -11,7 +11,7 @@ import { type IssuerTables, issuersSchema } from "../log/issuers/schema.ts";
 import { fromIssuer, issuerStore, toIssuer } from "../log/issuers/sql-store.ts";
 import { actionContentType, actionSubject } from "./action-event.ts";
 import { examineChains } from "./audit/chains.ts";
-import { moveAccess } from "./move.ts";
+import { copyAccess } from "./move.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import { readNotaryMark } from "./notary-mark.ts";
 import { type AccessTables, accessSchema } from "./schema.ts";
@@ -42,16 +42,17 @@ export async function repairAccess(parts: AccessRepairParts): Promise<Repaired> 
   await using opened = new AsyncDisposableStack();
   const closing = <T extends { close(): Promise<void> }>(one: T): T => opened.adopt(one, () => one.close());
   const access = closing(await openTables(storage, accessSchema));
-  await moveAccess(storage, access, false);
+  await copyAccess(storage, access, issuer.state);
   const issuers = closing(await openTables(storage, issuersSchema));
   const olderAccess = older && closing(await openTables(older, accessSchema, { readOnly: true }));
   const olderIssuers = older && closing(await openTables(older, issuersSchema, { readOnly: true }));
   await repairActions(repair, access, olderAccess);
-  const history = await readHistory(accessStore(access), issuer.state, storage.isShared);
+  const mark = await readNotaryMark(storage.folder.mark, await readOwnKeys(storage.folder)).catch(() => undefined);
+  const history = await readHistory(accessStore(access), issuer.state, storage.isShared, mark?.heads);
   repair.needsBackup.push(...history.lost.map((entry) => `the action of entry ${entry}`));
   await repairCredentials(repair, access, history);
   await removeUnsealed(repair, access);
-  await repairIssuers(repair, issuers, olderIssuers, history);
+  await repairIssuers(repair, issuers, olderIssuers, { history, mark });
   await repairChains(repair, issuers, olderIssuers);
   return { mended: [...new Set(repair.mended)], needsBackup: repair.needsBackup };
 }
@@ -155,11 +156,10 @@ async function repairIssuers(
   repair: Repair,
   { db }: Tables<IssuerTables>,
   older: Tables<IssuerTables> | undefined,
-  history: History,
+  { history, mark }: Pick<IssuerProofParts, "history" | "mark">,
 ): Promise<void> {
   const { storage, issuer, origin, saveEvidence, mended, needsBackup } = repair;
   const { folder, isShared } = storage;
-  const mark = await readNotaryMark(folder.mark, await readOwnKeys(folder)).catch(() => undefined);
   const ownIds = await readKeyIds(folder);
   const parts: IssuerProofParts = { issuer, history, mark, ownIds, ownName: localUserName(origin), isShared };
   const rows = new Map((await db.selectFrom("issuers").selectAll().execute()).map((row) => [row.id, row]));

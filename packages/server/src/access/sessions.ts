@@ -3,6 +3,7 @@
  * age, and by signing out.
  */
 import { AttestryError } from "@attestry/core";
+import type { LateEnding, LateEndings } from "./late-endings.ts";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { ActionLog } from "./record-action.ts";
 import type { Principal, Role } from "./roles.ts";
@@ -35,7 +36,7 @@ export interface Sessions {
   start(who: { readonly name: string; readonly roles: readonly Role[]; readonly provider?: string }): Promise<string>;
   /** The session with that id, if it has not ended; resets its inactivity. */
   find(id: string): Promise<LiveSession | undefined>;
-  /** Signs out. The end is recorded in the log if the log accepts it. */
+  /** Signs out. If the log refuses entries, the end is recorded later. */
   end(id: string): Promise<void>;
   /** The active sessions, oldest first. Their `key` is not a credential. */
   list(): Promise<Session[]>;
@@ -48,28 +49,23 @@ export interface SessionsParts {
   readonly reader: AccessReader;
   readonly issuer: Pick<NotaryIssuer, "seal">;
   readonly actions: ActionLog;
+  readonly late: LateEndings;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
 }
 
 const principalOf = ({ name, roles }: Session): Principal => ({ name, kind: "session", roles: new Set(roles) });
 
-export function createSessions({ store, reader, issuer, actions, now }: SessionsParts): Sessions {
-  /**
-   * Sessions that were signed out, remembered in memory until they expire. Signing out must work even while the log
-   * refuses entries, and this keeps such a session ended if somebody restores its row.
-   */
-  const signedOut = new Map<string, number>();
+/** The action that ends a session. @param time whole seconds of Unix time */
+export function sessionEnding(who: LateEnding["who"], { key, name, startedAt }: Session, time: number): LateEnding {
+  const facts = { name, startedAt };
+  return { what: `session ${key}`, action: "session-ended", who: { name: who.name, kind: who.kind }, facts, time };
+}
+
+export function createSessions({ store, reader, issuer, actions, late, now }: SessionsParts): Sessions {
   const sealOf = (session: Session): Promise<string> => issuer.seal(sessionContent(session));
   const isLive = ({ key, startedAt, seenAt }: Session): boolean =>
-    !signedOut.has(key) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
-
-  function logEnd(who: Principal, { key, name, startedAt }: Session): Promise<void> {
-    const states = [stateEnding(`session ${key}`, now())];
-    return actions.perform(who, { action: "session-ended", facts: { name, startedAt }, states }, () =>
-      store.removeSession(key),
-    );
-  }
+    !late.has(`session ${key}`) && now() < startedAt + sessionLimits.absolute && now() < seenAt + sessionLimits.idle;
 
   return {
     async start({ name, roles, provider }): Promise<string> {
@@ -96,12 +92,8 @@ export function createSessions({ store, reader, issuer, actions, now }: Sessions
 
     async end(id: string): Promise<void> {
       const key = hashSecret(id);
-      for (const [old, at] of signedOut) if (now() >= at + sessionLimits.idle) signedOut.delete(old);
       const session = await reader.session(key);
-      if (session !== undefined && isLive(session)) {
-        signedOut.set(key, now());
-        await logEnd(principalOf(session), session).catch(() => {});
-      }
+      if (session !== undefined && isLive(session)) await late.end(sessionEnding(principalOf(session), session, now()));
       await store.removeSession(key);
     },
 
@@ -110,7 +102,8 @@ export function createSessions({ store, reader, issuer, actions, now }: Sessions
     async endFor(who: Principal, key: string): Promise<void> {
       const session = await reader.session(key);
       if (session === undefined) throw new AttestryError("NOT_FOUND");
-      await logEnd(who, session);
+      const { what, action, facts, time } = sessionEnding(who, session, now());
+      await actions.perform(who, { action, facts, states: [stateEnding(what, time)] }, () => store.removeSession(key));
     },
   };
 }

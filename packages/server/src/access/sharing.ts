@@ -1,22 +1,24 @@
 /** What access control needs in addition when several notaries share its tables. */
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError, type PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
+import { namesOf } from "../keys/own-keys.ts";
+import type { HeadRun } from "../log/head-run.ts";
 import type { OwnState } from "../log/map/own-state.ts";
 import type { Notary } from "../notary/notary.ts";
-import type { ActionLog } from "./record-action.ts";
-import { startPrincipal } from "./recovery.ts";
-import { type Ended, readEnding, sharedEnding, stateEnding } from "./state/endings.ts";
+import type { SealedRows } from "../peers/sealed-rows.ts";
 import { type History, readHistory } from "./state/history.ts";
 import type { AccessStore, Action } from "./store.ts";
 
 /**
  * Returns the history with every action that any notary has acknowledged so far.
  * @param own is read at each call, since the notary's list of its own keys may grow
+ * @param marked as for `readHistory`
  */
 export function followHistory(
   store: AccessStore,
   own: { readonly state: OwnState },
   notary: Pick<Notary, "status" | "state">,
+  marked: HeadRun | undefined,
 ): () => Promise<History> {
   const lock = createLock();
   let history: History | undefined;
@@ -27,7 +29,8 @@ export function followHistory(
     if (history !== undefined && size === notary.status.head.size) return history;
     return lock.run(async () => {
       const { head } = notary.status;
-      if (history === undefined || !(await history.catchUp())) history = await readHistory(store, own.state, true);
+      if (history === undefined || !(await history.catchUp()))
+        history = await readHistory(store, own.state, true, marked);
       size = head.size;
       return history;
     });
@@ -51,26 +54,26 @@ export function createBehindCheck(
   };
 }
 
-/** Each takes 64 bytes of a statement. */
-const sharedAtOnce = 100;
+const keyNote = "own key";
 
 /**
- * Records in the log that the database has the actions that came from a data folder. From then on, each notary can
- * tell that such an action was deleted, rather than left in a folder that has not started since its upgrade.
- * @throws as `ActionLog.record`
+ * Refuses a folder whose own key another notary has replaced, as after joining with an old file. Such a notary would not
+ * see what the new key records, revocations included.
+ * @param keys the folder's own keys, including earlier ones
+ * @throws USAGE, UNAVAILABLE_STORAGE
  */
-export async function recordShared(history: History, own: OwnState, actions: ActionLog, now: number): Promise<void> {
-  const unrecorded: Ended[] = [];
-  for (const { event } of history.actions)
-    if ((await readEnding(own, sharedEnding(event))) === undefined) unrecorded.push(sharedEnding(event));
-  while (unrecorded.length > 0) {
-    const states = unrecorded.splice(0, sharedAtOnce).map((what) => stateEnding(what, now));
-    await actions
-      .perform(startPrincipal, { action: "actions-shared", facts: { actions: states.length }, states }, async () => {})
-      .catch((error: unknown) => {
-        if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // another notary was first
-      });
+export async function checkOwnKey(
+  notes: SealedRows,
+  { name }: { readonly name: string },
+  keys: readonly PublicKey[],
+): Promise<void> {
+  const [known, told] = [namesOf(keys), await notes.read<{ current: string; known: string[] }>(keyNote)];
+  if (told?.known.includes(name) && !known.includes(told.current)) {
+    const message =
+      "Another notary of this database has replaced keys/custody.pem. Write a new join file there, and join with it in an empty folder (docs/several-notaries.md).";
+    throw new AttestryError("USAGE", message);
   }
+  if (told?.current !== name) await notes.write(keyNote, { current: name, known });
 }
 
 /** Milliseconds after which an action counts as interrupted: one that is in the log, and one that is not. */

@@ -20,7 +20,7 @@ import {
   type LedgerStatus,
   type LedgerWorker,
 } from "./ledger-worker.ts";
-import { type AnchorStoreOptions, openAnchorStore } from "./open-store.ts";
+import { type AnchorStoreOptions, openAnchorStore, removeMovedAnchors } from "./open-store.ts";
 import { createAnchorSealCheck, sealedStore } from "./seals.ts";
 import { describeAnchor, type StoredAnchors, storedAnchors } from "./stored-anchors.ts";
 
@@ -35,6 +35,8 @@ export interface AnchoringOptions extends AnchorStoreOptions {
    * Called with the log's newest head on the ledger, or with a head that was sent to the ledger: `Continuity.check`.
    */
   check(seen: SeenHead, who: string): Promise<unknown>;
+  /** Whether the log may be an older copy. */
+  isBehind(): boolean;
   /** Called for damaged anchors. */
   readonly mismatches?: Mismatches;
   readonly logger: Logger;
@@ -69,12 +71,12 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
   try {
     await using opening = new AsyncDisposableStack();
     const isSealed = createAnchorSealCheck(signer.publicKey, options.keyChanges);
-    const store = sealedStore(await openAnchorStore(options, isSealed), signer, isSealed, (record) =>
-      options.mismatches?.report("anchors", describeAnchor(record)),
-    );
+    const sealed = (rows: AnchorStore): AnchorStore =>
+      sealedStore(rows, signer, isSealed, (record) => options.mismatches?.report("anchors", describeAnchor(record)));
+    const store = sealed(await openAnchorStore(options, isSealed, (file) => checkSent(sealed(file), options)));
     opening.defer(store.close);
     const names = await store.ledgers(origin);
-    await checkSent(store, names, options);
+    await checkSent(store, options);
     opening.move();
     return anchorWith(store, names, options);
   } catch (error) {
@@ -100,8 +102,8 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
 /**
  * Checks that the newest head sent to each ledger is still in the log. It must be, since only durable heads are sent.
  */
-async function checkSent(store: AnchorStore, names: readonly string[], options: AnchoringOptions): Promise<void> {
-  for (const name of names) {
+async function checkSent(store: AnchorStore, options: AnchoringOptions): Promise<void> {
+  for (const name of await store.ledgers(options.origin)) {
     try {
       const [newest] = await store.list(name, options.origin, { limit: 1, order: "descending" });
       if (newest?.proof !== undefined) await checkStoredProof(newest); // a damaged anchor says nothing about the log
@@ -135,11 +137,20 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   const aboutOf = (name: string): LedgerDetails =>
     workers.find(({ opened }) => opened?.ledger.name === name)?.opened?.about ?? {};
 
+  /** The folder keeps its file until no ledger can object any more that the database is an older copy. */
+  async function finishMove(): Promise<void> {
+    if (signal.aborted || options.isBehind()) return;
+    await removeMovedAnchors(options.storage, options.readHead().size).catch((err: unknown) =>
+      logger.error({ err }, "anchors.db stays in the data folder until the next start"),
+    );
+  }
+
   return {
     start(): void {
       const others = workers.filter((_, at) => isElsewhere(options.ledgers[at]));
       const enough = pause(longestAsking, { signal, ref: false });
       if (others.length > 0) asked = Promise.race([enough, Promise.all(others.map((one) => one.asked))]);
+      asked = asked.then(finishMove);
       running = workers.map((worker) => worker.run().catch((err) => logger.error({ err }, "anchoring ended")));
     },
     awaitAsked: () => asked,

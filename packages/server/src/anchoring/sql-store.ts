@@ -47,6 +47,16 @@ export function sharedAnchors({ db, dialect, close }: Tables<AnchorTables>): Anc
   };
 }
 
+/** Replaces a row, even a final one. */
+export async function overwriteAnchor({ db, dialect }: Tables<AnchorTables>, record: AnchorRecord): Promise<void> {
+  const { ledger, origin, size, ...values } = toRow(record, dialect);
+  await db
+    .updateTable("anchor")
+    .set(values)
+    .where((is) => is.and({ ledger, origin, size }))
+    .execute();
+}
+
 function toRow(record: AnchorRecord, { noBytes }: Dialect): Row {
   const { ledger, kind, origin, size, state, journal = null, place, proof = noBytes, problem = null } = record;
   const block = { block: place?.block ?? null, block_id: place?.id ?? null, block_time: place?.time ?? null };

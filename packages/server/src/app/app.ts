@@ -6,6 +6,7 @@ import { createIdentify } from "../access/identify.ts";
 import { issuerRoutes } from "../access/routes/issuers.ts";
 import { sessionRoutes } from "../access/routes/sessions.ts";
 import { accessRoutes } from "../access/routes/tokens.ts";
+import { matcherOf } from "../access/secrets.ts";
 import { deviceRoutes } from "../devices/routes.ts";
 import type { Guards } from "../guards/guards.ts";
 import { guardRoutes } from "../guards/routes.ts";
@@ -156,7 +157,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     }),
     networks: options.networks,
   };
-  addAccessHook(app, options.access?.identify ?? createIdentify({ adminToken: options.adminToken }));
+  const isAdmin = options.adminToken === undefined ? (): boolean => false : matcherOf(options.adminToken);
+  addAccessHook(app, options.access?.identify ?? createIdentify({ isAdmin }));
   if (options.securityLog !== undefined) addSecurityHook(app, options.securityLog);
   addBehindHook(app, notary);
   addAnswerSigning(app, notary);

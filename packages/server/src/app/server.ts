@@ -239,13 +239,24 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const url = await listen(app, host, port);
   const moved = options.serveOnly === true ? [] : ((await registers?.reachedAt(url)) ?? []);
   const unprinted = (await sealProblem(agency))?.join(" ");
-  const warnings = [...moved, ...(pdfSigning?.warnings ?? []), ...(unprinted === undefined ? [] : [unprinted])];
+  const warnings = [
+    ...moved,
+    ...access.warnings,
+    ...(pdfSigning?.warnings ?? []),
+    ...(unprinted === undefined ? [] : [unprinted]),
+  ];
   for (const warning of warnings) logger.warn(warning);
   logger.info({ url, origin: notary.origin, treeSize: notary.status.head.size }, "listening");
   const hosting = options.anchoring?.find((one) => one.registers !== undefined);
   const ledger = hosting?.registers && hostAmong(peers, hosting, hosting.registers);
   if (options.serveOnly !== true) registers?.connectLedger(options.ledgerRegisters ?? [], ledger);
-  setImmediate(notary.startAnchoring); // loaded after the server has answered its first caller: the drivers load slowly
+  const startWork = (): Promise<void> => {
+    notary.startAnchoring();
+    return access.start();
+  };
+  // The ledgers' drivers load slowly, so normally the server answers its first caller before.
+  if (access.hasUnrecorded) await startWork();
+  else setImmediate(startWork);
   peers?.offer(leading);
   await peers?.beat().catch(() => {}); // otherwise the next beat tells the others
   opening.defer(async () => peers?.leave()); // before the parts are closed that its tasks use

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError, encodeBase64Url, isAttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
-import { readPrivateFile, writePrivateFile } from "../system/private-file.ts";
+import { readPrivateFile, replacePrivateFile, writePrivateFile } from "../system/private-file.ts";
 import { systemReason } from "../system/system-reason.ts";
 import { databasePath } from "./database-path.ts";
 
@@ -30,6 +30,8 @@ export interface DataFolder {
   /** Exists in a folder of `attestry demo`. */
   readonly demoMark: string;
   readonly adminToken: string;
+  /** Sessions, links and administrator's tokens that have ended, until the log records that. */
+  readonly unloggedEndings: string;
   /** Sign-ins and refusals. */
   readonly securityLog: string;
   readonly witness: string;
@@ -83,6 +85,7 @@ export function dataFolder(folder: string): DataFolder {
     agency: join(folder, "agency.json"),
     demoMark: join(folder, "attestry-demo.json"),
     adminToken: join(folder, "admin.token"),
+    unloggedEndings: join(folder, "endings.json"),
     witness: join(folder, "witness.db"),
     missingCheckpoint: join(folder, "missing.checkpoint"),
     clock: join(folder, "clock.json"),
@@ -163,7 +166,15 @@ export async function openAdminToken(path: string): Promise<string> {
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
   }
+  return writeAdminToken(path, writePrivateFile);
+}
+
+/** Writes a new token, by default over the old one. @throws as `openAdminToken` */
+export async function writeAdminToken(
+  path: string,
+  write: typeof writePrivateFile = replacePrivateFile,
+): Promise<string> {
   const token = encodeBase64Url(randomBytes(32));
-  await writePrivateFile(path, `${token}\n`);
+  await write(path, `${token}\n`);
   return token;
 }

@@ -100,7 +100,7 @@ function noLog({ folder }: DataFolder): AttestryError {
 }
 
 function otherKeys(cause: AttestryError): AttestryError {
-  const message = `${cause.message} If the log's keys were replaced, copy the newest folder keys/ here (docs/keys.md).`;
+  const message = `${cause.message} If the log's keys were replaced, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/keys.md).`;
   return new AttestryError(cause.code, message, { cause });
 }
 

@@ -83,13 +83,14 @@ async function compose(
   const isFit = (): boolean => continuity.refusal === undefined;
   const peers = await openPeers(storage, { ...sealing, isFit, serveOnly, times }, opening);
   const anchoring = await createAnchoring({
-    ...{ ...sealing, storage, peers, serveOnly },
+    ...{ ...sealing, storage, peers },
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
     folder: options.anchorsFolder ?? folder.folder,
     readHead: () => sequencer.head,
     hasHead: (head) => hasSignedHead(store, signer, head),
     check: continuity.check,
+    isBehind: () => !isFit(),
   });
   opening.defer(() => anchoring.close());
   const witnesses = createWitnesses(options, {

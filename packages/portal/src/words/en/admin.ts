@@ -322,6 +322,7 @@ export const words = {
     older: "Show older ones",
     names: {
       "token-added": "Token created or certificate enrolled",
+      "admin-token-replaced": "Administrator's token replaced",
       "link-used": "Sign-in link used",
       "actions-shared": "Earlier actions moved into the database",
       "token-adopted": "Token of an earlier version recorded",

@@ -329,6 +329,7 @@ export const words: typeof en = {
     older: "Mostrar anteriores",
     names: {
       "token-added": "Clave de acceso creada o certificado inscrito",
+      "admin-token-replaced": "Clave de acceso del administrador reemplazada",
       "link-used": "Enlace de acceso usado",
       "actions-shared": "Acciones anteriores trasladadas a la base de datos",
       "token-adopted": "Clave de acceso de una versión anterior registrada",

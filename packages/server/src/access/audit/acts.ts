@@ -2,9 +2,10 @@
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { AuditedLog } from "../../log/audit/read-log.ts";
+import type { HeadRun } from "../../log/head-run.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
 import { stateEnding, unshared } from "../state/endings.ts";
-import { allActions } from "../state/history.ts";
+import { allActions, wasStoredWith } from "../state/history.ts";
 import type { AccessStore, Action } from "../store.ts";
 
 export interface Acts {
@@ -25,6 +26,7 @@ const cure = "Run attestry repair; a lost action comes back only from a backup."
 /**
  * @param own The names of the notary's own keys, including earlier ones.
  * @param where Where the store is: the only notary's file, the file of one of several notaries, or their database.
+ * @param marked The heads that the folder's `notary.mark` counts.
  */
 export async function checkActs(
   store: Pick<AccessStore, "listActions" | "listPendingActions">,
@@ -32,6 +34,7 @@ export async function checkActs(
   own: readonly string[],
   found: Finding[],
   where: "file" | "file of several" | "database",
+  marked: HeadRun | undefined,
 ): Promise<Acts> {
   const rows = new Map<number, Action>();
   for await (const row of allActions(store)) {
@@ -44,7 +47,8 @@ export async function checkActs(
     rows.set(entry, row);
   }
   const list: RecordedAction[] = [];
-  let [isWhole, elsewhere, foreign] = [true, 0, 0];
+  const unproved: number[] = [];
+  let [isWhole, foreign] = [true, 0];
   const stated = new Set<string>();
   const entries = await Array.fromAsync(log.ofKind(own, actionSubject, actionContentType));
   for (const { statement } of entries) for (const { name } of statement.facts ?? []) stated.add(encodeHex(name));
@@ -60,15 +64,12 @@ export async function checkActs(
     }
     if (row === undefined && (await isPending(store, statement.digest))) continue; // the action is still being recorded
     isWhole = false;
-    if (row === undefined && mayBeElsewhere(statement.digest)) {
-      elsewhere += 1;
-      continue;
-    }
-    const what = row === undefined ? "is missing from access.db" : "differs from the one in access.db";
-    const message = `The administrative action whose hash is entry ${index} of the log ${what}. ${cure}`;
-    const hashes = row && { expected: encodeHex(statement.digest), found: encodeHex(sha256(row.event)) };
-    found.push({ record: "act", problem: row ? "changed" : "missing", at: { entry: index }, ...hashes, message });
+    if (row !== undefined) found.push(changed(index, statement.digest, row));
+    else if (mayBeElsewhere(statement.digest)) unproved.push(index);
+    else found.push(missing(index));
   }
+  const deleted = unproved.filter((index) => wasStoredWith(list, marked, index));
+  found.push(...deleted.map(missing));
   for (const [index, { event }] of rows) {
     isWhole = false;
     const statement = await log.entry(index);
@@ -82,7 +83,20 @@ export async function checkActs(
     const message = `access.db has an administrative action for entry ${index} of the log, which ${which}. ${cure}`;
     found.push({ record: "act", problem: "extra", at: { entry: index }, message });
   }
-  return { list, isWhole, elsewhere, foreign, stated };
+  return { list, isWhole, elsewhere: unproved.length - deleted.length, foreign, stated };
+}
+
+const nameOf = (entry: number): string => `The administrative action whose hash is entry ${entry} of the log`;
+
+function missing(entry: number): Finding {
+  const message = `${nameOf(entry)} is missing from access.db. ${cure}`;
+  return { record: "act", problem: "missing", at: { entry }, message };
+}
+
+function changed(entry: number, digest: Uint8Array, { event }: Action): Finding {
+  const message = `${nameOf(entry)} differs from the one in access.db. ${cure}`;
+  const hashes = { expected: encodeHex(digest), found: encodeHex(sha256(event)) };
+  return { record: "act", problem: "changed", at: { entry }, ...hashes, message };
 }
 
 async function isPending(store: Pick<AccessStore, "listPendingActions">, digest: Uint8Array): Promise<boolean> {

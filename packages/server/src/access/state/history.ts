@@ -3,6 +3,7 @@
  * the events, which are checked against the statements' hashes. Each event is read once.
  */
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
+import type { HeadRun } from "../../log/head-run.ts";
 import type { OwnState, Proved } from "../../log/map/own-state.ts";
 import { actionContentType, actionSubject, parseAction, type RecordedAction } from "../action-event.ts";
 import type { AccessStore, Action } from "../store.ts";
@@ -17,8 +18,8 @@ export interface History {
   /** The entries whose events are missing from the store. */
   readonly lost: readonly number[];
   /**
-   * The index of the newest lost action that states no facts, as actions of the first releases do; -1 if there is none.
-   * That action may have revoked anything that was added before it.
+   * The index of the newest missing action that states no facts, as actions of the first releases do; -1 if there is
+   * none. That action may have revoked anything that was added before it, also if it may still be in another folder.
    */
   readonly unknownAt: number;
   /** Adds an action that this process has registered. */
@@ -35,9 +36,15 @@ const overtaking = 20;
 
 /**
  * @param isShared whether actions of earlier versions may still be in the data folders of other notaries
+ * @param marked the heads that this folder's `notary.mark` counts
  * @throws as `LogState.read`
  */
-export async function readHistory(store: ActionRows, own: OwnState, isShared: boolean): Promise<History> {
+export async function readHistory(
+  store: ActionRows,
+  own: OwnState,
+  isShared: boolean,
+  marked?: HeadRun,
+): Promise<History> {
   // The entries are listed before the rows are read, since an action's row is written before its entry.
   const indexes = await own.indexesOf(actionContentType, actionSubject);
   const rows = await actionsByDigest(store);
@@ -45,6 +52,7 @@ export async function readHistory(store: ActionRows, own: OwnState, isShared: bo
   const actions: Proved<RecordedAction>[] = [];
   const expected = emptyExpected();
   const lost: number[] = [];
+  const unproved: number[] = [];
   let unknownAt = -1;
 
   function add(row: Action): void {
@@ -73,11 +81,22 @@ export async function readHistory(store: ActionRows, own: OwnState, isShared: bo
     const row = digest && rows.get(encodeHex(digest));
     if (row !== undefined) add({ ...row, entryIndex });
     if (row !== undefined) continue;
-    if (isShared && digest !== undefined && (await readEnding(own, unshared(digest))) === undefined) continue;
-    lost.push(entryIndex);
     if (facts === undefined) unknownAt = entryIndex;
+    const isUnshared = isShared && digest !== undefined && (await readEnding(own, unshared(digest))) === undefined;
+    (isUnshared ? unproved : lost).push(entryIndex);
   }
+  lost.push(...unproved.filter((entry) => wasStoredWith(actions, marked, entry)));
   return { actions, expected, lost, unknownAt, add, catchUp };
+}
+
+/**
+ * Whether the action of that entry was in the same data folder as one of these actions, or as the mark. A notary signs
+ * the head of each of its own actions, and its actions and its mark say which heads it has signed. If such an action is
+ * missing, it was deleted: it cannot be waiting in the folder of another notary.
+ */
+export function wasStoredWith(actions: readonly RecordedAction[], marked: HeadRun | undefined, entry: number): boolean {
+  const covers = (run: HeadRun | undefined): boolean => run !== undefined && run.from <= entry && entry < run.size;
+  return covers(marked) || actions.some(({ kept }) => covers(kept?.heads));
 }
 
 function unlessDamaged(error: unknown): undefined {

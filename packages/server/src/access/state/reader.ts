@@ -3,6 +3,7 @@
  * on are read through this module.
  */
 import type { AttestryError } from "@attestry/core";
+import { createSealCheck } from "../../keys/seal.ts";
 import type { Proved } from "../../log/map/own-state.ts";
 import type { NotaryIssuer } from "../notary-issuer.ts";
 import { isRole } from "../roles.ts";
@@ -33,7 +34,7 @@ export interface AccessReader {
 
 export interface AccessReaderParts {
   readonly store: AccessStore;
-  readonly issuer: Pick<NotaryIssuer, "state" | "isSealed">;
+  readonly issuer: Pick<NotaryIssuer, "state" | "isSealed" | "publicKey">;
   readonly history: () => Promise<History>;
   /** On a shared database: rejects if a credential, or a session that began at that time, may have ended unseen. */
   readonly checkCurrent?: ((sessionStart?: number) => Promise<void>) | undefined;
@@ -41,6 +42,8 @@ export interface AccessReaderParts {
 
 export function createAccessReader({ store, issuer, history, checkCurrent }: AccessReaderParts): AccessReader {
   const report = (what: string): AttestryError => issuer.state.log.mismatches.report("access", what);
+  // A replaced key may have been stolen, so the sessions and codes that it sealed have ended with it.
+  const isSealedNow = createSealCheck([issuer.publicKey]);
 
   async function logged(id: string, token: ExpectedToken, row: Credential | undefined): Promise<Proved<Credential>> {
     const revokedAt = token.revokedAt ?? (await readEnding(issuer.state, `token ${id}`))?.at;
@@ -58,7 +61,9 @@ export function createAccessReader({ store, issuer, history, checkCurrent }: Acc
 
   async function session(row: Session | undefined): Promise<Proved<Session> | undefined> {
     if (row === undefined) return undefined;
-    if (!(await issuer.isSealed(sessionContent(row), row.seal))) return void report("a session");
+    const content = sessionContent(row);
+    if (!(await isSealedNow(content, row.seal)))
+      return (await issuer.isSealed(content, row.seal)) ? undefined : void report("a session");
     return (await readEnding(issuer.state, `session ${row.key}`)) === undefined ? (row as Proved<Session>) : undefined;
   }
 
@@ -101,7 +106,8 @@ export function createAccessReader({ store, issuer, history, checkCurrent }: Acc
       const row = await store.findInvitation(key);
       if (row === undefined) return undefined;
       if (checkCurrent !== undefined) await history();
-      const isSealed = await issuer.isSealed(invitationContent(row), row.seal);
+      const isSealed = await isSealedNow(invitationContent(row), row.seal);
+      if (!isSealed && (await issuer.isSealed(invitationContent(row), row.seal))) return undefined;
       if (isSealed && (await readEnding(issuer.state, `code ${key}`)) === undefined) return row as Proved<Invitation>;
       // Another request may have used the code since its row was read.
       if ((await store.findInvitation(key)) !== undefined) report("an enrollment code");

@@ -74,7 +74,7 @@ async function compare(options: SettingsAuditOptions): Promise<SettingsAudit> {
   const isInDatabase = currentStorage(storage, accessSchema).isShared;
   const where = isInDatabase ? "database" : storage.isShared ? "file of several" : "file";
   const acts = access
-    ? await checkActs(access, options.log, options.own, findings, where)
+    ? await checkActs(access, options.log, options.own, findings, where, mark?.heads)
     : { list: [], isWhole: false, elsewhere: 0, foreign: 0, stated: new Set<string>() };
   if (acts.foreign > 0)
     unknown.push(

@@ -3,13 +3,17 @@
  */
 
 import { existsSync } from "node:fs";
-import { rename, rm } from "node:fs/promises";
+import { readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
+import { adminTokenEnding } from "../../access/admin-token.ts";
+import { readLateEndings, writeLateEndings } from "../../access/late-endings.ts";
+import { localPrincipal } from "../../access/roles.ts";
+import { sessionEnding } from "../../access/sessions.ts";
 import { openAccessStore } from "../../access/sql-store.ts";
 import { lockFolder } from "../../db/sqlite/database.ts";
 import { openStorage } from "../../db/storage.ts";
-import { type DataFolder, dataFolder, openAdminToken } from "../../folder/data-folder.ts";
+import { type DataFolder, dataFolder, writeAdminToken } from "../../folder/data-folder.ts";
 import { checkRestored } from "../../folder/folder-state.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
 import { readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
@@ -61,7 +65,8 @@ export async function retireTimeStampKeys(data: string): Promise<string> {
 }
 
 /**
- * Replaces the administrator's token. Also ends all portal sessions, since the old token may have opened them.
+ * Replaces the administrator's token. Also ends all portal sessions, since the old token may have opened them. The
+ * notary's next start records both in the log.
  * @param database the address of the notary's database, if it has one
  * @returns the path of the token's file
  * @throws as `lockKeys`
@@ -76,11 +81,18 @@ export async function replaceAdminToken(data: string, database?: string | undefi
   const storage = await openStorage(folder, database);
   const store = await openAccessStore(storage).finally(storage.close);
   try {
-    for (const { key } of await store.listSessions()) await store.removeSession(key);
+    const [sessions, now] = [await store.listSessions(), Math.floor(Date.now() / 1000)];
+    // A token that others could read is refused by the notary, and is the one that most needs replacing.
+    const old = existsSync(folder.adminToken) ? await readFile(folder.adminToken, "utf8") : undefined;
+    await writeLateEndings(folder.unloggedEndings, [
+      ...(await readLateEndings(folder.unloggedEndings)),
+      ...(old === undefined ? [] : [adminTokenEnding(old.trim(), now)]),
+      ...sessions.map((session) => sessionEnding(localPrincipal, session, now)),
+    ]);
+    for (const { key } of sessions) await store.removeSession(key);
   } finally {
     await store.close();
   }
-  await rm(folder.adminToken, { force: true });
-  await openAdminToken(folder.adminToken);
+  await writeAdminToken(folder.adminToken);
   return folder.adminToken;
 }

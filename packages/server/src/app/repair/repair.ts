@@ -2,6 +2,7 @@
 import { existsSync, rmSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Logger, pino } from "pino";
+import { removeMovedAccess } from "../../access/move.ts";
 import { openNotaryIssuer } from "../../access/notary-issuer.ts";
 import { repairAccess } from "../../access/repair.ts";
 import { repairAnchors } from "../../anchoring/repair.ts";
@@ -190,7 +191,9 @@ async function repairFeatures(job: Job): Promise<Pick<KeyWrapper, "unwrap"> | un
   const now = (): number => Math.floor(Date.now() / 1000);
   const issuer = await openNotaryIssuer({ notary, path: storage.folder.custodyKey, passphrase, now });
   const parts = { ...partsOf(job), issuer, origin: notary.origin, logger };
-  note(job, await attempt(job, "tokens and issuers", ["access.db"], () => repairAccess(parts)));
+  const access = await attempt(job, "tokens and issuers", ["access.db"], () => repairAccess(parts));
+  note(job, access);
+  if (access !== undefined) await removeMovedAccess(notary);
   const { names, reason = "" } = job.writeOff ?? {};
   const announce = (register: string, what: string) => announceWriteOff(parts, { register, what, reason });
   const writeOff = names && { names, announce };

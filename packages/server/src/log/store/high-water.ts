@@ -4,8 +4,9 @@
  */
 
 import { closeSync, constants, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
+import { open } from "node:fs/promises";
 import { join } from "node:path";
-import { encodeHex } from "@attestry/core";
+import { AttestryError, encodeHex } from "@attestry/core";
 import { syncFolderSync } from "@attestry/files";
 import type { Head } from "./log-store.ts";
 
@@ -16,7 +17,7 @@ export interface HighWaterMark {
 
 /**
  * Written with each durable head that the process creates or reads, and not synced: it survives a killed process; after
- * a power cut it may be behind the log, never ahead of it.
+ * a power cut it may be behind the log, never ahead of it. `syncHighWaterMark` syncs it where that matters.
  */
 export interface HighWaterWriter {
   /** Ignores heads older than the last one. */
@@ -76,4 +77,21 @@ export function openHighWaterMark(folder: string): HighWaterWriter {
     },
     close: () => closeSync(descriptor),
   };
+}
+
+/**
+ * Makes the mark durable, before the folder gives up other evidence of how long the log is.
+ * @param size the least size that it must have, since a failed write of the mark is not reported
+ * @throws UNAVAILABLE_STORAGE
+ */
+export async function syncHighWaterMark(folder: string, size = 0): Promise<void> {
+  const path = highWaterPath(folder);
+  try {
+    if ((readHighWaterMark(folder)?.size ?? 0) < size) throw new RangeError("it is behind the log");
+    await using file = await open(path, "r+");
+    await file.sync();
+  } catch (cause) {
+    const message = `${path} cannot be brought up to date. Check the disk, and restart the notary.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause });
+  }
 }

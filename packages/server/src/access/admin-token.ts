@@ -1,0 +1,72 @@
+/**
+ * The `admin.token` of this data folder, and those of the other running notaries of its database. The log records when
+ * one is replaced, so a copy in another folder or in a join file is of no use from then on.
+ */
+import type { Logger } from "pino";
+import { writeAdminToken } from "../folder/data-folder.ts";
+import type { OwnState } from "../log/map/own-state.ts";
+import type { Peers } from "../peers/peers.ts";
+import type { LateEnding, LateEndings } from "./late-endings.ts";
+import { localPrincipal } from "./roles.ts";
+import { hashSecret, matcherOf } from "./secrets.ts";
+import { type Ended, readEnding } from "./state/endings.ts";
+
+export interface AdminTokenParts {
+  readonly path: string;
+  /** The content of that file. */
+  readonly token: string;
+  readonly issuer: { readonly state: OwnState };
+  readonly late: Pick<LateEndings, "has">;
+  /** Reads what other notaries have recorded. */
+  readonly catchUp: () => Promise<unknown>;
+  readonly peers: Pick<Peers, "tell" | "heard" | "onBeat"> | undefined;
+  readonly logger: Pick<Logger, "warn">;
+}
+
+export interface AdminTokens {
+  accepts(token: string): Promise<boolean>;
+  /** What the operator must know about this start. */
+  readonly warnings: readonly string[];
+}
+
+const topic = "admin token";
+const endOf = (token: string): Ended => `admin ${hashSecret(token)}`;
+
+/** The action that ends a token. @param time whole seconds of Unix time */
+export function adminTokenEnding(token: string, time: number): LateEnding {
+  const { name, kind } = localPrincipal;
+  return { what: endOf(token), action: "admin-token-replaced", who: { name, kind }, facts: {}, time };
+}
+
+/** If the folder's token was replaced elsewhere, now or later, the folder gets a new one. @throws UNAVAILABLE_STORAGE */
+export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminTokens> {
+  const { path, issuer, late, catchUp, peers, logger } = parts;
+  const warning = `The token in ${path} had been replaced, so the file has a new one.`;
+  let own = parts.token;
+
+  /** The operator needs the token most when the log cannot be read, so such a failure does not refuse it. */
+  async function hasEnded(token: string): Promise<boolean> {
+    if (late.has(endOf(token))) return true;
+    return (await readEnding(issuer.state, endOf(token)).catch(() => undefined)) !== undefined;
+  }
+
+  async function renew(): Promise<boolean> {
+    if (!(await hasEnded(own))) return false;
+    own = await writeAdminToken(path);
+    return true;
+  }
+
+  const warnings = (await renew()) ? [warning] : [];
+  peers?.tell(topic, () => hashSecret(own));
+  peers?.onBeat(async () => (await renew()) && logger.warn(warning));
+  return {
+    warnings,
+    async accepts(token) {
+      // A balancer may send one folder's token to any notary.
+      if (!matcherOf(own)(token) && peers?.heard(topic).includes(hashSecret(token)) !== true) return false;
+      if (peers === undefined) return true;
+      await catchUp().catch(() => {});
+      return !(await hasEnded(token));
+    },
+  };
+}

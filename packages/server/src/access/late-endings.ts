@@ -1,0 +1,148 @@
+/**
+ * Endings that cannot wait for the log: a sign-out, the use of a sign-in link, a replaced `admin.token`. Removing a row
+ * is not enough, since the row can be put back. So until the log has such an ending, the notary keeps it in the data
+ * folder, tells it to the other notaries of its database, and tries again to record it.
+ */
+import { rm } from "node:fs/promises";
+import { AttestryError, isAttestryError } from "@attestry/core";
+import { createLock } from "@attestry/core/lock";
+import { backOff } from "@attestry/core/retry";
+import type { Logger } from "pino";
+import { poll } from "../db/shared/poll.ts";
+import type { OwnState } from "../log/map/own-state.ts";
+import type { Peers } from "../peers/peers.ts";
+import { readPrivateFile, replacePrivateFile } from "../system/private-file.ts";
+import type { ActionName } from "./action-event.ts";
+import type { ActionLog } from "./record-action.ts";
+import type { Principal } from "./roles.ts";
+import { type Ended, readEnding, stateEnding } from "./state/endings.ts";
+
+/** What has ended, and the action that records it. */
+export interface LateEnding {
+  readonly what: Ended;
+  readonly action: ActionName;
+  readonly who: Pick<Principal, "name" | "kind">;
+  readonly facts: Readonly<Record<string, string | number>>;
+  /** Whole seconds of Unix time. */
+  readonly time: number;
+}
+
+export interface LateEndings {
+  /** Whether it has ended, although the log may not say so yet. */
+  has(what: Ended): boolean;
+  /** Whether any ending waits for the log. */
+  readonly isWaiting: boolean;
+  /**
+   * Records the ending in the log, or keeps it for later. Resolves to false if the log had it already. Never rejects.
+   */
+  end(ending: LateEnding): Promise<boolean>;
+  /** Records the endings that wait, now and from now on. Never rejects. */
+  start(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface LateEndingsParts {
+  readonly path: string;
+  readonly actions: Pick<ActionLog, "perform">;
+  readonly issuer: { readonly state: OwnState };
+  readonly peers: Pick<Peers, "tell" | "heard" | "beat"> | undefined;
+  readonly logger: Pick<Logger, "error">;
+}
+
+const topic = "endings";
+/** Milliseconds. */
+const [interval, longestPause] = [1000, 300_000];
+
+/** @throws as `readLateEndings` */
+export async function openLateEndings({
+  path,
+  actions,
+  issuer,
+  peers,
+  logger,
+}: LateEndingsParts): Promise<LateEndings> {
+  const waiting = new Map((await readLateEndings(path)).map((one) => [one.what, one]));
+  const [saving, recording] = [createLock(), createLock()];
+  const heard = (): LateEnding[] => peers?.heard<LateEnding[]>(topic).flat() ?? [];
+  const complain = (err: unknown): void =>
+    logger.error({ err }, "an ended session, link or token is not in the log yet");
+  const save = (): Promise<void> => saving.run(() => writeLateEndings(path, [...waiting.values()])).catch(complain);
+  let [failures, nextTry] = [0, Number.POSITIVE_INFINITY];
+
+  async function record({ what, action, who, facts, time }: LateEnding): Promise<boolean> {
+    if ((await readEnding(issuer.state, what)) !== undefined) return false;
+    const wanted = { action, facts, time, states: [stateEnding(what, time)] };
+    return actions
+      .perform({ ...who, roles: new Set() }, wanted, async () => true)
+      .catch((error: unknown) => {
+        if (isAttestryError(error) && error.code === "CONFLICT_EXISTS") return false;
+        throw error;
+      });
+  }
+
+  /** Each failed attempt leaves a pending action, so the pauses grow. */
+  async function recordWaiting(): Promise<void> {
+    if (waiting.size === 0 || performance.now() < nextTry) return;
+    try {
+      for (const ending of waiting.values()) await record(ending).then(() => waiting.delete(ending.what));
+      failures = 0;
+    } catch (error) {
+      complain(error);
+      nextTry = performance.now() + backOff(++failures, interval, longestPause);
+    }
+    await save();
+  }
+
+  /** Takes over what other notaries tell, so that it outlasts them. */
+  async function listen(): Promise<void> {
+    const { size } = waiting;
+    for (const ending of heard())
+      if (!waiting.has(ending.what) && !(await readEnding(issuer.state, ending.what).catch(() => undefined)))
+        waiting.set(ending.what, ending);
+    if (waiting.size !== size) await save();
+  }
+
+  peers?.tell(topic, () => [...waiting.values()]);
+  const stop = poll(interval, () => recording.run(() => recordWaiting().then(listen)));
+  return {
+    has: (what) => waiting.has(what) || heard().some((one) => one.what === what),
+    get isWaiting(): boolean {
+      return waiting.size > 0;
+    },
+    end: (ending) =>
+      record(ending).catch(async (error: unknown) => {
+        complain(error);
+        const isNew = !waiting.has(ending.what);
+        waiting.set(ending.what, ending);
+        await Promise.all([save(), peers?.beat().catch(() => {})]); // a beat that fails is repeated within a second
+        return isNew;
+      }),
+    start() {
+      nextTry = 0;
+      return recording.run(recordWaiting);
+    },
+    async close() {
+      stop();
+      nextTry = Number.POSITIVE_INFINITY;
+      await recording.run(() => saving.run(async () => {}));
+    },
+  };
+}
+
+/** @throws USAGE_FILE, UNAVAILABLE_STORAGE */
+export async function readLateEndings(path: string): Promise<LateEnding[]> {
+  try {
+    const endings = JSON.parse(await readPrivateFile(path)) as LateEnding[];
+    if (endings.every(({ what, time }) => typeof what === "string" && Number.isSafeInteger(time))) return endings;
+  } catch (error) {
+    if (isAttestryError(error) && error.code === "NOT_FOUND") return [];
+    if (isAttestryError(error)) throw error;
+  }
+  const message = `${path} is damaged. Delete it, and end all sessions with attestry key replace admin-token.`;
+  throw new AttestryError("USAGE_FILE", message);
+}
+
+/** Durable when it resolves. @throws UNAVAILABLE_STORAGE */
+export function writeLateEndings(path: string, endings: readonly LateEnding[]): Promise<void> {
+  return endings.length === 0 ? rm(path, { force: true }) : replacePrivateFile(path, `${JSON.stringify(endings)}\n`);
+}
