@@ -10,6 +10,8 @@ test("a join file brings a notary's keys and settings to a new folder", async (t
   const [file, data] = [join(home, "notary.join"), join(newHome, "notary")];
   const options = { home, env: { ATTESTRY_PASSPHRASE: "the passphrase of the join file" } };
   const first = await startNotary(t, home, ["--no-ledger"]);
+  const added = ["token", "add", "clerk", "--role", "reader", "--server", first.url, "--data", first.data];
+  assert.equal((await run(added, { home })).code, 0);
   await first.stop();
   writeFileSync(join(first.data, "agency.json"), JSON.stringify({ name: "Lake County" }));
   const write = () => run(["join", "--export", file, "--data", first.data], options);
@@ -30,6 +32,7 @@ test("a join file brings a notary's keys and settings to a new folder", async (t
     assert.match(mistyped.stderr, /has another passphrase/);
     const other = await run(["join", join(first.data, "agency.json"), "--data", data], options);
     assert.match(other.stderr, /is not a join file/);
+    assert.match((await run(["join", "mistyped.join", "--data", data], options)).stderr, /no such file/);
     assert.ok(!existsSync(data));
   });
 
@@ -38,6 +41,9 @@ test("a join file brings a notary's keys and settings to a new folder", async (t
     assert.equal(statSync(join(data, "keys/log-es256.pem")).mode & 0o077, 0);
     assert.match(readFileSync(join(data, "agency.json"), "utf8"), /Lake County/);
     assert.match((await run(["join", file, "--data", data], options)).stderr, /has a notary's keys already/);
+    const alone = await run(["up", "--data", data, "--port", "0", "--no-ledger"], { home });
+    assert.match(alone.stderr, /there is no log in .* name that with --database/);
+    assert.ok(!existsSync(join(data, "log.db")));
     for (const name of stored) renameSync(join(home, "database", name), join(data, name));
     const second = await startNotary(t, newHome, ["--no-ledger"]);
     assert.deepEqual(second.verifierKeys, first.verifierKeys);

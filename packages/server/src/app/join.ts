@@ -94,7 +94,8 @@ function required(passphrase: string | undefined): string {
 
 async function readJoinFile(file: string, passphrase: string): Promise<Map<string, Uint8Array>> {
   const text = await readFile(file, "utf8").catch((cause: unknown) => {
-    throw new AttestryError("USAGE_FILE", `${file} cannot be read: ${systemReason(cause)}.`, { cause });
+    const reason = existsSync(file) ? systemReason(cause) : "there is no such file";
+    throw new AttestryError("USAGE_FILE", `${file} cannot be read: ${reason}.`, { cause });
   });
   // A store of secrets may change the ends of lines, or drop the last one.
   const [first = "", body = "", ...rest] = text.trim().split(/\r?\n/);

@@ -16,6 +16,7 @@ import {
 import type { IssuerStore } from "./issuers/issuer-store.ts";
 import { lacksIssuers, openIssuerStore } from "./issuers/sql-store.ts";
 import { checkLastChange, finishKeyChange } from "./key-changes.ts";
+import { readHighWaterMark } from "./store/high-water.ts";
 import type { LogStore, SignedHead } from "./store/log-store.ts";
 import { hasLog, openLogStore } from "./store/open.ts";
 
@@ -64,8 +65,11 @@ async function openStore(
       await openLogStore(storage, { origin: name, readOnly: serveOnly, isOwn: isSignedBy(folder) }),
       (one) => one.close(),
     );
+  const marked = serveOnly ? 0 : (readHighWaterMark(folder.folder)?.size ?? 0);
+  const exists = serveOnly || (await hasLog(storage));
+  if (marked > 0 && !exists) throw logElsewhere(storage, marked);
   // A new log without a given origin is opened only after its keys, since the default origin is derived from a key.
-  const there = origin !== undefined || serveOnly || (await hasLog(storage)) ? await open(origin) : undefined;
+  const there = origin !== undefined || exists ? await open(origin) : undefined;
   const head = await there?.readHead();
   if (there !== undefined) await finishKeyChange(folder.keys, there);
   const keys = await openLogKeys(folder.keys, { passphrase, create: head === undefined }).catch((error) => {
@@ -97,6 +101,12 @@ function isSignedBy({ keys }: DataFolder): (origin: string, head: SignedHead) =>
 function noLog({ folder }: DataFolder): AttestryError {
   const message = `There is no log in ${folder}. Name the notary's folder with --data, and its database with --database.`;
   return new AttestryError("USAGE", message);
+}
+
+/** Usually the address of the database is missing or mistyped, so no empty log is left there. */
+function logElsewhere({ folder, isShared }: Storage, size: number): AttestryError {
+  const message = `The log had ${size} entries, but there is no log in ${isShared ? "this database" : folder.folder}. If it is in ${isShared ? "another" : "a"} database, name that with --database or ATTESTRY_DATABASE. If it was lost, restore it (docs/restore.md).`;
+  return new AttestryError("FATAL_CORRUPT", message);
 }
 
 function otherKeys(cause: AttestryError): AttestryError {
