@@ -47,6 +47,12 @@ test("a user who may not migrate is told what to do, and can still read up-to-da
       code: "USAGE",
       message: /as the database's owner/,
     });
+  const newPart = {
+    ...first,
+    name: "new",
+    migrations: [{ up: (migrator) => migrator.run("CREATE TABLE attestry.new ()") }],
+  } satisfies typeof first;
+  await assert.rejects(openTables(clerk, newPart), { code: "USAGE", message: /as the database's owner/ });
   const optional = {
     ...first,
     migrations: [...first.migrations, { up: async () => {}, isOptionalForReaders: true } as const],

@@ -40,7 +40,9 @@ export async function prepareTables(database: Database, schema: Schema, options:
   await migrate(schema, sharedTables(database, schema, migrationTimeout), { version, lock: (on) => lock(schema, on) })
     .catch(fail)
     .catch((error: AttestryError) => {
-      throw found > 0 && error.code === "USAGE" ? needsOwner(schema, found, error) : error;
+      // A new version may bring a whole new part. The creation of tables can also fail for other reasons than rights.
+      const isDenied = found > 0 || error.data?.["sqlState"] === "42501";
+      throw isDenied && error.code === "USAGE" ? needsOwner(schema, found, error) : error;
     });
 }
 
