@@ -213,7 +213,9 @@ export function printApproval({ application, step, words }: Described, output: O
   output.line(
     `You ${isDry ? "would " : ""}approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`,
   );
-  for (const line of [...words.changes, ...nameLimitText(application, words.changes), ...requests.map(requestText)])
+  // An identification's own warning says what its key is.
+  const unexplained = warnings.some(({ code }) => code === "IDENTITY") ? [] : words.changes;
+  for (const line of [...words.changes, ...nameLimitText(application, unexplained), ...requests.map(requestText)])
     output.line(`  ${plain(line)}`);
   for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
 }

@@ -101,11 +101,11 @@ test("another table is mapped by what the dry run proposes", async (t) => {
   assert.equal(plain.error.code, "USAGE");
   assert.match(plain.error.message, /Blatt, Eigentümer, Anteil, Lage.*--dry-run/);
   const { mapping } = await register(home, "import", "land", "gb.csv", "--dry-run");
-  assert.deepEqual(mapping, { number: "Blatt", holder: "Eigentümer", share: "Anteil", fields: { Lage: "Lage" } });
+  assert.deepEqual(mapping, { number: "Blatt", holder: "Eigentümer", share: "Anteil", fields: { address: "Lage" } });
   writeFileSync(join(home, "map.json"), JSON.stringify(mapping));
   assert.equal((await register(home, "import", "land", "gb.csv", "--mapping", "map.json")).imported, 1);
   const { holders, fields } = await register(home, "show", "land", "8201");
-  assert.deepEqual([holders[0].name, fields[0].name, fields[0].value], ["Ä. Müller", "Lage", "Am Bach 3"]);
+  assert.deepEqual([holders[0].name, fields[0].name, fields[0].value], ["Ä. Müller", "address", "Am Bach 3"]);
 });
 
 test("a share is sold once all parties that the rules require have signed; the extract proves it, and the older one is outdated", async (t) => {
