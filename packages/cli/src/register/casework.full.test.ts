@@ -98,8 +98,11 @@ for (const [where, args] of [
         ["a charter", false],
       ],
     );
-    const early = await text("approve", "land", number, "--dry-run", "--key", "bank.pem");
+    // The bank asks without the data folder, whose token would show it every name.
+    const asBank = ["register", "approve", "land", number, "--dry-run", "--key", "bank.pem", "--server", notary.url];
+    const early = (await run(asBank, { home })).stdout;
     assert.match(early, /^You would approve.*shown once another official.*still to approve: Old Savings Bank/s);
+    assert.doesNotMatch(early, /Ana Moreau/);
     await approve(sale, "officer", "senior");
     assert.match(await text("approve", "land", number, "--key", "bank.pem"), /from Ana Moreau .* to Carl Ruiz /);
     const sold = await show("1", 3);
