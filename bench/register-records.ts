@@ -11,9 +11,9 @@ const givenNames = list("James Mary Robert Patricia John Jennifer Michael Linda 
 const syllables = list("an ber cal dor el fin gar hol is jan kel lor man nor os per ros sten tal ul ver win yar zel");
 const streetKinds = list("Lane Lane Street Street Road Avenue Court");
 
-/** Has one title in a hundred. */
+/** This owner holds one title in a hundred. */
 export const largeOwner = "City of Millbrook";
-/** Has one title in 50,000, and begins like the most common surname. */
+/** This surname is on one title in 50,000, and begins like the most common surname. */
 export const rareSurname = "Smiley";
 
 /** A number below `limit` that looks random, and is the same in every run. */

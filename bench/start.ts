@@ -11,7 +11,7 @@ const installed = join(root, "dist/attestry");
 export const benchStart: Bench = async ({ folder, quick }) => {
   execFileSync(process.execPath, [join(root, "scripts/run.mjs"), "scripts/pack/main.ts"], { cwd: root });
 
-  /** The notary's seconds until it is ready, and those of all its processes until they are idle. */
+  /** Processor seconds: the notary's until it is ready, and those of all its processes until they are idle. */
   async function start(data: string, more: readonly string[]): Promise<{ ready: number; idle: number }> {
     const notary = await startNotary(join(folder, data), more, installed);
     try {

@@ -24,7 +24,7 @@ export async function browsing({ after }: Stage, { url, token }: Site): Promise<
     const answerTo = (path: string) =>
       page.waitForResponse((response) => new URL(response.url()).pathname === path, { timeout: 20_000 });
     const [session, records] = [answerTo("/v1/session"), answerTo("/v1/objects")];
-    for (const answer of [session, records]) answer.catch(() => {}); // a failure before it leaves it unread
+    for (const answer of [session, records]) answer.catch(() => {}); // nothing awaits it if an earlier step fails
     if (!(await page.goto(`${url}/vault`))?.ok() || !(await session).ok()) throw new Error("The page did not load.");
     const { signedIn } = (await (await session).json()) as { signedIn: boolean };
     if (!signedIn) signedOut.push(`visit ${visits + 1} was not signed in`);
@@ -36,7 +36,7 @@ export async function browsing({ after }: Stage, { url, token }: Site): Promise<
   return {
     name: "the signed-in browser",
     rest: 4000,
-    // People answer a page that fails by loading it again.
+    // A person would reload a page that fails.
     round: (insist) =>
       insist(() =>
         visit().catch((error: unknown) => Promise.reject(new AttestryError("UNAVAILABLE_SERVER", messageOf(error)))),

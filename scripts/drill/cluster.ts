@@ -65,7 +65,7 @@ async function awaitRounds(workers: readonly Worker[], since: number): Promise<v
     });
 }
 
-/** Kills something, and reports how long after that the clients were last kept waiting, and the log was anchored again. */
+/** Kills a component, and reports how long it took until the clients were served and the log was anchored again. */
 async function observe({ url }: Site, workers: readonly Worker[], kill: () => Promise<void>): Promise<void> {
   const killedAt = performance.now();
   await kill();

@@ -15,20 +15,20 @@ export interface DatabaseServer {
   readonly apiPort: number;
   /** Whether Patroni answers 200 for this role. */
   is(role: "primary" | "replica" | "synchronous"): Promise<boolean>;
-  /** Patroni and PostgreSQL die at once, and give up nothing in good order. */
+  /** Kills Patroni and PostgreSQL at once, without an orderly shutdown. */
   kill(): Promise<void>;
   start(): void;
 }
 
 export interface Databases {
   readonly servers: readonly DatabaseServer[];
-  /** Of the role attestry_owner. */
+  /** The password of the role attestry_owner. */
   readonly password: string;
   /** The primary, once it has a synchronous standby and a second one. */
   settled(): Promise<DatabaseServer>;
 }
 
-/** @param tls a certificate that is its own authority, and its key */
+/** @param tls a self-signed certificate, and its key */
 export async function startDatabases(stage: Stage, tls: Record<"cert" | "key", string>): Promise<Databases> {
   const etcd = await startEtcd(stage);
   const password = randomBytes(16).toString("hex");

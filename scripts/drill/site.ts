@@ -25,9 +25,9 @@ export interface NotaryMachine {
 }
 
 export interface Site {
-  /** The balancer's. */
+  /** The load balancer's URL. */
   readonly url: string;
-  /** An administrator's. */
+  /** An administrator's token. */
   readonly token: string;
   readonly notaries: readonly NotaryMachine[];
   readonly databases: Databases;
@@ -92,7 +92,7 @@ async function answerOf(running: Promise<Ran>): Promise<Json> {
   return JSON.parse(stdout);
 }
 
-/** One for the balancer and the databases, which is its own authority. */
+/** Creates one self-signed certificate for the load balancer and the databases. */
 function makeCertificate(folder: string): Record<"cert" | "key", string> {
   const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -keyout key.pem -out cert.pem";
   const names = ["-subj", "/CN=drill", "-addext", "subjectAltName=IP:127.0.0.1"];

@@ -17,7 +17,7 @@ export async function officeWork({ url, token }: Contact): Promise<Work[]> {
   return [notarizing(contact, issuer), uploading(contact, issuer), await registering(contact)];
 }
 
-/** What was acknowledged, each with the question whether the site still has it. */
+/** The acknowledged items, each with a function that checks whether the site still has it. */
 type Acknowledged = Map<string, () => Promise<boolean>>;
 
 async function checkAll(acknowledged: Acknowledged, insist: Insist): ReturnType<Work["check"]> {

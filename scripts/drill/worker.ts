@@ -1,10 +1,10 @@
-/** A client that works round after round, repeats what the notary says may be repeated, and notes how long it waited. */
+/** A client that works in rounds, retries calls that the notary marks as retryable, and records how long it waited. */
 
 import { pause, retry } from "../../packages/core/src/async/retry.ts";
 import { isAttestryError } from "../../packages/core/src/index.ts";
 import { messageOf } from "./drill.ts";
 
-/** Makes a call until it succeeds. @throws an error that no client would wait out */
+/** Makes a call until it succeeds. @throws errors that a client would not retry */
 export type Insist = <T>(call: () => Promise<T>) => Promise<T>;
 
 export interface Work {

@@ -43,8 +43,8 @@ function processState(): unknown[] {
 }
 
 async function runFile(file: string): Promise<void> {
-  // With no file of its own, this run takes the tests that the import declares. Given the file, it would hide an error
-  // that the file throws after its first test.
+  // The run gets no files, and so takes the tests that the import declares. If it were given the file, it would hide an
+  // error that the file throws after its first test.
   const report = run({ files: [], isolation: "none" }).compose(printCauses).compose(new spec());
   const printed = report.forEach((text) => void process.stdout.write(text));
   await setImmediate(); // the run is ready for tests

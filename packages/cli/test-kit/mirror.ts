@@ -35,7 +35,7 @@ export function fetchFrom(store: Pick<MirrorStore, "get">): typeof fetch {
   };
 }
 
-/** Only what browsers insist on. */
+/** Only the content types that browsers require. */
 const types: Readonly<Record<string, string>> = { ".css": "text/css", ".html": "text/html", ".js": "text/javascript" };
 
 /** Serves a folder below a path, and returns that address. */

@@ -1,5 +1,5 @@
-/** Whether a mirror serves the portal (docs/mirror.md). It then has only the verifying page, below any path. */
+/** Whether a mirror serves the portal (docs/mirror.md). If so, only the Verify page exists, under any URL path. */
 export const isMirror: boolean = document.querySelector("meta[name=mirror]") !== null;
 
-/** The address of the notary or mirror that the verifying page asks, without a slash at its end. */
+/** The URL of the notary or mirror that the Verify page queries, without a trailing slash. */
 export const serverUrl: string = isMirror ? new URL(".", location.href).href.slice(0, -1) : location.origin;

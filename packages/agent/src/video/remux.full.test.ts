@@ -1,4 +1,4 @@
-/** Lossless copies that a real ffmpeg and mkvmerge make, each beside a twin that was tampered with. */
+/** Lossless copies made by the real ffmpeg and mkvmerge, each compared with a tampered copy. */
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -37,7 +37,7 @@ async function verdict(proof: ProofFile, path: string): Promise<string> {
   return [...(report.isRemux ? ["remux"] : []), ...differences].join();
 }
 
-/** Changes a bit near the end of the frame that lies that far through a track. */
+/** Flips a bit near the end of one frame. `share` is the frame's position in the track, from 0 to 1. */
 async function changeBit(path: string, track: number, share: number): Promise<void> {
   const content = contentOf(readFileSync(path));
   const { ends = [] } = (await hashFrames((await openVideo(readerOf(content))) ?? assert.fail()))[track] ?? {};
@@ -79,7 +79,7 @@ describe("sound that a transport stream packs together", { skip: withoutFfmpeg }
     });
   }
 
-  test("is no remux if its MP4 tells players of other channels than AC-3's frames have", async (t) => {
+  test("is no remux if the MP4 declares another channel layout than its AC-3 frames have", async (t) => {
     const { original, at } = filmed(t, "ts", "ac3 -ac 2");
     ffmpeg("-i", original, "-c", "copy", at("remux.mp4"));
     const bytes = readFileSync(at("remux.mp4"));
@@ -126,7 +126,7 @@ describe("a video with open groups of pictures", { skip: withoutFfmpeg }, () => 
       assert.equal((await compareFile(clip.parsed, at("clip.mp4")))?.isIntact, true);
     });
 
-    test(`in ${codec} lacks seconds after ffmpeg -ss -c copy, and has no altered ones`, async (t) => {
+    test(`in ${codec} has missing but no altered seconds after ffmpeg -ss -c copy`, async (t) => {
       const { original, at } = filmed(t, "mp4", "aac -aac_coder fast", pictures[codec]);
       const [proof, copy] = [await signFile(original), at("copy.mp4")];
       ffmpeg("-ss", "0.5", "-i", original, "-t", "5", "-c", "copy", copy);
@@ -158,7 +158,7 @@ describe("ADPCM in QuickTime", { skip: withoutFfmpeg }, () => {
   test("is altered if its description is changed", async (t) => {
     const { original } = filmed(t, "mov", "adpcm_ms");
     const [proof, bytes] = [await signFile(original), readFileSync(original)];
-    bytes.writeUInt16BE(2, bytes.indexOf("ms\0\x02", bytes.lastIndexOf("stsd")) + 20); // its channels
+    bytes.writeUInt16BE(2, bytes.indexOf("ms\0\x02", bytes.lastIndexOf("stsd")) + 20); // the number of channels
     writeFileSync(original, bytes);
     assert.equal(await verdict(proof, original), "altered 2 0-8");
   });

@@ -16,7 +16,7 @@ test("a join file brings a notary's keys and settings to a new folder", async (t
   writeFileSync(join(first.data, "agency.json"), JSON.stringify({ name: "Lake County" }));
   const write = () => run(["join", "--export", file, "--data", first.data], options);
 
-  await t.test("a notary without a shared database writes none", async () => {
+  await t.test("a notary without a shared database writes no join file", async () => {
     assert.match((await write()).stderr, /Move it to a database first/);
     assert.ok(!existsSync(file));
   });

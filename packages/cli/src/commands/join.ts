@@ -1,4 +1,4 @@
-/** `attestry join`: brings the keys and settings of a notary on a shared database to a further one. */
+/** `attestry join`: copies the keys and settings of a notary on a shared database to an additional notary. */
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";

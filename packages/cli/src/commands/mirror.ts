@@ -70,7 +70,7 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
   if (every === undefined) await pass();
   while (every !== undefined && !signal.aborted) {
     await pass().catch((thrown: unknown) => {
-      // A service outlasts a notary that is down and a disk that is full, but not a log that fails a check.
+      // As a service it keeps running if the notary is down or the disk is full, but stops if the log fails a check.
       const error = asAttestryError(thrown);
       if (error.code.startsWith("VERIFY_") || error.code.startsWith("USAGE")) throw error;
       if (!signal.aborted) printError(error, output);

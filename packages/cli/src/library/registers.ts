@@ -84,7 +84,7 @@ export async function approveStep(application: Application, options: ApproveOpti
   return { ...state, register, changes };
 }
 
-/** A client for a notary that has the pinned keys. It shows a pass if there is a key. */
+/** Checks the notary against its pinned keys, and returns a client. With `options.key`, it sends a signed pass. */
 async function connect(register: string, options: ReadOptions): Promise<RegisterClient> {
   checkString(register, "The register's name");
   const key = options.key === undefined ? undefined : keyOf(options);

@@ -37,7 +37,7 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   assert.deepEqual([code, (await json(`mirror ${notary.url} --to a`)).code], [0, 2]);
   const refused = await json(`mirror ${notary.url} --to .`);
   assert.deepEqual([refused.code, existsSync(join(home, "progress.json"))], [2, false], "a folder with other files");
-  await t.test("a bucket takes the same files, with the headers for serving them", async (t) => {
+  await t.test("a mirror in a bucket gets the same files, with the HTTP headers for serving them", async (t) => {
     const headers = new Map<string, unknown[]>();
     const s3 = await startMockS3(t, {
       intercept: ({ method, key, headers: sent }) =>

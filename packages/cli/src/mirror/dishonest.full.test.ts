@@ -1,4 +1,4 @@
-/** A server that passes for the notary, and a mirror that picks what it shows, get no wrong verdict. */
+/** Neither a server that impersonates the notary nor a mirror that omits entries can cause a wrong verdict. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeBase64Url, encodeHex, keyThumbprint, leafHash, parseProofFile, type Trust } from "@attestry/core";
@@ -61,7 +61,7 @@ test("a server that claims to be the notary must have the log's signature on its
     (lie: Lie): typeof fetch =>
     async (url, init) =>
       (await lie(new URL(String(url)).pathname, () => fetch(url, init))) ?? fetch(url, init);
-  /** Another body, under the notary's own headers. */
+  /** Returns a forged body with the headers of the notary's real answer. */
   const forge = async (real: () => Promise<Response>, body: Uint8Array | object): Promise<Response> => {
     const { headers } = await real();
     return new Response(body instanceof Uint8Array ? (body as BodyInit) : JSON.stringify(body), { headers });
@@ -80,7 +80,7 @@ test("a server that claims to be the notary must have the log's signature on its
   assert.equal(server.notary.status.head.size, size, "signed answers need no root in the log");
   assert.equal((await ask(server.url, fetch, { digest: good.digest }, trust)).isSearchUnsigned, undefined);
 
-  // As an earlier notary answers, or one behind a proxy that drops unknown headers.
+  // Answers without a signature, like an older notary or one behind a proxy that drops unknown headers.
   const unsigned: Lie = async (_path, real) => {
     const response = await real();
     const headers = { "content-type": response.headers.get("content-type") ?? "" };
@@ -117,7 +117,7 @@ test("a server that claims to be the notary must have the log's signature on its
   const hidden = await ask(server.url, through(findsNothing), { digest: good.digest }, trust);
   assert.deepEqual([hidden.outcome, hidden.isSearchUnsigned], ["not_found", true]);
 
-  await t.test("answers that were recorded earlier, or that another log signed, count as unsigned", async (t) => {
+  await t.test("replayed answers, and answers that another log signed, count as unsigned", async (t) => {
     const recorded = new Map<string, Response>();
     const records: Lie = async (path, real) => {
       recorded.set(path, await real());
@@ -137,7 +137,7 @@ test("a server that claims to be the notary must have the log's signature on its
   });
 });
 
-test("a mirror that leaves out an entry or its first head gets no verdict that hides this", async (t) => {
+test("the verdict does not hide that a mirror omitted an entry or the entry's first head", async (t) => {
   const { server, trust, revoked, before, after, again } = await startScene(t);
   const store = memoryStore();
   const { size } = await mirrorLog({ url: server.url, store });

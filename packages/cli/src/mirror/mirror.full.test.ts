@@ -90,7 +90,7 @@ async function copyOf(t: TestContext, server: TestServer): Promise<string> {
   return folder;
 }
 
-test("a mirror gives the notary's verdicts; with a missing, changed or older file it gives no other", async (t) => {
+test("a mirror gives the notary's verdicts, and no wrong verdict if a file is missing, changed or old", async (t) => {
   let ahead = 0;
   const server = await startTestServer(t, { clock: () => Date.now() + ahead });
   const [stolen, court] = [createIssuer(), createIssuer()];
@@ -109,7 +109,7 @@ test("a mirror gives the notary's verdicts; with a missing, changed or older fil
   const store = memoryStore();
   await copy(server, store);
   const older = memoryStore(store.files);
-  await end(server, good, "revokes", stolen); // it is not this issuer's to revoke
+  await end(server, good, "revokes", stolen); // this issuer may not revoke that entry
   await end(server, revoked, "revokes");
   await end(server, replaced, "supersedes");
   await end(server, annulled, "revokes", court);
@@ -180,7 +180,7 @@ test("a mirror gives the notary's verdicts; with a missing, changed or older fil
     },
   );
 
-  await t.test("an old mirror says how old it is, accuses nobody, and a trust file's greatest age holds", async (t) => {
+  await t.test("an old mirror reports its age, causes no warning, and is subject to maxStatusAge", async (t) => {
     const stale = await ask(older, revoked, trust);
     assert.deepEqual([told(stale), stale.report?.currentAsOf], ["verified", stale.mirrorAsOf]);
     const newer = await ask(older, await enter(server), trust);
@@ -195,7 +195,7 @@ test("a mirror gives the notary's verdicts; with a missing, changed or older fil
   });
 });
 
-test("a pass writes what is new, the checkpoint last; wherever it is cut off, readers are served and the next goes on", async (t) => {
+test("a pass writes the checkpoint last; if it is interrupted, reads work and the next pass resumes", async (t) => {
   const server = await startTestServer(t);
   const trust = trustIn(server.notary);
   const [first, store] = [await enter(server), memoryStore()];
@@ -223,7 +223,7 @@ test("a pass writes what is new, the checkpoint last; wherever it is cut off, re
 
   const tidy = async (one: MemoryStore): Promise<number> => {
     await copy(server, one, { keep: 0 });
-    while ((await copy(server, one, { keep: 0 })).entries > 0); // a pass with nothing new leaves nothing replaced
+    while ((await copy(server, one, { keep: 0 })).entries > 0); // a pass without new entries leaves no replaced files
     assert.equal(told(await ask(one, { digest: first.digest }, trust)), "revoked");
     return [...one.files.keys()].filter((name) => name.endsWith(".index") || name.endsWith(".map")).length;
   };
@@ -327,7 +327,7 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
   for (const one of [trust, trustIn(fifth.notary)])
     assert.equal(told(await ask(store, { digest: deed.digest }, one)), "verified");
 
-  // The mirror's map gets a key that no entry gives it, which is the same to the check as a false root.
+  // Adds a key to the mirror's map that no entry accounts for. To the check this looks like a false root.
   const writer = await openWriter(store);
   await writer.begin(3600);
   await writer.commit({ map: new Map([[encodeHex(randomDigest()), () => Uint8Array.of(1)]]) });

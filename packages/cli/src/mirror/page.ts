@@ -4,7 +4,9 @@ import { join, sep } from "node:path";
 import { encodeUtf8, equalBytes } from "@attestry/core";
 import type { MirrorStore } from "@attestry/core/mirror";
 
-/** The notary sends its policy as a header. A mirror's web server may send none, so the document carries it. */
+/**
+ * The notary sends the Content Security Policy as a header. A mirror's web server may not, so it goes into the HTML.
+ */
 const policy = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
@@ -21,7 +23,7 @@ const policy = [
   "trusted-types attestry",
 ].join("; ");
 
-/** Compressed variants, and the large readers of register imports. */
+/** Files that a mirror does not need: compressed variants, and the large parsers for register imports. */
 const unused = /\.(br|gz)$|^assets\/(import-|sql-wasm)/;
 
 /**
@@ -42,7 +44,7 @@ export async function copyPage(portal: string, store: MirrorStore): Promise<bool
   return true;
 }
 
-/** Its addresses become relative, so that the mirror may be below any path. */
+/** Makes the page's URLs relative, so that the mirror can be served under any path. */
 function forMirror(document: string): string {
   const marks = `<meta name="mirror"><meta http-equiv="content-security-policy" content="${policy}">`;
   return document

@@ -5,7 +5,7 @@ import type { MirrorStore } from "@attestry/core/mirror";
 import { writeAtomically } from "@attestry/files";
 import { fileError } from "../errors.ts";
 
-/** What an object store is to send with a file. A web server in front of a folder has its own settings. */
+/** The HTTP headers that an object store serves with a file. A web server in front of a folder sets its own. */
 export interface WebHeaders {
   readonly contentType: string;
   readonly cacheControl: string;
@@ -61,7 +61,9 @@ async function blobStore(url: string, env: NodeJS.ProcessEnv): Promise<MirrorSto
   return { ...store, isEmpty: async () => (await store.list("")).length === 0 };
 }
 
-/** What a new file system has, and what a first pass leaves if it is killed during its first write. */
+/**
+ * Names that an empty folder may have: a new file system's `lost+found`, and temporary files of a killed first pass.
+ */
 const nobodys = /^(lost\+found|\.attestry-.*\.tmp)$/;
 
 function folderStore(root: string): MirrorStore {
@@ -88,7 +90,7 @@ function folderStore(root: string): MirrorStore {
     isEmpty: async () => ((await readdir(root).catch(unlessMissing(""))) ?? []).every((name) => nobodys.test(name)),
     async remove(name) {
       await rm(join(root, name), { force: true }).catch(refuse(name, "deleted"));
-      await rmdir(dirname(join(root, name))).catch(() => {}); // it stays unless that was its last file
+      await rmdir(dirname(join(root, name))).catch(() => {}); // fails unless the folder is now empty
     },
   };
 }

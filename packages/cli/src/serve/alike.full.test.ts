@@ -1,5 +1,5 @@
-// Several notaries on one PostgreSQL database are all alike, behind a balancer that never sends two requests in a row to
-// the same one. Folders of an earlier version bring their tokens and anchors along.
+// Several notaries on one PostgreSQL database behave the same, behind a load balancer that never sends two requests in
+// a row to the same one. Tokens and anchors in data folders of an earlier version are moved to the database.
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
@@ -124,7 +124,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     ((await (await who.fetch(`${url}/v1/session`)).json()) as { signedIn: boolean }).signedIn;
   const thrice = async <T>(ask: () => Promise<T>): Promise<T[]> => [await ask(), await ask(), await ask()];
 
-  await t.test("a token works on all at once, and is dead on all at once", async () => {
+  await t.test("a token works on all notaries at once, and its revocation does too", async () => {
     const { id, token = "" } = await access.addToken({ name: "clerk", roles: ["administrator"] });
     assert.deepEqual(await thrice(() => statusWith(url, token)), [200, 200, 200]);
     await assert.rejects(access.addToken({ name: "clerk", roles: ["reader"] }), refusal("CONFLICT_EXISTS"));
@@ -134,7 +134,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     assert.equal(new Set(await everywhere(certificatesOf)).size, 1);
   });
 
-  await t.test("a sign-in begins, ends and is ended on different notaries; a link works once", async () => {
+  await t.test("a session starts, is used and ends on different notaries; a sign-in link works once", async () => {
     openId.account = { sub: "ada", groups: ["Admins"] };
     await browser.follow(`${url}/auth/agency/login`);
     assert.deepEqual(await thrice(isSignedIn), [true, true, true]);
@@ -214,7 +214,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     await leader.kill();
   });
 
-  await t.test("an alarm shows on all, its notice outlives its notary, and an audit anywhere ends it", async () => {
+  await t.test("an alarm shows on all notaries, is sent even if its notary stops, and any audit ends it", async () => {
     smtp.isDown = true;
     one.notary.state.mismatches.report("vault", "the stored record 4711");
     await until(async () => (await statusAt(other)).repairNeeded);
@@ -296,21 +296,21 @@ test("folders of an earlier version bring their tokens and anchors into the data
   const location = join(home, "backup");
   assert.deepEqual((await backUp({ ...where, location })).snapshot.problems, []);
 
-  await t.test("an action that was moved is missed when it is deleted, and the backup has it", async () => {
+  await t.test("the deletion of a moved action is detected, and the backup has the action", async () => {
     await server.sql(database, "DELETE FROM attestry.access_action WHERE sequence = 1");
     await joinWith({ data: third, file, passphrase });
     const joined = await startCopy(t, { data: third, database });
     assert.match(joined.notary.state.mismatches.list()[0]?.what ?? "", /^the action of entry/);
     assert.match(String(await findingsOf(where)), /administrative action .* is missing from the database/);
     await joined.close();
-    await pause(1000); // a repair ends the alarms of earlier seconds
+    await pause(1000); // a repair ends only alarms raised before the current second
     assert.equal((await repair({ ...where, from: { location } })).ok, true);
     const mended = await startCopy(t, { data: third, database });
     await until(() => mended.notary.state.mismatches.list().length === 0);
     assert.equal(await statusWith(mended.url, tokens[0] ?? ""), 200);
   });
 
-  await t.test("a notary that joins refuses an older database, and no token works on one", async () => {
+  await t.test("a joining notary refuses an older copy of the database, and no token works on a copy", async () => {
     const older = { data: join(home, "joiner"), database: await server.createDatabase() };
     await restore({ location: join(home, "old"), data: join(home, "unused"), database: older.database });
     await joinWith({ data: older.data, file, passphrase });

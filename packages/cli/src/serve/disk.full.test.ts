@@ -20,7 +20,7 @@ async function smallDisk(t: TestContext, folder: string) {
   if ((await firstLine(holder).catch(() => undefined)) === undefined) return undefined;
   const enter = ["--mount", "--target", String(holder.pid)];
   return {
-    /** The folder, for this process. */
+    /** The folder's path as seen from outside the mount namespace. */
     path: `/proc/${holder.pid}/root${folder}`,
     run: (...command: string[]): string => execFileSync("nsenter", [...enter, ...command], { encoding: "utf8" }),
     async up(data: string) {

@@ -1,4 +1,6 @@
-/** What `judge()` adds for a PDF: the proof inside a sealed one, and a registered revision that something was added to. */
+/**
+ * Extends `judge()` to PDFs: finds the proof inside a sealed PDF, and a registered revision with data appended to it.
+ */
 import { equalBytes } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { revisionLengths } from "../document/revisions.ts";
@@ -89,7 +91,7 @@ function withRevision(answer: PdfAnswer, revisions: readonly Beginning[]): PdfAn
   return found === undefined ? answer : { ...answer, revisionLength: found.length };
 }
 
-/** The revision includes the seal if that is intact, so that the extracted file verifies by itself. */
+/** If data was appended after a valid seal, the revision includes the seal, so that it verifies when extracted. */
 function sealedRevision({ state, length, end, digest }: FoundSeal & Beginning): Beginning {
   return { length: state === "extended" ? end : length, digest };
 }

@@ -35,7 +35,7 @@ export async function openMirror(shown: NotaryStatus, options: HttpOptions): Pro
     try {
       return await read();
     } catch (cause) {
-      if (isAttestryError(cause) && cause.data["server"] !== undefined) throw cause; // it was not reached
+      if (isAttestryError(cause) && cause.data["server"] !== undefined) throw cause; // the mirror was unreachable
       const message = `${who} lacks a file, or has a damaged one. Ask the notary, or another mirror.`;
       throw new AttestryError("UNAVAILABLE_SERVER", message, { cause });
     }
@@ -82,7 +82,7 @@ export async function openMirror(shown: NotaryStatus, options: HttpOptions): Pro
   return { notary, status, mirror: { asOf, checkpoint } };
 }
 
-/** The query has a digest or a related entry. */
+/** The query must have `digest` or `relatesTo`. */
 async function find(reader: MirrorReader, query: EntryQuery): Promise<EntryPage> {
   const { digest, relatesTo, issuer, limit = 50, cursor = Number.POSITIVE_INFINITY } = query;
   const all = await (relatesTo ? reader.about([relatesTo], issuer) : reader.withDigest(digest as Uint8Array));

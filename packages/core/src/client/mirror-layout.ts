@@ -31,7 +31,7 @@ export type Roots = { readonly [tree in TreeName]?: string | undefined };
 /** The member `mirror` of the file `v1/status`. */
 export interface Manifest extends Roots {
   readonly format: number;
-  /** The newest generation of files that it may use. */
+  /** The newest generation of files that the published mirror may refer to. */
   readonly generation: number;
   /** The proof file of the map's root statement, in base64. */
   readonly root: string;
@@ -89,7 +89,7 @@ function numbered(kind: number, number: number): Uint8Array {
 export const headsKey = {
   /** A receipt of the tree of that size, without an inclusion path or the log's keys. */
   head: (size: number): Uint8Array => numbered(0, size),
-  /** Pairs of numbers for an entry bundle: the first entry whose proof has a head, and the head's size. */
+  /** For one entry bundle, pairs of numbers: the first entry whose proof uses a given head, and that head's size. */
   spans: (bundle: number): Uint8Array => numbered(1, bundle),
 };
 
@@ -141,7 +141,7 @@ export async function readSignedRoot(bytes: Uint8Array, keys: KeyHistory): Promi
   throw new AttestryError("VERIFY_UNTRUSTED", "The log's current keys did not sign the root of its map.");
 }
 
-/** Whether the revoked ones among these issuers are the right ones, as far as the root's statement tells. */
+/** Whether the revoked issuers in this list match the hash in the root statement. True if it has no such hash. */
 export function hasAllRevoked(issuers: readonly EnrolledIssuer[], { stated }: SignedRoot): boolean {
   const revoked = issuers.flatMap(({ thumbprint, revokedAt }) =>
     revokedAt === undefined ? [] : [{ thumbprint, at: Date.parse(revokedAt) / 1000 }],

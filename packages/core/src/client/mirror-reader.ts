@@ -34,11 +34,11 @@ import {
 import type { NotaryStatus } from "./resources.ts";
 import { openTree, type Tree } from "./tile-tree.ts";
 
-/** Its methods throw anything for a missing or damaged file. An index must be in the mirror's tree. */
+/** Its methods may throw any error if a file is missing or damaged. Each entry index must be in the mirror's tree. */
 export interface MirrorReader {
   entry(index: number): Promise<EntrySummary>;
   proofFile(index: number): Promise<Uint8Array>;
-  /** Undefined where a notary gives none either: the entry is from after the revocation of its issuer. */
+  /** Undefined if the entry was registered after its issuer was revoked. A notary gives no status proof then either. */
   statusProof(index: number): Promise<Uint8Array | undefined>;
   recordStatusProof(name: RecordName): Promise<Uint8Array>;
   /** The entries with that hash, newest first. */
@@ -193,7 +193,8 @@ export function createMirrorReader(
       return encodeStatusProof({ root: root.proof, entry: undefined, answers });
     },
     async withDigest(digest) {
-      await revokedIssuers(); // every index has this list, so an emptied one cannot pass for "no such file"
+      // Every index has this list, so reading it detects an emptied index, which would otherwise answer "no such file".
+      await revokedIssuers();
       return parseNumbers((await index(indexKey.file(digest))).value).reverse();
     },
     revokedIssuers,

@@ -10,14 +10,17 @@ import { readBody } from "./http.ts";
 import type { NotaryStatus } from "./resources.ts";
 
 export const answerHeaders = {
-  /** In the answer to `GET /v1/status`. Mirrors and earlier notaries are sent no header that they may not allow. */
+  /**
+   * Sent with `GET /v1/status` by a notary that signs. Only then does a client send a challenge, since mirrors and
+   * older notaries may not allow that header.
+   */
   offer: "x-attestry-signs",
   challenge: "x-attestry-challenge",
   certificate: "x-attestry-answer-key",
   signature: "x-attestry-signature",
 } as const;
 
-/** The routes whose answers a verdict takes without a proof. */
+/** The routes whose answers affect a verdict although they carry no proof. */
 export const signedRoutes: readonly string[] = [
   "/v1/entries",
   "/v1/entries/:index/proof",
@@ -57,14 +60,14 @@ export async function certifyAnswerKey(origin: string, key: PublicKey, until: nu
 
 /** What is known about all answers of one server so far. */
 export interface AnswerWatch {
-  /** Whether the receipt key in the server's status vouches for every one. If not, anybody may have written them. */
+  /** Whether every answer was signed with a key that the server's receipt key certified. If not, they may be forged. */
   readonly areSigned: boolean;
   /** Why the notary may lack entries, if an answer said so. */
   readonly behind: string | undefined;
 }
 
 export interface WatchedFetch extends AnswerWatch {
-  /** Asks for signatures and checks them. An answer without a valid one is passed on all the same. */
+  /** Asks for signatures and checks them. An answer without a valid signature is still returned. */
   readonly fetch: typeof fetch;
   /** Names the keys to check with, once the status was fetched. */
   expect(status: Pick<NotaryStatus, "origin" | "receiptKey">): void;

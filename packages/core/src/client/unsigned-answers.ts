@@ -1,6 +1,6 @@
 /**
  * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, an earlier notary,
- * or anybody who claims to be a notary: what it says of itself never lowers what it must prove.
+ * or anybody who claims to be a notary: it must prove the same whatever it claims to be.
  */
 import { isAttestryError } from "../errors.ts";
 import { parseStatusProof } from "../map/status-proof.ts";
@@ -46,7 +46,7 @@ export async function checkUnsigned(
     if (!hasAllRevoked(await reached.issuers(), root))
       return { issuers: "nothing", why: "The server's list of revoked issuers is not the one that the log signed." };
     const issuers = basisOf(root, isRecent && reached.mirror === undefined);
-    // The verdict shows a mirror's age, and a trust file's greatest age is checked with the status proof.
+    // A mirror's age is shown in the verdict, and the trust file's `maxStatusAge` is checked with the status proof.
     if (!isRecent && reached.mirror === undefined && trust.maxStatusAge === undefined)
       return { issuers, why: `The server's status proof is from ${isoTime(root.asOf)}: its copy of the log is old.` };
     if (status === undefined) return { issuers };
@@ -62,7 +62,7 @@ export async function checkUnsigned(
   }
 }
 
-/** A recent root without the issuers' hash shows that the notary is of a version that can only give its word. */
+/** A recent root without a hash of the revoked issuers comes from an older notary, which cannot prove that list. */
 function basisOf({ stated }: SignedRoot, mayBeNotary: boolean): IssuersBasis {
   if (stated.revokedIssuers !== undefined) return "root";
   return mayBeNotary ? "notary" : "nothing";

@@ -1,4 +1,4 @@
-/** Whether an entry is from before or after the time as of which its issuer is revoked. */
+/** Decides whether an entry was registered before or after its issuer's revocation took effect. */
 import { parseProofFile } from "../statement/proof-file.ts";
 import { clocksDiffer } from "../verify/not-before.ts";
 import type { Check, Report } from "../verify/report.ts";
@@ -14,9 +14,9 @@ export function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal)
 }
 
 /**
- * Whether a proof that is not from before the revocation shows that no other proof is. Every later head of the log
- * proves an entry too, and a mirror may have left out the first. It cannot have if a head ends with the entry, or if the
- * issuer dated the statement after the revocation.
+ * For a proof whose time is after the revocation: whether it is certain that no earlier proof exists. Every later head
+ * also proves an entry, and a mirror may have omitted the first one. That is ruled out if a head ends with the entry,
+ * or if the issuer dated the statement after the revocation.
  */
 export function rulesOutEarlier(proof: Uint8Array, { entry }: Report, { at }: Withdrawal): boolean {
   const { statement, receipts } = parseProofFile(proof);
@@ -24,7 +24,7 @@ export function rulesOutEarlier(proof: Uint8Array, { entry }: Report, { at }: Wi
   return isFirstHead || (statement.issuedAt ?? 0) > Date.parse(at) / 1000 + clocksDiffer;
 }
 
-/** The report on an entry whose issuer is said to be revoked, where that or the entry's time is not proved. */
+/** The report for an entry whose issuer the server calls revoked, without proof of that or of the entry's time. */
 export function withIssuerInDoubt(report: Report, { at }: Withdrawal): Report {
   const detail = `The server says that its signer is revoked since ${at.slice(0, 10)}, but does not prove that this applies to the entry. Ask the notary itself.`;
   const check: Check = { name: "status", status: "unknown", detail, trust: "nothing", facts: { wanted: 1 } };

@@ -7,10 +7,10 @@ import type { Frame, Media, Pcm, Track } from "../media/media.ts";
 import { fingerprintOfFrame } from "./hashes.ts";
 import type { SignedFrames } from "./marks.ts";
 
-/** Bytes: eight channels at 192 kHz. The search for the first frame takes the square of this. */
+/** Bytes in one frame of eight channels at 192 kHz. The search for the first frame is quadratic in this. */
 const longestFrame = 65_536;
 
-/** The same video, with its uncompressed sound in the frames that the recording has. */
+/** The same video, with its uncompressed sound divided into the same frames as in the recording. */
 export function withAlignedSound(video: Media, { runs }: SignedFrames): Media {
   const hidden = new Set(runs.flat().flatMap(({ from, fingerprint }) => (from < 0 ? [fingerprint] : [])));
   return {

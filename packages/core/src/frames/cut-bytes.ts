@@ -1,6 +1,6 @@
 /**
  * Locates damage in an MP4 whose index is lost, or no longer fits because bytes were cut out or put in. The milestones
- * tell where the file stops being the signed one.
+ * (signed hashes of the file's prefixes) show where it begins to differ from the signed file.
  */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { createSha256 } from "../crypto/index.ts";
@@ -10,7 +10,7 @@ import type { SignedFrames } from "./marks.ts";
 import { reportOf, toSpans } from "./part.ts";
 
 /**
- * Reports the seconds from the damage to where the frames are the signed ones again, or else to the end.
+ * Reports the time span from the damage until the frames match the signed ones again, or until the end.
  * @param length the signed file's length in bytes
  * @param compare compares other content with the recording by frames; undefined if it has none
  */
@@ -25,8 +25,9 @@ export async function findBreak(
   const kind = content.size < length && last !== undefined ? "missing" : "altered";
   const rest = { ...reportOf(signed), [kind]: toSpans([{ from: last?.time ?? 0, to: signed.duration }]) };
   if (last === undefined || content.size === length) return rest;
-  // The damage begins between the two milestones. With the length restored at the first, the frames after the damage
-  // are where the index expects them; with the length restored at the second, those before it are.
+  // The damage begins between two milestones. If the original length is restored at the first milestone, the frames
+  // after the damage are where the index expects them. If it is restored at the second, the frames before the damage
+  // are.
   const early = await compare(resized(content, last.length, length));
   if (early === undefined) return rest;
   const late = next && (await compare(resized(content, next.length, length)));

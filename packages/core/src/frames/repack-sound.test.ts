@@ -39,7 +39,7 @@ test("the same sound is a remux however it is packed, also if frames reach from 
   for (const length of [96, 7 * 96, 1000]) assert.equal(await verdict(packed(frames, length)), "remux", `${length}`);
 });
 
-test("repacked sound that was changed, cut, swapped, paused or lengthened is named by its seconds", async () => {
+test("for repacked sound that was changed, cut, swapped, paused or lengthened, the seconds are reported", async () => {
   const other = (frames[0] as Uint8Array).with(50, 0);
   const twins = [
     packed(frames.with(115, other), 96),

@@ -133,7 +133,7 @@ function createPacker(queue: Frame[], choices: Frame["settings"][], ticks: numbe
   let expected = channels.flatMap((runs) => runs[0] ?? []);
   let current: { readonly of: Linked; readonly position: number } | undefined;
   let [settings = [], shift] = [choices[0], Number.NaN];
-  /** Bytes that may still be hashed in search of a run, so that another video does not take long. */
+  /** How many more bytes may be hashed in the search for a run, so that an unrelated video fails quickly. */
   let effort = 32 * 1024 * 1024;
 
   const timeAt = (at: number): number => (queue[at] as Frame).time / ticks;
@@ -174,7 +174,7 @@ function createPacker(queue: Frame[], choices: Frame["settings"][], ticks: numbe
       if (effort <= 0) return undefined;
       effort -= 1;
       if (countWithin(Number.POSITIVE_INFINITY, count) !== count) continue;
-      // Silence begins many runs alike. Then only the one that was recorded at this time is accepted.
+      // Many runs may begin with the same silence. Then only the run that was recorded at this time is accepted.
       const [runs, half] = [runsWith(count), first.duration / ticks / 2];
       const of = runs.find(({ run }) => runs.length === 1 || Math.abs(timeAt(0) + shift - run.from) < half);
       effort -= runs.length;

@@ -38,7 +38,10 @@ export async function updateTree(
     return link;
   }
 
-  /** Forks with more than a page below them share a file while their positions are in the same byte of the key. */
+  /**
+   * Joins two subtrees. Forks with more than a page of leaves below them share a file if their bit positions are in the
+   * same byte of the key.
+   */
   async function join(position: number, left: TreeNode, right: TreeNode): Promise<Fork> {
     if (left.weight + right.weight <= writer.pageLength) return forkOf(position, left, right);
     const place = (side: TreeNode): TreeNode | Promise<Link> =>

@@ -8,7 +8,7 @@ import { type Lines, release, sortLines } from "./sorter.ts";
 export interface Bucket {
   /** Each row that the source has: its key in the map, and its values as a JSON array. */
   readonly lines: Lines;
-  /** How many columns those rows have, and the indexes of the key's. */
+  /** The number of columns in those rows, and the positions of the key columns. */
   readonly width: number;
   readonly keyPlaces: readonly number[];
   /** Whether the guard keeps the values. */

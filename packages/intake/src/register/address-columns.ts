@@ -39,7 +39,9 @@ function hasMailboxes({ columns, rows }: Table, column: string): boolean {
   return rows.some(({ cells }) => forMail.test(cells[at] ?? ""));
 }
 
-/** Tells of a column that becomes public on a guess, or of addresses that no search will find. */
+/**
+ * Warnings for the user: a column that is guessed to be the public address, or an address that will not be searchable.
+ */
 export function addressNotes({ columns }: Table, { fields = {}, isOwn }: Mapping): string[] {
   if (isOwn) return [];
   const source = fields["address"] ?? fields["place"];

@@ -53,11 +53,12 @@ export interface Access {
   /** Signs the notary's own records, including the vault's custody events. */
   readonly ownIssuer: NotaryIssuer;
   readonly address: PublicAddress;
-  /** Whether `start` has anything to do at once. */
+  /** Whether `start` has anything to record right away. */
   readonly hasUnrecorded: boolean;
   /**
-   * Records what an earlier version or run has left, and finishes the move of `access.db`. Call it once the ledgers are
-   * being asked: nothing may be registered on an older copy of the log. Never rejects; a failure is logged.
+   * Records the actions that an earlier version or an interrupted run left unrecorded, and finishes the move of
+   * `access.db`. Call it once the ledgers are being asked: nothing may be registered on an older copy of the log. Never
+   * rejects; a failure is logged.
    */
   start(): Promise<void>;
   /** What the operator must know about this start. */
@@ -120,8 +121,8 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     logger.error({ err }, "the log is damaged, so no token and no issuer can be checked");
   });
   const isAbandoned = createAbandonedTest();
-  // A notary that seems alone may only have missed another's row. Completing that one's action early loses nothing, but
-  // dropping one that is about to reach the log would lose its event for good.
+  // A notary that seems to be alone may just not have seen another notary's row yet. Completing that notary's action
+  // early is harmless, but dropping an action that is about to reach the log would lose its event for good.
   const isOver: typeof isAbandoned = (pending, isLogged) =>
     peers === undefined || (isLogged && peers.status().running === 1) || isAbandoned(pending, isLogged);
   const interrupted = first ? await findInterrupted(store, history, isOver) : [];
@@ -150,7 +151,7 @@ export async function openAccess(parts: AccessParts): Promise<Access> {
     if (isShared) await recordShared(await history(), ownIssuer.state, actions, now());
     await removeMovedAccess(notary);
   }
-  // The leader completes what a notary that died has begun, since that notary may never start again.
+  // The leader completes the actions of a notary that has died, since that notary may never start again.
   peers?.onBeat(async () => {
     await history();
     if (!peers.has(leading)) return;

@@ -44,7 +44,7 @@ export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminToke
   const warning = `The token in ${path} had been replaced, so the file has a new one.`;
   let own = parts.token;
 
-  /** The operator needs the token most when the log cannot be read, so such a failure does not refuse it. */
+  /** If the log cannot be read, the token stays valid: that is when the operator needs it most. */
   async function hasEnded(token: string): Promise<boolean> {
     if (late.has(endOf(token))) return true;
     return (await readEnding(issuer.state, endOf(token)).catch(() => undefined)) !== undefined;

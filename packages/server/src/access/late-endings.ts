@@ -1,7 +1,8 @@
 /**
- * Endings that cannot wait for the log: a sign-out, the use of a sign-in link, a replaced `admin.token`. Removing a row
- * is not enough, since the row can be put back. So until the log has such an ending, the notary keeps it in the data
- * folder, tells it to the other notaries of its database, and tries again to record it.
+ * Revocations ("endings") that must take effect even while the log cannot be written: a sign-out, the use of a sign-in
+ * link, a replaced `admin.token`. Deleting a row is not enough, since the row can be restored. So until the ending is
+ * in the log, the notary stores it in the data folder, sends it to the other notaries of its database, and keeps trying
+ * to record it.
  */
 import { rm } from "node:fs/promises";
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -36,7 +37,7 @@ export interface LateEndings {
    * Records the ending in the log, or keeps it for later. Resolves to false if the log had it already. Never rejects.
    */
   end(ending: LateEnding): Promise<boolean>;
-  /** Records the endings that wait, now and from now on. Never rejects. */
+  /** Starts recording the waiting endings, and any that are added later. Never rejects. */
   start(): Promise<void>;
   close(): Promise<void>;
 }
@@ -93,7 +94,7 @@ export async function openLateEndings({
     await save();
   }
 
-  /** Takes over what other notaries tell, so that it outlasts them. */
+  /** Copies the endings that other notaries announce, so that they are not lost if those notaries stop. */
   async function listen(): Promise<void> {
     const { size } = waiting;
     for (const ending of heard())
@@ -114,7 +115,7 @@ export async function openLateEndings({
         complain(error);
         const isNew = !waiting.has(ending.what);
         waiting.set(ending.what, ending);
-        await Promise.all([save(), peers?.beat().catch(() => {})]); // a beat that fails is repeated within a second
+        await Promise.all([save(), peers?.beat().catch(() => {})]); // a failed heartbeat is repeated within a second
         return isNew;
       }),
     start() {

@@ -15,7 +15,7 @@ export interface Links {
 
 const lifetime = 10 * 60;
 
-/** The links of a notary that is alone, in memory. @param now whole seconds of Unix time */
+/** Links in memory, for a notary without a shared database. @param now whole seconds of Unix time */
 export function createLocalLinks(now: () => number): Links {
   const codes = createOnceStore<true>({ lifetime, most: 100 }, now);
   return {

@@ -68,7 +68,7 @@ async function copyRows({ db: from }: Sql<AccessTables>, on: Sql<AccessTables>, 
   await addMissingRows(on, "invitations", ["key"], await from.selectFrom("invitations").selectAll().execute());
 }
 
-/** The actions that belong in the database although the log does not say so yet. Lost ones count, so that they stay lost. */
+/** The actions that `recordShared` has not recorded yet. Lost actions are included, so that they are still reported. */
 export async function findUnshared({ actions, lost }: History, own: OwnState): Promise<Ended[]> {
   const all = actions.map(({ event }) => sharedEnding(event));
   for (const index of lost) {
@@ -80,7 +80,7 @@ export async function findUnshared({ actions, lost }: History, own: OwnState): P
   return unrecorded;
 }
 
-/** Each takes 64 bytes of a statement. */
+/** The most actions that one statement lists. Each takes 64 bytes. */
 const sharedAtOnce = 100;
 
 /**

@@ -25,7 +25,7 @@ export const startPrincipal: Principal = { name: startName, kind: "local", roles
 /**
  * The actions that are in the log, but may not have been carried out. Pending actions that never reached the log are
  * dropped.
- * @param isAbandoned tells them from those that a running notary is still carrying out
+ * @param isAbandoned distinguishes interrupted actions from those that a running notary is still carrying out
  */
 export async function findInterrupted(
   store: AccessStore,

@@ -75,8 +75,8 @@ async function repairActions(repair: Repair, access: Access, older: Access | und
   const kept = new Set<number>();
   for (const row of rows) {
     const index = entries.get(encodeHex(sha256(row.event)));
-    // A row may lack its entry index after a crash; the next start completes that action. With only one notary it is the
-    // newest action's.
+    // A row may lack its entry index after a crash; the next start completes that action. With a single notary, only
+    // the newest action can be in that state.
     const mayBePending = repair.storage.isShared ? index : newest;
     if (index !== undefined && !kept.has(index) && (row.entry_index ?? mayBePending) === index) kept.add(index);
     else if (index !== undefined || !(await isForeign(repair, row.entry_index, row.event))) {

@@ -39,7 +39,8 @@ export function followHistory(
 
 /**
  * Returns a check that refuses tokens and sessions while the database may be an older copy, since their revocations may
- * be among the lost entries. A session that began after a start with `--serve-only` has no such past.
+ * be among the lost entries. A session that began after a start with `--serve-only` is accepted: the lost entries
+ * cannot have revoked it.
  * @param servingSince whole seconds of Unix time; undefined without `--serve-only`
  */
 export function createBehindCheck(
@@ -76,7 +77,7 @@ export async function checkOwnKey(
   if (told?.current !== name) await notes.write(keyNote, { current: name, known });
 }
 
-/** Milliseconds after which an action counts as interrupted: one that is in the log, and one that is not. */
+/** Milliseconds after which a pending action counts as interrupted, if it is in the log and if it is not. */
 const patience = { logged: 20_000, unlogged: 3_600_000 };
 
 /** Returns a test of whether a pending action has been pending for too long, measured from the first time it is asked. */

@@ -58,14 +58,17 @@ export interface SignInParts {
   readonly now: () => number;
 }
 
-/** Only the browser that began a sign-in has the secret from which these follow. */
+/** Derives the sign-in's checks from a secret that only the browser that began it has. */
 const checksOf = (browser: string, { id }: PendingSignIn) => ({
   nonce: deriveSecret(browser, `nonce ${id}`),
   verifier: deriveSecret(browser, `verifier ${id}`),
 });
 
 export function createSignIn({ providers, links, issuer, now }: SignInParts): SignIn {
-  /** The sign-ins that came back to this notary. At another, the provider refuses a code that was used before. */
+  /**
+   * The sign-ins that were completed on this notary. A replay on another notary fails too: the provider refuses a used
+   * code.
+   */
   const finished = new Set<string>();
 
   async function take(state: string): Promise<PendingSignIn | undefined> {

@@ -1,7 +1,7 @@
 /**
- * Anchors the log on every configured ledger and has its checkpoints stamped by every configured authority, each on its
- * own schedule and in the background, and gives proof files their anchors. Registration waits for none of it, and no
- * ledger for another.
+ * Anchors the log on every configured ledger, has its checkpoints time-stamped by every configured authority, and
+ * supplies the anchors for proof files. Each ledger and authority has its own schedule and runs in the background:
+ * registration never waits for one, nor does one wait for another.
  */
 import { isAttestryError, type KeyChange } from "@attestry/core";
 import { pause } from "@attestry/core/retry";
@@ -80,7 +80,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     opening.move();
     return anchorWith(store, names, options);
   } catch (error) {
-    // The next start can mend an outage of the database, and the operator a missing privilege.
+    // Not fatal: a database outage may be over by the next start, and the operator can grant a missing privilege.
     if (options.storage.isShared && isAttestryError(error) && /^(USAGE|UNAVAILABLE)/.test(error.code)) throw error;
     logger.error({ err: error }, "anchoring cannot be started");
     const refuse = async (): Promise<never> => {
@@ -137,7 +137,7 @@ function anchorWith(store: AnchorStore, earlier: readonly string[], options: Anc
   const aboutOf = (name: string): LedgerDetails =>
     workers.find(({ opened }) => opened?.ledger.name === name)?.opened?.about ?? {};
 
-  /** The folder keeps its file until no ledger can object any more that the database is an older copy. */
+  /** The folder keeps its `anchors.db` until the ledgers' answers show that the database is not an older copy. */
   async function finishMove(): Promise<void> {
     if (signal.aborted || options.isBehind()) return;
     await removeMovedAnchors(options.storage, options.readHead().size).catch((err: unknown) =>

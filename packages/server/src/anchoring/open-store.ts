@@ -15,7 +15,8 @@ export interface AnchorStoreOptions extends AnchorAdoption {
 
 /**
  * Copies the anchors that an earlier version left in the folder into a shared database.
- * @param compare gets that file, to compare it with the log: the database could hide the copies
+ * @param compare compares the folder's anchors with the log. It reads the file, since the database could hide the
+ * copied rows.
  * @throws as `openTables`
  */
 export async function openAnchorStore(
@@ -35,13 +36,13 @@ export async function openAnchorStore(
   }
   opening.move();
   const store = sharedAnchors(tables);
-  // The row goes back with the database, so only the mark shows that the log had reached an anchored head.
+  // Restoring an older database also removes this row. Then only the mark file shows that the log had been longer.
   return { ...store, put: (record) => syncHighWaterMark(storage.folder.folder).then(() => store.put(record)) };
 }
 
 /**
  * Removes the file that `openAnchorStore` has copied. Call it only if the database is not an older copy.
- * @param size the log's
+ * @param size the log's size
  * @throws UNAVAILABLE_STORAGE
  */
 export async function removeMovedAnchors(storage: Storage, size: number): Promise<void> {

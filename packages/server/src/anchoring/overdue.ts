@@ -1,6 +1,7 @@
 /**
- * Notices that entries wait too long for their anchor, whatever the cause. It relies only on the log's size, this
- * process's clock and sealed anchors that it reads back, so an edit of the database can raise this alarm but cannot silence it.
+ * Detects when entries wait too long for their anchor, whatever the cause. It relies only on the log's size, this
+ * process's clock and sealed anchors that it reads back, so an edit of the database can raise this alarm but cannot
+ * silence it.
  */
 import type { AnchorerStatus, AnchorState } from "@attestry/ledger";
 import { poll } from "../db/shared/poll.ts";

@@ -28,9 +28,12 @@ export interface JoinOptions {
 
 const format = "attestry join 1";
 const [nonceLength, tagLength] = [12, 16];
-/** It is written last, so a folder that has it has joined completely. */
+/** This file is written last, so a folder that has it has joined completely. */
 const logKey = "keys/log-es256.pem";
-/** What belongs to one notary's run, or is in the database. All else travels, including files that settings name. */
+/**
+ * Files left out of a join file: those of one notary process, and data that is in the database. All other files are
+ * included, also those that the settings name.
+ */
 const staysHere =
   /^([a-z-]+\.db|(alarms|audit|latency|guard-reports)\.json|security\.log.*|(ledger|evidence)\/.*|.*\.join)$/;
 
@@ -44,7 +47,8 @@ export async function writeJoinFile({ data, file, passphrase: given }: JoinOptio
   checkRestored(data);
   checkShares(data);
   const passphrase = required(given);
-  await createFileSigner(join(data, logKey), { passphrase }); // a file under a mistyped passphrase would be of no use
+  // A join file encrypted with a mistyped passphrase would be useless.
+  await createFileSigner(join(data, logKey), { passphrase });
   const paths = listFiles(data).filter((path) => !staysHere.test(path));
   const files = await Promise.all(paths.map(async (path) => [path, await readFile(join(data, path))] as const));
   const [secret, nonce, lock] = [randomBytes(keyLength), randomBytes(nonceLength), newLock()];
@@ -97,7 +101,7 @@ async function readJoinFile(file: string, passphrase: string): Promise<Map<strin
     const reason = existsSync(file) ? systemReason(cause) : "there is no such file";
     throw new AttestryError("USAGE_FILE", `${file} cannot be read: ${reason}.`, { cause });
   });
-  // A store of secrets may change the ends of lines, or drop the last one.
+  // A secret store may change the line endings, or drop the last one.
   const [first = "", body = "", ...rest] = text.trim().split(/\r?\n/);
   if (first !== format && /^attestry join \d+$/.test(first))
     throw new AttestryError("FATAL_VERSION", `${file} was written by a newer version. Use that version.`);

@@ -10,7 +10,7 @@ export interface NetworkRequest {
   /** Nodes per member. */
   readonly nodes: number;
   readonly regions?: readonly string[] | undefined;
-  /** The deployment target, one of those of its kind. Undefined: only the plan and the keys. */
+  /** One of the deployment targets of this kind of network. If undefined, only the plan and the keys are created. */
   readonly target?: string | undefined;
   /** For Azure: notary, portal, database and storage beside the nodes. */
   readonly withNotary?: boolean | undefined;

@@ -13,7 +13,7 @@ export function hasFile({ folder }: Pick<Storage, "folder">, { file }: Pick<Sche
   return file !== undefined && existsSync(join(folder.folder, file.name));
 }
 
-/** Where this folder's notary has the schema's rows now. */
+/** Where the schema's rows are now: in the folder's file if it still exists, or else in the database. */
 export function currentStorage(storage: Storage, schema: Pick<Schema, "file">): Storage {
   return hasFile(storage, schema) ? storageOf(storage.folder) : storage;
 }

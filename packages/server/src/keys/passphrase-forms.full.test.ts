@@ -22,7 +22,7 @@ test("a new key opens with any Unicode form of its passphrase, and an old key wi
   assert.throws(() => parseKeyPem(earlier, "Muller 1"), { code: "USAGE_PASSPHRASE" });
 });
 
-test("an earlier keyring opens with its passphrase as it was typed", async (t) => {
+test("a keyring of an earlier version opens with the unnormalized passphrase", async (t) => {
   const path = join(temporaryFolder(t), "keyring");
   const lock = newLock();
   const names = [{ id: "local:0123456789abcdef", created: "2026-01-01T00:00:00Z" }];

@@ -20,7 +20,7 @@ interface Request {
 /** The receipts of a group share a buffer, which stays in memory until its slowest client has read the answer. */
 const maxGroup = 64;
 
-/** The returned function rejects with the statement's refusal, or as `Notary.register`. */
+/** The returned function rejects if the statement is refused, and with the errors of `Notary.register`. */
 export function groupStatements(
   notary: Pick<Notary, "register" | "wholeReceipts">,
 ): (statement: Uint8Array) => Promise<Receipted> {

@@ -18,7 +18,7 @@ interface WitnessParts {
 
 interface Witnesses {
   readonly client: WitnessClient;
-  /** Asks witnesses whether they have seen more of the log than there is. Takes some seconds at most. */
+  /** Asks the witnesses whether they have cosigned a longer log than this notary has. Waits a few seconds at most. */
   greet(head: CurrentHead): Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-// Who has a duty, with a clock that the test moves and rows that it can hold back.
+// Tests which notary has a duty, with a fake clock and with heartbeats that the test can delay.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createPeers, leading, type Peers } from "./peers.ts";
@@ -62,7 +62,7 @@ test("after an outage of the database one notary leads again", async (t) => {
   assert.match(await pass(4), /(A A A|B B B)$/);
 });
 
-test("a notary that stops hands over at once, with what it could not finish", async (t) => {
+test("a notary that stops hands over its duties and its unfinished work at once", async (t) => {
   const { table, start, pass } = setScene(t);
   const [first, second] = [await start(leading), await start(leading)];
   const taken: unknown[] = [];
@@ -77,7 +77,7 @@ test("a notary that stops hands over at once, with what it could not finish", as
   assert.deepEqual(taken, ["a notice"]);
 });
 
-test("earlier beats that are put back do not keep a dead notary in the lead", async (t) => {
+test("replayed heartbeats do not keep a dead notary in the lead", async (t) => {
   const { table, cutOff, start, pass } = setScene(t);
   const first = await start(leading);
   const [name = ""] = table.keys();
@@ -105,7 +105,7 @@ test("when no notary can lead for a minute, each says so and does its duties, un
   assert.deepEqual([first.isLeaderless(), second.isLeaderless()], [false, false]);
 });
 
-test("a leader for a moment now and then does not hide that there is none", async (t) => {
+test("a leader that appears only briefly does not hide that there is no stable leader", async (t) => {
   const { database, start, pass } = setScene(t);
   const only = await start(leading);
   let second = 0;
@@ -115,7 +115,7 @@ test("a leader for a moment now and then does not hide that there is none", asyn
   assert.equal(only.isLeaderless(), true);
 });
 
-test("rows that are put back are not inherited again: by the leader, its successor or a later notary", async (t) => {
+test("restored rows are not inherited again, by the leader, its successor or a later notary", async (t) => {
   const { table, cutOff, start, pass } = setScene(t);
   const taken: string[] = [];
   const startHeir = async (name: string): Promise<Peers> => {
@@ -128,7 +128,7 @@ test("rows that are put back are not inherited again: by the leader, its success
   ended.tell("outbox", () => "a notice");
   const [leader, successor] = [await startHeir("leader"), await startHeir("successor")];
   await pass(1);
-  // Its last beats are held back, and shown one by one after its end.
+  // Its last heartbeats are withheld, and replayed one by one after it has stopped.
   const [shown, held] = [table.get(name) as string, [] as string[]];
   for (let left = 3; left > 0; left--) {
     await ended.beat();
@@ -155,7 +155,7 @@ test("rows that are put back are not inherited again: by the leader, its success
   assert.equal(table.has(name), false);
 });
 
-test("what a notary left is inherited even if its row is deleted, or all notaries were down for long", async (t) => {
+test("a stopped notary's values are inherited even if its row is deleted, or after a long outage", async (t) => {
   const { table, cutOff, start, pass } = setScene(t);
   const taken: unknown[] = [];
   const [first, second] = [await start(leading), await start(leading)];

@@ -1,8 +1,8 @@
 /**
- * The notaries of one database. Each writes its own row every second, and reads the others'. A duty falls to the
- * notary that has been running longest among those that offer it, so there is no lock that a frozen process could keep.
- * Two notaries may both have a duty for a moment, and all have it if none has led for long: work that runs under a duty
- * must tolerate that.
+ * Coordinates the notaries of one database. Each writes its own row every second (a "beat", or heartbeat), and reads
+ * the others' rows. A duty goes to the longest-running notary among those that offer it, so there is no lock that a
+ * frozen process could keep. Two notaries may both have a duty for a moment, and all have it if there has been no
+ * leader for a long time: work that runs under a duty must tolerate that.
  */
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
@@ -25,13 +25,16 @@ export interface Peers {
    * otherwise a lock on that table would stop all periodic work.
    */
   has(duty: string): boolean;
-  /** Whether no notary has led for long, although this one is ready to. It stays true until one has led for as long. */
+  /**
+   * Whether there has been no leader for a long time, although this notary is ready to lead. It stays true until there
+   * has been a leader for equally long.
+   */
   isLeaderless(): boolean;
   /** The notary that leads, and the number of running notaries including this one. */
   status(): PeersStatus;
-  /** Tells the others a value with each beat. It must be small. */
+  /** Publishes a value to the other notaries with each beat. It must be small. */
   tell(topic: string, read: () => unknown): void;
-  /** What the other running notaries tell. */
+  /** The values that the other running notaries publish. */
   heard<T>(topic: string): T[];
   /**
    * Called on the leader with the last value of each notary that has ended. A notary that was only cut off may still act
@@ -40,7 +43,7 @@ export interface Peers {
   inherit<T>(topic: string, take: (value: T | undefined) => unknown): void;
   /** Runs the task after each beat, even a failed one, unless it is still running. A failure is logged. */
   onBeat(task: () => Promise<unknown>): void;
-  /** Beats now. @throws UNAVAILABLE_STORAGE */
+  /** Writes a heartbeat now. @throws UNAVAILABLE_STORAGE */
   beat(): Promise<void>;
   /** Stops the tasks, and hands this notary's duties to the others at once. Never rejects. */
   leave(): Promise<void>;
@@ -69,7 +72,7 @@ export interface PeersParts {
 
 /** What a notary writes. */
 interface Beat {
-  /** For people. */
+  /** The notary's display name. */
   readonly name: string;
   /** Higher than that of each notary that was running when this one started, or came back. */
   readonly rank: number;
@@ -91,7 +94,9 @@ interface Peer extends Beat {
 const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
 /** Clocks differ by less than a minute. So an older beat is of a notary that has ended, or was put back. */
 const oldestBeat = 120_000;
-/** How many leases the lead may be vacant: a minute, which is twice what a failover of the database may take. */
+/**
+ * How many lease periods may pass without a leader: a minute, which is twice as long as a database failover may take.
+ */
 const longestVacancy = 10;
 /** The longest that a notary waits for the database when it stops, in milliseconds. */
 const longestLeaving = 2000;
@@ -160,7 +165,9 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
       await write(self()[0]?.rank ?? 1 + Math.max(0, ...running().map(({ rank }) => rank)));
     });
 
-  /** Takes over what ended notaries have left, and removes their rows and those without a seal. */
+  /**
+   * Takes over the last values of notaries that have ended ("buries" them), and removes their rows and unsealed rows.
+   */
   async function buryEnded(): Promise<void> {
     for (const last of [...others.values()]) if (!isRunning(last)) await bury(last);
     for (const peer of stored?.keys() ?? []) {
@@ -176,12 +183,12 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     const burial = Math.max(Date.now(), last.time);
     if (isBuried(last)) {
       if (Date.now() < (buriedAt.get(last.id) ?? 0) + oldestBeat) return;
-      others.delete(last.id); // `read` now ignores its beats for their age
+      others.delete(last.id); // `read` now ignores its beats because they are too old
       buriedAt.delete(last.id);
     } else if (leads()) {
       for (const take of heirs) await take(last.topics);
       buriedAt.set(last.id, burial);
-      await beat(); // what was taken over is in this notary's row before the other row is removed
+      await beat(); // saves the inherited values in this notary's row before the other row is removed
     } else if (!stored?.has(last.id) && running().some((peer) => peer.leads)) buriedAt.set(last.id, burial);
   }
 

@@ -11,7 +11,7 @@ export interface SealedRow {
 export interface PeerTables {
   /** One row for each running notary, which it writes every second. */
   peer: SealedRow;
-  /** What notaries tell each other beyond their own lives: alarms, the last audit, reports of guards and devices. */
+  /** Shared values that outlast the notary that wrote them: alarms, the last audit, reports of guards and devices. */
   note: SealedRow;
 }
 
@@ -22,7 +22,7 @@ async function createTables({ createTable }: Migrator): Promise<void> {
     await createTable(table, { columns: { name: "name", content: "long", seal: "name" }, key: ["name"] });
 }
 
-/** Backups and moves skip these tables: what lasts of them is also in files of each data folder. */
+/** Backups and moves skip these tables: their lasting data is also in files in each data folder. */
 const facts = { may: ["UPDATE", "DELETE"], isNotCopied: true } as const;
 
 export const peersSchema: Schema<PeerTables> = {

@@ -1,16 +1,16 @@
-/** Tells a long lack of a leader from the short gap of a takeover or a failover. */
+/** Distinguishes a long time without a leader from the short gap of a takeover or a failover. */
 import { poll } from "../db/shared/poll.ts";
 
 export interface Vacancy {
-  /** From when the lead was vacant for too long, until it has been filled for as long. */
+  /** True once there has been no leader for too long, until there has been a leader for equally long. */
   readonly isLong: boolean;
   stop(): void;
 }
 
 /**
  * Time with a leader is subtracted from time without one, so a leader who appears for a moment now and then does not
- * hide a vacancy. It has a timer of its own, since the database may keep a beat waiting.
- * @param every milliseconds between two looks
+ * hide a vacancy. It has a timer of its own, since the database may block a heartbeat.
+ * @param every milliseconds between two checks
  * @param limit milliseconds
  */
 export function watchVacancy(isVacant: () => boolean, every: number, limit: number): Vacancy {

@@ -33,7 +33,7 @@ export function encodeKey(key: string): string {
   return parts.map(encodeURIComponent).join("/");
 }
 
-/** A region becomes part of a host's name, so nothing else may pass for one. */
+/** A region becomes part of a host name, so its form is checked strictly. */
 export function isRegion(text: string): boolean {
   return /^[a-z0-9][a-z0-9-]{0,40}$/i.test(text);
 }

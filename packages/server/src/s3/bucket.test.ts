@@ -21,7 +21,7 @@ import { openBucket } from "./bucket.ts";
 const bytes = Uint8Array.of(1, 2, 3);
 const open = ({ url, env }: MockS3, more: object = {}) => openBucket({ url, env, ...more });
 
-/** Gives these answers first. Returns those that were not asked for. */
+/** Makes the mock send these answers first. Returns those that have not been sent yet. */
 function answerWith(s3: MockS3, ...answers: MockAnswer[]): MockAnswer[] {
   s3.intercept = () => answers.shift();
   return answers;
@@ -35,7 +35,7 @@ test("files are put under conditions, read, listed page by page and removed", as
   assert.deepEqual([...s3.files.keys()].sort(), ["a folder/tile/0", "a folder/tile/z", "a folder/tiles", "page"]);
 });
 
-test("a backup's store behaves alike in a folder, and in buckets with versions, without, and without their API", async (t) => {
+test("a backup store is the same in a folder and in buckets with versions, without, or without their API", async (t) => {
   const folder = temporaryFolder(t);
   await checkBackupStore(() => openStore(folder, {}));
   const withoutApi: MockS3["intercept"] = ({ query }) =>
@@ -47,7 +47,7 @@ test("a backup's store behaves alike in a folder, and in buckets with versions, 
   }
 });
 
-test("under Object Lock a name that is written again or hidden reads as before, until its lock ends", async (t) => {
+test("under Object Lock, an overwritten or deleted file reads as before until its lock ends", async (t) => {
   const s3 = await startMockS3(t, { locks: true, pageSize: 2 });
   const id = await checkLockedVault({ url: s3.url, env: s3.env });
   const store = await openS3Store(open(s3));
@@ -116,7 +116,7 @@ test("an object of thousands of segments is listed as one, and read with one lis
   assert.equal(lists, 3);
 });
 
-test("throttling, an error after 200 OK and half a list are tried again; a refusal is not", async (t) => {
+test("throttling, an error after 200 OK and a truncated list are retried; a refusal is not", async (t) => {
   const s3 = await startMockS3(t);
   const bucket = open(s3);
   const busy = [refuse(503, "SlowDown"), refuse(200, "InternalError"), refuse(400, "RequestTimeout"), { status: 502 }];
@@ -159,7 +159,7 @@ test("it learns the bucket's region and the service's time, and follows no redir
   await assert.rejects(bucket.get("file"), { message: /answered 307/ });
 });
 
-test("addresses lead to Amazon's hosts or to the endpoint, and wrong ones are refused without being repeated", async (t) => {
+test("addresses resolve to Amazon's hosts or the endpoint; errors about wrong ones do not quote them", async (t) => {
   const fips = "s3-fips.us-gov-west-1.amazonaws.com";
   assert.deepEqual(
     [bucketUrl("abc", "eu-west-1"), bucketUrl("a.b", "cn-north-1"), bucketUrl("abc", "", new URL(`https://${fips}`))],

@@ -42,7 +42,7 @@ export interface Stored {
 export interface Bucket extends Pick<Listing, "versions"> {
   /**
    * Atomic, and durable when it resolves. Undefined when the condition does not hold. After a lost answer the request
-   * is repeated, so the file in the way may be the caller's own.
+   * is repeated, so the conflicting file may be the one that this call wrote.
    */
   put(name: string, bytes: Uint8Array, options?: PutOptions): Promise<Stored | undefined>;
   /** The current version, or the given one. Undefined when there is none. */
@@ -70,7 +70,7 @@ export function openBucket(options: BucketOptions): Bucket {
   const { send, refusal } = requests;
   const listing = createListing(requests, prefix);
 
-  /** A lock and a missing permission are both refused with AccessDenied. The message or the version's headers tell which. */
+  /** A lock and a missing permission both give AccessDenied. The message or the version's headers distinguish them. */
   async function isLocked(key: string, versionId: string, refused: S3Answer): Promise<boolean> {
     if (/object lock|WORM/i.test(textOf(refused.xml, "Message") ?? "")) return true;
     const { headers } = await send({ method: "HEAD", key, query: { versionId } });
@@ -121,7 +121,7 @@ function storedOf({ headers }: S3Answer): Stored {
   return { etag: headers.get("etag") ?? "", versionId: headers.get("x-amz-version-id") ?? undefined };
 }
 
-/** Not any 404: a missing bucket, or a proxy's page, does not show that the file is gone. */
+/** Not every 404 counts: a missing bucket, or a proxy's error page, does not show that the file is gone. */
 function isMissing({ code }: S3Answer): boolean {
   return code === "NoSuchKey" || code === "NoSuchVersion";
 }

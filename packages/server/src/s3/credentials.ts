@@ -21,7 +21,7 @@ export interface Credentials {
 export interface CredentialSource {
   /** @throws USAGE, USAGE_FILE or NOT_FOUND when there are none; UNAVAILABLE_STORAGE when STS gives none */
   get(): Promise<Credentials>;
-  /** The service has refused them, so the next `get` looks again. */
+  /** Call it when the service has refused the credentials. The next `get` then looks them up again. */
   forget(): void;
 }
 

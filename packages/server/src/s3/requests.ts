@@ -20,7 +20,7 @@ export interface S3Request {
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly headers?: Readonly<Record<string, string | undefined>>;
   readonly body?: Uint8Array;
-  /** The element that a successful answer must have, whole. */
+  /** The XML element that a successful answer must contain in full. */
   readonly root?: string;
 }
 
@@ -36,7 +36,10 @@ export interface S3Answer {
 }
 
 export interface Requests {
-  /** The answer once retries can no longer help: a success or not. @throws UNAVAILABLE_STORAGE, and as the credentials */
+  /**
+   * The final answer after all retries, successful or not.
+   * @throws UNAVAILABLE_STORAGE, and the errors of the credential source
+   */
   send(request: S3Request): Promise<S3Answer>;
   /** The error for an answer that the caller cannot use: UNAVAILABLE_STORAGE, with the cure. */
   refusal(answer: S3Answer): AttestryError;
@@ -96,7 +99,7 @@ export function createRequests(options: RequestOptions): Requests {
     return readAnswer(request, response);
   }
 
-  /** Learns from a refusal what the request lacked. True if another attempt may now succeed. */
+  /** Corrects the region, clock or credentials after a refusal. True if another attempt may now succeed. */
   function adjust({ code, headers, xml, status }: S3Answer, tried: Set<string>): boolean {
     const isFirst = (cure: string): boolean => !tried.has(cure) && Boolean(tried.add(cure));
     const named = headers.get("x-amz-bucket-region") ?? textOf(xml, "Region") ?? "";
@@ -105,7 +108,7 @@ export function createRequests(options: RequestOptions): Requests {
       return true;
     }
     const ahead = Date.parse(headers.get("date") ?? "") - Date.now();
-    // The answer to HEAD has no code.
+    // The answer to HEAD has no body, and so no error code.
     const isSkewed = code === "RequestTimeTooSkewed" || (status === 403 && Math.abs(ahead - skew) > 240_000);
     if (isSkewed && !Number.isNaN(ahead) && isFirst("clock")) {
       skew = ahead;

@@ -1,18 +1,19 @@
 /**
- * A thread that takes occasional heavy work off the main thread. It starts with the first order and ends when it has
- * been idle for a while, so that it takes no memory in between. Its module must answer each order with one message.
+ * A thread that takes occasional heavy work off the main thread. It starts with the first task (an "order") and ends
+ * when it has been idle for a while, so that it takes no memory in between. Its module must answer each task with one
+ * message.
  */
 import { Worker } from "node:worker_threads";
 import { AttestryError } from "@attestry/core";
 
 export interface HelperThread<Order, Answer> {
   /**
-   * Orders are carried out one at a time, in the order of the calls.
-   * @param moved buffers in the order that are handed over instead of copied
-   * @throws FATAL_INTERNAL when the thread ends before it answers. The next order starts another.
+   * Tasks run one at a time, in the order of the calls.
+   * @param moved buffers in the task that are transferred instead of copied
+   * @throws FATAL_INTERNAL when the thread ends before it answers. The next task starts a new thread.
    */
   ask(order: Order, moved?: readonly ArrayBuffer[]): Promise<Answer>;
-  /** Ends the thread now. Call it only when all orders are answered. */
+  /** Ends the thread now. Call it only when all tasks are answered. */
   stop(): Promise<void>;
 }
 
@@ -21,7 +22,7 @@ interface Running<Answer> {
   readonly waiting: PromiseWithResolvers<Answer>[];
 }
 
-/** Milliseconds without an order after which the thread ends. */
+/** Milliseconds without a task after which the thread ends. */
 const longestIdle = 10_000;
 
 export function createHelperThread<Order, Answer>(module: URL, workerData: unknown): HelperThread<Order, Answer> {

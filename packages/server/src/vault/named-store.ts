@@ -47,7 +47,7 @@ export async function openNamedStore(config: ObjectsConfig, folder: string): Pro
 /** Sends nothing yet. @throws USAGE */
 export async function openNamedBucket(config: S3ObjectsConfig, folder: string): Promise<Bucket> {
   const { openBucket } = await import("../s3/bucket.ts");
-  // Only the file says where the records are: the environment's endpoint may be that of a backup.
+  // The endpoint comes only from `vault.json`: the one in the environment may be that of a backup.
   const env = { ...process.env, AWS_ENDPOINT_URL: undefined, AWS_ENDPOINT_URL_S3: undefined };
   return openBucket({
     ...config,

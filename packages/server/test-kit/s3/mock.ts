@@ -46,7 +46,7 @@ export interface MockS3 extends MockSettings {
   readonly env: Readonly<Record<"AWS_ENDPOINT_URL" | "AWS_ACCESS_KEY_ID" | "AWS_SECRET_ACCESS_KEY", string>>;
   /** The versions of each key, the newest first. */
   readonly files: Map<string, MockVersion[]>;
-  /** Lets every lock's time pass. */
+  /** Lets all locks expire. */
   endLocks(): void;
 }
 

@@ -66,7 +66,7 @@ export async function startSeaweed(folder: string): Promise<Seaweed> {
     if (child === undefined || !isRunning()) return;
     end();
     await once(child, "exit");
-    // No option moves these.
+    // SeaweedFS always creates these sockets in /tmp.
     for (const [at, part] of parts.entries())
       rmSync(`/tmp/seaweedfs-${part}-grpc-${ports[2 * at + 1]}.sock`, { force: true });
   }

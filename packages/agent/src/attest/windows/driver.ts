@@ -16,7 +16,7 @@ const libraryName = "azure-attest-manager.dll";
 const tpmKeyName = "attestry-aik";
 /** ATT_TPM_AIK_TYPE_NCRYPT and ATT_TPM_KEY_TYPE_VBS_NCRYPT */
 const [aikType, vbsKeyType] = [1, 2];
-/** The protocol has two exchanges: a challenge and the request. */
+/** A limit against endless loops. The protocol needs two exchanges: a challenge and the request. */
 const mostExchanges = 4;
 
 /** @param service the address of Azure Attestation, without a final slash @throws UNAVAILABLE_EVIDENCE */

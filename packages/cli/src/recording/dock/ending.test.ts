@@ -14,7 +14,7 @@ const formats = [
 ] as const;
 
 for (const [name, bytes, stride] of formats) {
-  test(`a copy of ${name} that stalls is awaited for two minutes, wherever it stops`, async (t) => {
+  test(`a stalled copy of ${name} is waited for two minutes, wherever it stops`, async (t) => {
     const path = join(temporaryFolder(t), "copy");
     const seen = async () => [
       await endingOf(path),
@@ -34,7 +34,7 @@ for (const [name, bytes, stride] of formats) {
   });
 }
 
-test("a stream that was last written long before it is found is not awaited again", async (t) => {
+test("a stream that was last written long before it is found counts as finished without a further wait", async (t) => {
   const path = join(temporaryFolder(t), "old.ts");
   writeFileSync(path, stream);
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 130_000 });

@@ -15,12 +15,12 @@ export type Ending = "whole" | "cut" | "unknown";
 const quiet = 5000;
 /** Milliseconds without a write until a file counts as finished although it does not show that it is whole. */
 const stalled = 120_000;
-/** Milliseconds by which a file system may let a write set a file's two times apart. */
+/** Milliseconds by which a file's mtime and ctime may differ after one write. */
 const rounding = 100;
 
 /**
  * @param idle milliseconds for which the file was seen without a write
- * @param hasGrown whether it was seen growing. If not, its own time may show that it has been idle for longer.
+ * @param hasGrown whether it was seen growing. If not, its ctime may show that it has been idle for longer.
  * @throws USAGE_FILE
  */
 export async function isFinished(path: string, idle: number, hasGrown: boolean): Promise<boolean> {
@@ -33,7 +33,8 @@ export async function isFinished(path: string, idle: number, hasGrown: boolean):
 /** @throws USAGE_FILE */
 export async function endingOf(path: string): Promise<Ending> {
   const { mtimeMs, ctimeMs } = await timesOf(path);
-  // A write sets both times. They differ once the copy has ended by restoring the file's date, or by renaming it.
+  // A write sets both mtime and ctime. They differ once the copy has ended by restoring the file's date, or by renaming
+  // it.
   const isClosed = Math.abs(ctimeMs - mtimeMs) > rounding;
   return withContent(path, async (content) => {
     if (await endsEarly(content)) return "cut";

@@ -120,7 +120,10 @@ function indexChanges({ files, signers }: Step): Changes {
   return changes;
 }
 
-/** `addEntry` cannot wait for files. Added to an empty map, an entry asks for every key that it may need. */
+/**
+ * Collects the map keys that an entry needs, so that they can be loaded first: `addEntry` is synchronous and cannot
+ * read files. When it is added to an empty map, an entry asks for every key that it may need.
+ */
 function noteEvent(step: Step, index: number, entry: Uint8Array): void {
   let isEvent = false;
   const get = (key: Uint8Array): undefined => {
@@ -135,7 +138,7 @@ function noteEvent(step: Step, index: number, entry: Uint8Array): void {
 
 async function mapChanges({ events, mapKeys }: Step, writer: MirrorWriter): Promise<Changes> {
   const values = new Map<string, Uint8Array | undefined>();
-  // In the order of the keys, each file is read once.
+  // Sorted by key, so that each file is read only once.
   for (const key of [...mapKeys].sort()) values.set(key, (await writer.get("map", decodeHex(key)))?.slice());
   const changes: Changes = new Map();
   const get = (key: Uint8Array): Uint8Array | undefined => values.get(encodeHex(key));

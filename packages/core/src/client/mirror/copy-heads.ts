@@ -72,7 +72,7 @@ export async function copyHeads(
 
 interface Voucher {
   readonly name: string;
-  /** The entries that it had vouched for when the pass began. */
+  /** The number of entries that this witness, ledger or authority had vouched for when the pass began. */
   readonly size: number;
   vouches(receipt: Receipt): boolean;
 }

@@ -75,7 +75,7 @@ async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof
     throw new Alarm("another_log", `This is a mirror of ${seen.keys.origin}. Copy ${origin} to another location.`);
   const keys = checkKeys(status, { state: seen, trust }, { findings: [], notCovered: [] });
   const earlier = seen && headOf(seen.checkpoint);
-  // Checked first, since asking for a root makes even an old copy of the log grow.
+  // Checked first, because requesting a map root adds an entry, even to a log that was restored from an old copy.
   if (earlier !== undefined) compareHeads(await fetchHead(source, earlier.size), earlier, whose);
   const anchors = await withinRate(() => source.notary.anchors());
   const { root, revoked } = await fetchNewestRoot(source);
@@ -133,7 +133,7 @@ async function listChanges(writer: MirrorWriter, lists: Record<"issuers" | "anch
   return changes;
 }
 
-/** The notary's status, without what only describes its running. */
+/** The notary's status, without the members that only describe the running process. */
 function statusOf({ status }: Source, root: SignedRoot, mirror: Manifest): NotaryStatus {
   const { origin, version, verifierKeys, receiptKey, keyChanges, witnesses = [], anchoring } = status;
   return {

@@ -1,4 +1,4 @@
-/** Has the notary state a root of its map that covers every entry which it has acknowledged so far. */
+/** Gets a root of the notary's map that covers every entry that the notary has acknowledged so far. */
 import { pause } from "../../async/retry.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";
 import { parseStatusProof } from "../../map/status-proof.ts";
@@ -17,8 +17,8 @@ const mostSeconds = 15;
 export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoot; revoked: EnrolledIssuer[] }> {
   const { notary, status, mirror } = source;
   const last = mirror === undefined ? (await findEnd(source)) - 1 : -1;
-  // The root in an entry's status proof covers that entry. Some entries have none, such as the roots themselves. Any
-  // record has one, but its root may be a few seconds old.
+  // The root in an entry's status proof covers that entry. Some entries, such as root statements, have no status proof.
+  // Any record has one, even a record that does not exist, but its root may be a few seconds old.
   const ofRecord = (): Promise<Uint8Array> => notary.recordStatusProof({ register: "-", record: "-" });
   for (let waited = 0; waited <= mostSeconds; waited++) {
     const proof = await withinRate(() => (last < 0 ? ofRecord() : notary.statusProof(last).catch(ofRecord)));
@@ -34,8 +34,8 @@ export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoo
 }
 
 /**
- * The log's size. The status of one notary may lag behind others on the same database, but it looks there before it
- * says that an entry does not exist.
+ * The log's size. One notary's status may lag behind the other notaries on its database, but it checks the database
+ * before it answers that an entry does not exist.
  */
 async function findEnd({ notary, status }: Source): Promise<number> {
   const exists = (index: number): Promise<boolean> =>

@@ -12,10 +12,12 @@ export const progressPath = "progress.json";
 export const statusPath = "v1/status";
 
 export interface Progress {
-  /** The log's keys and the checkpoint that it must extend. */
+  /** The log's keys as last seen, and the checkpoint that the log must extend. */
   readonly seen?: { readonly keys: LogKeys; readonly checkpoint: string } | undefined;
   readonly roots: Roots;
-  /** The number of entries in the tiles and the index, in the map, and with their heads. */
+  /**
+   * How many entries are in the tiles and the index (`copied`), are in the map (`mapped`), and have heads (`proved`).
+   */
   readonly copied: number;
   readonly mapped: number;
   readonly proved: number;
@@ -25,7 +27,10 @@ export interface Progress {
   readonly generation: number;
   /** Generations that were begun and not finished. Nothing uses their files. */
   readonly unfinished: readonly number[];
-  /** Generations with a list of the files that they replaced, and since when (milliseconds) readers do without those. */
+  /**
+   * Generations that have replaced files, each with the time (in milliseconds) since which readers no longer need those
+   * files.
+   */
   readonly replacing: readonly { readonly generation: number; readonly since?: number }[];
 }
 

@@ -38,10 +38,10 @@ export interface MirrorWriter {
   abandon(): Promise<void>;
 }
 
-/** The keys of `map` and `index` are random, so each new one replaces a file. Those files are kept small. */
+/** Bytes per file. The keys of `map` and `index` are random, so each new key rewrites a file: their files are small. */
 const pageLengths: Readonly<Record<TreeName, number>> = { map: 32_768, index: 32_768, heads: 262_144 };
 
-/** Whatever a list of replaced files says, nothing else is ever deleted. */
+/** Only files with such names are ever deleted, even if a list of replaced files names others. */
 const deletable = /^(data\/\d+\/[\w.-]*\w|log\/tile\/\w+(\/x?\d+)+\.p\/\d+)$/;
 
 const listPath = (generation: number): string => `data/${generation}/replaced.json`;
@@ -57,7 +57,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
   let published = Number.POSITIVE_INFINITY;
   const neverPublished: string[] = []; // replaced files that no reader was given, as in a first pass of many steps
   let written = 0;
-  let open: number | undefined; // the generation of which nothing can be in the saved progress
+  let open: number | undefined; // the generation being written; the saved progress refers to none of its files
   const queue = createTaskQueue();
   const loaders = new Map(treeNames.map((tree) => [tree, checkedLoader(store, tree)]));
   const load = (tree: TreeName, link: Link): Promise<Leaf | Fork> => (loaders.get(tree) as Loader)(link);
@@ -137,7 +137,7 @@ export async function openWriter(store: MirrorStore): Promise<MirrorWriter & { b
       await removeAll(store, neverPublished.splice(0));
     },
     async abandon() {
-      await queue.drain().catch(() => {}); // the caller has the error
+      await queue.drain().catch(() => {}); // the caller already has this error
       if (open !== undefined) await removeAll(store, await store.list(`data/${open}`));
     },
   };

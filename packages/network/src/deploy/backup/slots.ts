@@ -18,8 +18,9 @@ export interface TimeOfDay {
 }
 
 /**
- * Members write their files on different days, so the time is derived from the node's name, not its position in the
- * plan. On a collision, the node that is later in the plan takes the next free slot.
+ * Members generate their deployment files on different days, while the plan may change, so the time is derived from the
+ * node's name, not its position in the plan. On a collision, the node that is later in the plan takes the next free
+ * slot.
  */
 export function backupTimeOf(nodes: readonly { readonly name: string }[], node: string): TimeOfDay {
   const taken = new Set<number>();

@@ -25,7 +25,8 @@ const cure = "Run attestry repair; a lost action comes back only from a backup."
 
 /**
  * @param own The names of the notary's own keys, including earlier ones.
- * @param where Where the store is: the only notary's file, the file of one of several notaries, or their database.
+ * @param where Where the actions are stored: in the file of a single notary, in the file of one of several notaries, or
+ * in their shared database.
  * @param marked The heads that the folder's `notary.mark` counts.
  */
 export async function checkActs(

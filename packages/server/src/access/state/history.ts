@@ -24,7 +24,9 @@ export interface History {
   readonly unknownAt: number;
   /** Adds an action that this process has registered. */
   add(action: Action): void;
-  /** Adds the actions that the log has got since. Resolves to false if the history must be read anew instead. */
+  /**
+   * Adds the actions that were logged since the last read. Resolves to false if the whole history must be read again.
+   */
   catchUp(): Promise<boolean>;
 }
 
@@ -90,9 +92,9 @@ export async function readHistory(
 }
 
 /**
- * Whether the action of that entry was in the same data folder as one of these actions, or as the mark. A notary signs
- * the head of each of its own actions, and its actions and its mark say which heads it has signed. If such an action is
- * missing, it was deleted: it cannot be waiting in the folder of another notary.
+ * Whether the action of that entry was stored in the same data folder as one of these actions, or as the mark. A notary
+ * signs the head of each of its own actions, and its actions and its mark say which heads it has signed. If such an
+ * action is missing, it was deleted: it cannot be waiting in the folder of another notary.
  */
 export function wasStoredWith(actions: readonly RecordedAction[], marked: HeadRun | undefined, entry: number): boolean {
   const covers = (run: HeadRun | undefined): boolean => run !== undefined && run.from <= entry && entry < run.size;

@@ -36,7 +36,10 @@ export interface AccessReaderParts {
   readonly store: AccessStore;
   readonly issuer: Pick<NotaryIssuer, "state" | "isSealed" | "publicKey">;
   readonly history: () => Promise<History>;
-  /** On a shared database: rejects if a credential, or a session that began at that time, may have ended unseen. */
+  /**
+   * On a shared database: rejects if the database may be an older copy that lacks the revocation of a credential, or of
+   * a session that began at that time.
+   */
   readonly checkCurrent?: ((sessionStart?: number) => Promise<void>) | undefined;
 }
 

@@ -9,8 +9,8 @@ const message =
   "(docs/register-rules.md). If that chain is lost, stop the other notaries, and start this one again.";
 
 /**
- * The ledger as a host for registers. Beside other notaries, a local chain does not replace a contract that it lacks:
- * that would take the register away from the notary whose chain has it.
+ * The ledger as a host for registers' contracts. If there are other notaries, a local chain does not redeploy a
+ * contract that it lacks: that would take the register away from the notary whose chain has the contract.
  */
 export async function hostAmong(
   peers: Pick<Peers, "status"> | undefined,

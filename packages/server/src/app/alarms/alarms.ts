@@ -24,7 +24,7 @@ export interface Alarms {
   show(who: Principal | undefined): Pick<NotaryStatus, "repairNeeded" | "alarms">;
   /**
    * An audit without findings ends the alarms from before its start.
-   * @param report undefined if a repair has mended what the last one found
+   * @param report undefined if a repair has fixed the last audit's findings
    * @param isTold whether another notary ran the audit, and so has notified the people on duty
    */
   auditEnded(report: AuditReport | undefined, isTold?: boolean): void;

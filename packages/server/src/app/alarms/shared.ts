@@ -1,6 +1,6 @@
 /**
- * Keeps the mismatches of a database's notaries alike. Each notary merges a shared note with what it knows, so a note
- * that is deleted or put back ends no alarm.
+ * Synchronizes the list of mismatches among the notaries of a database. Each notary merges the shared list with its
+ * own, so deleting the shared list or restoring an old one ends no alarm.
  */
 import { ledgerPart, type Mismatch, type Mismatches } from "../../log/map/mismatches.ts";
 import type { Peers } from "../../peers/peers.ts";
@@ -8,7 +8,7 @@ import { mendedNote } from "../audit/report.ts";
 
 interface SharedMismatches {
   readonly open: readonly Mismatch[];
-  /** Those whose data has passed its check since. */
+  /** Mismatches whose data has since passed its check. */
   readonly cleared: readonly Mismatch[];
 }
 
@@ -20,7 +20,7 @@ const oldestFirst = (one: Mismatch, other: Mismatch): number =>
 /** Of several mismatches about the same data, the last counts. */
 const byKey = (all: readonly Mismatch[]): Map<string, Mismatch> => new Map(all.map((one) => [keyOf(one), one]));
 
-/** @param onChange called when the list has got mismatches that another notary has found, and has announced */
+/** @param onChange called after adding mismatches that another notary has found and already announced */
 export function shareMismatches(peers: Peers, mismatches: Mismatches, onChange: () => void): void {
   let listed = mismatches.list();
   let cleared = new Map<string, Mismatch>();

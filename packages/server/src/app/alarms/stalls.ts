@@ -25,7 +25,7 @@ const noAnchor = (line: string): Notice => ({
     "Run attestry status. If the ledger or authority works, find out who locks or edits the stored anchors (docs/notices.md).",
 });
 
-/** The present stalls, each under a name that lasts as long as it does. */
+/** The current stalls, each under a name that stays the same until the stall ends. */
 function listStalls({ peers, status: { anchoring } }: Pick<Notary, "peers" | "status">): Map<string, Notice> {
   const stalls = new Map<string, Notice>();
   if (peers?.isLeaderless() === true) stalls.set("leader", noLeader);

@@ -184,7 +184,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
     else logger.info(told, "audit finished: no inconsistencies");
     try {
       await replacePrivateFile(path, content);
-      await peers?.notes.write(lastAuditNote, report).catch(() => {}); // each beat tries again
+      await peers?.notes.write(lastAuditNote, report).catch(() => {}); // retried with each heartbeat
       const facts = { findings, problem: problem?.code ?? null, report: encodeHex(sha256(encodeUtf8(content))) };
       await actions.record(who, "audit-ended", facts);
     } catch (error) {
@@ -204,7 +204,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
       if (peers.has(leading) && runningAnywhere() === undefined) look(0);
     });
   });
-  // An audit that ended with its notary is begun again, unless that one or a later one has finished.
+  // An audit whose notary stopped is started again, unless that audit or a later one has finished.
   peers?.inherit<AuditState["running"]>("audit", (unfinished) => {
     if (unfinished !== undefined && due !== undefined && unfinished.startedAt > (last?.startedAt ?? "")) due = now();
   });

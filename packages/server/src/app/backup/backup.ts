@@ -48,7 +48,10 @@ export interface BackupResult {
   readonly repaired: number;
   /** False when the passphrase is stored next to the keys. */
   readonly isProtected: boolean;
-  /** Erased records and old snapshots that the storage's policy did not let go. A later backup removes them. */
+  /**
+   * Erased records and old snapshots that the storage's policy did not allow to be deleted. A later backup removes
+   * them.
+   */
   readonly keptByStorage: { readonly erased: number; readonly snapshots: number };
 }
 

@@ -48,7 +48,7 @@ async function place(bucket: "plain" | "versioned" | "locked"): Promise<BucketOp
   return { url: `s3://${bucket}/${++folders}`, env: (await starting).env };
 }
 
-// The cases take turns between the two kinds of bucket.
+// The cases alternate between the two kinds of bucket.
 testObjectStore(
   "S3",
   async (t) => {
@@ -86,7 +86,7 @@ function folderOnS3(t: TestContext, url: string, env: Seaweed["env"]): string {
   return data;
 }
 
-test("a notary and its backup under Object Lock say what an erasure left, and remove it later", async (t) => {
+test("under Object Lock, notary and backup report the files that an erasure left, and remove them later", async (t) => {
   const backups = await startMockS3(t, { locks: true });
   const records = missing === undefined ? await place("locked") : await startMockS3(t, { locks: true });
   const [data, home] = [folderOnS3(t, records.url, records.env), temporaryFolder(t)];

@@ -1,4 +1,4 @@
-/** What has ended on one notary has ended on all of its database, even if rows or old keys come back. */
+/** A session, link or token that ends on one notary ends on all, even if old rows or keys are restored. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** A data folder of an earlier version moves its files into PostgreSQL: no edit is laundered, and nothing is lost. */
+/** Moving an earlier version's data folder into PostgreSQL loses nothing, and makes no edited row look valid. */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -60,7 +60,10 @@ async function addFirstReleaseToken(old: TestServer): Promise<string> {
   return token;
 }
 
-/** A notary with a token, and a final anchor of all that it has. @param more entries that only the anchor knows of */
+/**
+ * A notary with a token, and a final anchor of its whole log.
+ * @param more by how many entries the anchor is ahead of the log
+ */
 async function startAnchored(t: TestContext, more = 0): Promise<TestServer> {
   const old = await startTestServer(t);
   await createAccessClient({ url: old.url, token: old.token }).addToken({ name: "clerk", roles: ["reader"] });
@@ -72,7 +75,7 @@ async function startAnchored(t: TestContext, more = 0): Promise<TestServer> {
   return old;
 }
 
-test("an action that was deleted before the move is missed before it, after it, and by other notaries", {
+test("an action deleted before the move is reported missing before and after it, and by other notaries", {
   skip,
 }, async (t) => {
   const old = await startTestServer(t);

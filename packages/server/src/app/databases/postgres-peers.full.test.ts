@@ -1,4 +1,5 @@
-// What a database's administrator can do to the tables through which notaries work together: it is told, or has no effect.
+// A database administrator tampers with the tables that coordinate the notaries. Each edit is reported or has no
+// effect.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { createAccessClient } from "@attestry/core/client";
@@ -42,7 +43,7 @@ async function setScene(t: TestContext) {
   return { options: { database, data, ...times }, stamping, smtp, sql, onWrite };
 }
 
-test("an anchor that never arrives is told, although storing it seems to succeed", wanted, async (t) => {
+test("a missing anchor is reported, even if storing it seemed to succeed", wanted, async (t) => {
   const { options, stamping, smtp, sql, onWrite } = await setScene(t);
   const server = await startTestServer(t, { ...options, anchoring: [{ ...stamping, overdueAfterMs: 1000 }] });
   const place = () => server.notary.status.anchoring.places[0];
@@ -54,7 +55,7 @@ test("an anchor that never arrives is told, although storing it seems to succeed
   await until(() => place()?.problem === undefined);
 });
 
-test("unfinished anchors that are deleted at once become final all the same", wanted, async (t) => {
+test("unfinished anchors still become final if their rows are deleted at once", wanted, async (t) => {
   const { options, stamping, sql, onWrite } = await setScene(t);
   const server = await startTestServer(t, { ...options, anchoring: [stamping] });
   await onWrite("anchor", "RETURN CASE WHEN NEW.state = 'final' THEN NEW END");
@@ -63,7 +64,7 @@ test("unfinished anchors that are deleted at once become final all the same", wa
   await until(async () => (await sql(`SELECT 1 FROM attestry.anchor WHERE size >= ${size}`)).length > 0);
 });
 
-test("while the table of notaries refuses writes, that is told, and anchors go on", wanted, async (t) => {
+test("while the table of notaries refuses writes, this is reported and anchoring continues", wanted, async (t) => {
   const { options, stamping, smtp, onWrite } = await setScene(t);
   const server = await startTestServer(t, { ...options, anchoring: [stamping] });
   await onWrite("peer", "RAISE 'no'");
@@ -73,7 +74,7 @@ test("while the table of notaries refuses writes, that is told, and anchors go o
   await until(() => (server.notary.status.anchoring.places[0]?.newestFinal?.size ?? 0) >= size);
 });
 
-test("a thief of the replaced log key can neither end alarms, stop anchors, nor have one made", wanted, async (t) => {
+test("a stolen, replaced log key cannot end alarms, stop anchoring or trigger an anchor", wanted, async (t) => {
   const { options, stamping, sql } = await setScene(t);
   const before = await startTestServer(t, options);
   await before.batch([await before.issuer.statement()]);
@@ -106,7 +107,7 @@ test("a thief of the replaced log key can neither end alarms, stop anchors, nor 
   assert.equal(await stateOfForged(), "lost");
 });
 
-test("a notary that starts and sees no other leaves their actions that are not in the log yet", wanted, async (t) => {
+test("a starting notary that sees no other notary keeps their pending actions", wanted, async (t) => {
   const { options, sql } = await setScene(t);
   const first = await startTestServer(t, options);
   await first.close();
@@ -119,7 +120,7 @@ test("a notary that starts and sees no other leaves their actions that are not i
   assert.equal((await store.listPendingActions()).length, 1);
 });
 
-test("a notary's row that is put back repeats neither its notices nor its finished audit", wanted, async (t) => {
+test("restoring a notary's old row repeats neither its notices nor its finished audit", wanted, async (t) => {
   const { options, smtp, sql } = await setScene(t);
   const first = await startTestServer(t, { ...options, auditEvery: 86_400 });
   smtp.isDown = true;

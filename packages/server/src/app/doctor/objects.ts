@@ -19,7 +19,7 @@ export const objectChecks: Checks<DataFolder> = {
   },
 };
 
-/** The check `settings` reports a file that is not valid. */
+/** Undefined if `vault.json` is invalid, which the check `settings` reports. */
 function namedStore(path: string): ObjectsConfig | undefined {
   try {
     return readVaultConfig(path).objects;

@@ -64,7 +64,7 @@ export const postgres: Dialect = {
   jsonInteger: (column, member) => sql`(${sql.ref(column)}::json ->> ${sql.lit(member)})::bigint`,
 };
 
-/** Unicode, as the driver sends text: an index is not used for a value of another type. */
+/** A Unicode column type, because the driver sends text as Unicode and SQL Server uses no index if the types differ. */
 const unicode = (length: number): string => `nvarchar(${length}) collate Latin1_General_100_BIN2`;
 
 export const sqlServer: Dialect = {

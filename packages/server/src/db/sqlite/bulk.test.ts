@@ -26,7 +26,7 @@ const rowOf = (id: number): One["one"] => ({
   bytes: new Uint8Array(id - 1).fill(id), // the first is empty
 });
 
-test("bulk writes are committed as a whole or not at all, in turn with other writes", async (t) => {
+test("bulk writes are committed atomically, and in order with other writes", async (t) => {
   const path = join(temporaryFolder(t), "one.db");
   const tables = await openSqliteTables(path, schema);
   t.after(() => tables.close());

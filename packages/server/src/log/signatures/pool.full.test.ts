@@ -34,7 +34,7 @@ function createPool(t: TestContext, threads?: number): CheckPool {
   return pool;
 }
 
-/** Asserts that each statement got its own result, for that many samples repeated from the first. */
+/** Asserts that `found` has the right results for `length` samples, starting at sample `first` and wrapping around. */
 function assertChecked(found: readonly CheckOutcome[], length = samples.length, first = 0): void {
   assert.equal(found.length, length);
   for (const [i, one] of found.entries()) {
@@ -113,7 +113,7 @@ test("large batches do not block the event loop", async (t) => {
 });
 
 test("a few statements do not wait for the threads to start", async (t) => {
-  const worker = new Worker(new URL("./worker.ts", import.meta.url)); // starts before the pool's own
+  const worker = new Worker(new URL("./worker.ts", import.meta.url)); // starts before the pool's threads
   t.after(() => worker.terminate());
   let isReady = false;
   const ready = once(worker, "message").then(() => {

@@ -1,4 +1,4 @@
-/** Signs the answers that a verifier takes on the notary's word, if it sends a challenge (docs/format/answers.md). */
+/** Signs the answers that carry no proof, if the verifier sends a challenge (docs/format/answers.md). */
 import { sign } from "node:crypto";
 import { encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import { answerHeaders, answerToBeSigned, certifyAnswerKey, signedRoutes } from "@attestry/core/answers";
@@ -7,7 +7,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { generatePrivateKey, publicKeyOf } from "../../keys/pkcs8.ts";
 import type { Notary } from "../notary.ts";
 
-/** In seconds. A key is replaced long before it ends, so answers stay signed while a key vault is down. */
+/** In seconds. A key is replaced long before it expires, so answers stay signed while a key vault is down. */
 const [lifetime, renewAfter, retryAfter] = [86_400, 3600, 10];
 
 interface AnswerKey {

@@ -10,7 +10,7 @@ import { hashOf } from "../../../test-kit/register.ts";
 import { countyAt, createPeople, opening } from "../../../test-kit/registers/county.ts";
 import { localLedger } from "../../anchoring/evm/local.ts";
 
-test("a parent can check the commitment to a hidden report, and a wrong number gets a like answer", async (t) => {
+test("a parent can check the commitment to a hidden report, and a wrong number gets a similar answer", async (t) => {
   const data = temporaryFolder(t);
   const anchoring = [localLedger({ folder: join(data, "ledger") })];
   const server = await startTestServer(t, { data, anchoring, ledgerRegisters: ["births"] });

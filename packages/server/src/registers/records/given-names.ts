@@ -1,7 +1,7 @@
 /**
- * The names that a record's parties may be shown. Anybody can copy a party or a hash from another record into a step, so
- * a name counts only if it was given for this record or a predecessor: imported, sent with an application, or that of a
- * key which has signed one of the steps.
+ * Decides which names may be shown for a record's parties. Anybody can copy a party or a hash from another record into
+ * a step, so a name counts only if it was given for this record or a predecessor: imported, sent with an application,
+ * or that of a key which has signed one of the steps.
  */
 import { type Party, partyOf, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";

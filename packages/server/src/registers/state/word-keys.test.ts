@@ -13,7 +13,7 @@ function matches(word: string, term: Term): boolean {
   return seek(Int32Array.from(keys), 0, keys.length, patternOf(term), depths.values) >= 0;
 }
 
-test("a word is a candidate for itself and for each of its beginnings, and for no similar word", () => {
+test("a word matches itself and each of its prefixes, and no similar word", () => {
   for (const text of words) {
     assert.deepEqual(
       words.filter((word) => matches(word, { text })),
@@ -29,7 +29,7 @@ test("a word is a candidate for itself and for each of its beginnings, and for n
   }
 });
 
-test("the rest of a long word is no word, and a word beyond the depth is not found", () => {
+test("the continuation of a long word does not match, nor does a word deeper than the search may see", () => {
   assert.equal(matches("christiansen", { text: "iansen" }), false);
   const keys: number[] = [];
   addKeys(keys, "smithson", depths.values);

@@ -4,7 +4,7 @@
  * every "Smith" would be a candidate for "Smiley". Any other word is one key with its hash.
  */
 
-/** Which kinds of word a search may match, by what its user may see. Each depth includes those before it. */
+/** Which kinds of word a search may match, depending on what the user may see. Each depth includes the lower ones. */
 export const depths = { numbers: 0, places: 1, values: 2 } as const;
 export type Depth = (typeof depths)[keyof typeof depths];
 
@@ -18,7 +18,7 @@ export interface Term {
 /** In place of the depth: the key continues the word of the key before it. */
 const continued = 3;
 const codesPerKey = 6;
-/** Words that differ only after this many codes are candidates for each other. */
+/** Words that differ only after this many codes are indistinguishable in the index. */
 const mostCodes = 4 * codesPerKey;
 /** The code after a word's last letter, and the first code of a hash. Letters have the codes between them. */
 const [endCode, hashCode] = [0, 31];

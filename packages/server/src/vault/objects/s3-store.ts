@@ -1,7 +1,7 @@
 /**
- * The `ObjectStore` in a bucket of S3. Each segment is a file, `ID/00000007`. An empty file `ID/whole.8`, whose name has
- * the number of segments, completes the object. A multipart upload would need fewer files, but its parts cannot be read
- * back, and have at least 5 MiB. Files are read as they were first written (`s3/originals.ts`).
+ * The `ObjectStore` in a bucket of S3. Each segment is a file, `ID/00000007`. An empty file `ID/whole.8`, whose name
+ * has the number of segments, completes the object. A multipart upload would need fewer files, but its parts cannot be
+ * read back, and have at least 5 MiB. The oldest version of each file is read (see `s3/originals.ts`).
  */
 import { AttestryError } from "@attestry/core";
 import type { Bucket } from "../../s3/bucket.ts";
@@ -111,14 +111,14 @@ async function readObject(files: Originals, id: string, from = 0): Promise<Recor
   return { markers, segments };
 }
 
-/** The numbers of the files that are more than delete markers. */
+/** The numbers of the files that have a real version, not only delete markers. */
 function stored(files: Numbered): number[] {
   return [...files].flatMap(([number, { original }]) => (original === undefined ? [] : [number]));
 }
 
 function stateOf(markers: Numbered, segments: Numbered): ObjectState | undefined {
   const [counts, written] = [stored(markers), stored(segments).length];
-  // A second marker is somebody else's, and `check` reports it.
+  // This store never writes a second marker, so `check` reports it.
   const sealed = counts.includes(written) ? written : counts[0];
   return sealed === undefined && written === 0 ? undefined : { sealed, written };
 }

@@ -1,4 +1,4 @@
-/** Tells whoever is asked to approve why the page lacks names. */
+/** Explains to an approver why some parties' names are not shown. */
 import { type Party, partiesIn } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { ApplicationWords } from "../context.ts";

@@ -1,4 +1,4 @@
-/** The `BackupStore` in a bucket of S3. Files are read as they were first written (`s3/originals.ts`). */
+/** The `BackupStore` in an S3 bucket. It reads the oldest version of each file (see `s3/originals.ts`). */
 import { type BucketOptions, openBucket } from "../../../s3/bucket.ts";
 import { notErased, originalsIn } from "../../../s3/originals.ts";
 import type { BackupStore } from "./store.ts";

@@ -18,9 +18,9 @@ export type WriterAnswer =
   | { readonly message: string; readonly code: unknown; readonly errcode: unknown };
 
 export interface PackedBatch extends Pick<Batch, "expectedSize" | "tiles" | "head"> {
-  /** For each entry: its time of issue, its length, and the length of its keys. */
+  /** For each entry: its time of issue, its length, and the length of its search keys. */
   readonly numbers: Float64Array<ArrayBuffer>;
-  /** For each entry: its bytes, its leaf hash, its keys. */
+  /** For each entry: its bytes, its leaf hash, its search keys. */
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
