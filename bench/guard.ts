@@ -86,7 +86,10 @@ async function readOnly({ source, passwordFile }: Source, name: string, scratch:
   await snapshot.close();
 }
 
-/** A tenth of the rows, or in the long run ten times as many, shows how a scan grows. That takes 15 GB of disk. */
+/**
+ * Also scans a tenth of the rows or, in the long run of the benchmarks, ten times as many, to show how a scan scales.
+ * That takes 15 GB of disk.
+ */
 export const benchGuard: Bench = async ({ folder, quick }) => {
   const data = join(folder, "guard");
   const [notary, from] = [await startNotary(data, ["--no-ledger"]), await openSource(folder)];

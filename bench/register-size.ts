@@ -131,7 +131,7 @@ async function askBirths(client: RegisterClient, count: number): Promise<Figure[
   ]; // biome-ignore format: one line for each
 }
 
-/** Whether the search finds records, and each shows the text's last word. */
+/** Whether the search finds records, and each of them contains the last word of the search text. */
 async function findsAll(client: RegisterClient, register: string, text: string): Promise<boolean> {
   const found = await client.search(register, text);
   return found.length > 0 && found.every((one) => JSON.stringify(one).includes(text.replace(/.* /, "")));

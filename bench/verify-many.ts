@@ -9,7 +9,7 @@ const command = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
 interface Times {
   readonly wall: number;
-  /** Seconds of the command and the notary together. */
+  /** Processor seconds of the command and the notary together. */
   readonly processor: number;
 }
 

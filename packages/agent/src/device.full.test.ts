@@ -196,7 +196,7 @@ test("a file of any length is one recording", async (t) => {
   assert.ok(segments.isIntact && segments.total > 40_000 && segments.total < 50_000);
 });
 
-test("an existing file of which an interrupted run had signed nothing is left to be signed afresh", async (t) => {
+test("an existing file is signed afresh if an interrupted run had signed none of it", async (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, "A.MP4");
   writeFileSync(path, videoOf(framesOf(2)));

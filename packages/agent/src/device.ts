@@ -204,7 +204,7 @@ export function openDevice(options: DeviceOptions): Device {
    */
   let latest: { readonly subject: string; readonly before: Uint8Array | undefined } | undefined;
 
-  // An existing file of which nothing was signed is signed afresh: resuming it would sign bytes, and no frames.
+  // An existing file of which nothing was signed starts over: resuming would sign only its bytes, not its frames.
   for (const { id, subject, statement } of spool.list())
     if (statement === undefined && parseFileSubject(subject) !== undefined) forget(id);
   const left: readonly Spooled[] = spool.list(); // recordings that earlier runs left open

@@ -47,7 +47,8 @@ export async function resume(spooled: Spooled, options: Options): Promise<void> 
   for await (const bytes of createReadStream(path, { start: offset, highWaterMark: 1024 * 1024 }))
     await recorder.write({ bytes: bytes as Uint8Array });
   // The frames are signed only if they were read from the same bytes as the segments.
-  const isVideo = start.unit === "seconds" || contentType === "video/mp2t"; // a growing one is signed in bytes
+  // A growing transport stream is signed in bytes.
+  const isVideo = start.unit === "seconds" || contentType === "video/mp2t";
   const file = isVideo ? await readVideoFile(path).catch(() => undefined) : undefined;
   const isSame = file && "running" in resumeFrom && equalBytes(file.segment.digest, resumeFrom.running.copy().digest());
   await recorder.end("interrupted", isSame ? file.video : undefined);

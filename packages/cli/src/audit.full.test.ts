@@ -8,7 +8,7 @@ import { type TestContext, test } from "node:test";
 import { eventually } from "../../ledger/test-kit/chain.ts";
 import { firstLine, type Json, run, runJson, start, startNotary, temporaryHome } from "../test-kit/program.ts";
 
-/** What a storage administrator does to one of the notary's databases. */
+/** Edits one of the notary's databases, as a storage administrator could. */
 function edit(data: string, file: string, sql: string): void {
   const database = new DatabaseSync(join(data, file), { timeout: 10_000 });
   const { changes } = database.prepare(sql).run();

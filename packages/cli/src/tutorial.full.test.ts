@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { followPages, tutorialData } from "../test-kit/follow-page.ts";
 import { startNotary, temporaryHome } from "../test-kit/program.ts";
 
-test("the commands of the tutorial and the examples, typed as they stand in a clone, print what is shown", async (t) => {
+test("the commands of the tutorial and the examples, run verbatim in a clone, print what is shown", async (t) => {
   const home = temporaryHome(t);
   const folder = dirname(tutorialData(home));
   mkdirSync(folder);

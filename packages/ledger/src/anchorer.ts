@@ -73,7 +73,7 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
         if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
         [failures, problem] = [0, undefined];
       } catch (error) {
-        failures = options.hasTurn?.() === false ? 0 : failures + 1; // the next turn begins without a delay
+        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off when this anchorer next has the turn
         problem = { ...describe(error), since: problem?.since ?? Date.now() };
       }
       const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));

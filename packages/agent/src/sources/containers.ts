@@ -48,7 +48,7 @@ export async function endsEarly(content: Content): Promise<boolean> {
     case "matroska":
       return segmentEnd(head) > content.size;
     case "transport stream": {
-      // A copy that was given its full length first ends with zeros.
+      // A copy whose full length was preallocated ends with zeros.
       const last = content.size - packetLength;
       return content.size % (strideOf(head) as number) !== 0 || (await content.read(last, last + 1))[0] !== syncByte;
     }

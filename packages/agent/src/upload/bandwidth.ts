@@ -19,7 +19,8 @@ export function withinBandwidth(vault: VaultClient, bytesPerSecond: number | und
         const part = content.subarray(at, at + most);
         free = Math.max(free, performance.now()) + (part.length / bytesPerSecond) * 1000;
         state = await vault.append(id, offset + at, part);
-        if (state.offset !== offset + at + part.length) break; // the vault is at another offset: the caller gets it
+        // The vault is at another offset, which is returned to the caller.
+        if (state.offset !== offset + at + part.length) break;
       }
       return state;
     },

@@ -148,7 +148,7 @@ async function proofsAt(path: string, onProblem: (path: string, error: AttestryE
 async function refreshAll({ output }: Context, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const url = serverUrl(options.server);
   const reached = await reachNotary({ url });
-  // If it cannot be reached, each proof gets its own error.
+  // If the notary cannot be reached, each proof gets its own error.
   const { notary, mirror } = "error" in reached ? { notary: createNotaryClient({ url }), mirror: undefined } : reached;
   const maxAge = options.status ? wholeNumber(options.maxAge, "--max-age", 10, 31_536_000) : undefined;
   const exits: ExitCode[] = [0];

@@ -163,7 +163,7 @@ async function up(context: Context, options: Options): Promise<ExitCode> {
   const starting = import("@attestry/server").then(({ startServer }) => withPassphrase(settings, startServer));
   const server = await reloadOnHangUp(starting, () => readTls(options), serving.logger);
   welcome(server, settings.anchoring ?? [], { data, database: url, ...publicUrl }, output);
-  flushCompileCache(); // Node saves it at an orderly exit, which a server may never have
+  flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   output.note("Stopping: completing running requests.");
   await server.close();

@@ -117,7 +117,10 @@ function proofLocations(
   return () => ({ path: option, required: true });
 }
 
-/** A folder of proofs has the subfolders of what was signed, also when only one file from deep in it is verified. */
+/**
+ * Finds a file's proof in a folder of proofs. That folder mirrors the tree that was signed, so if only one file deep in
+ * the tree is verified, its proof is looked for under the names of the file's parent folders too.
+ */
 function proofAmong(folder: string | undefined, file: FoundFile): string {
   const usual = proofPathFor(file);
   if (folder === undefined || existsSync(orExported(usual))) return usual;

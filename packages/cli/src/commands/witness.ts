@@ -61,7 +61,7 @@ async function witness(context: Context, options: Options): Promise<ExitCode> {
   const interrupted = context.untilInterrupted();
   const running = await reloadOnHangUp(withPassphrase(settings, startWitness), () => readTls(options), rest.logger);
   welcome(running, settings.data, output);
-  flushCompileCache(); // Node saves it at an orderly exit, which a server may never have
+  flushCompileCache(); // Node saves the compile cache only at an orderly exit, which a server may never have
   await interrupted;
   await running.close();
   output.note("Stopped.");

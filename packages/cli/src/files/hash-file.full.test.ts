@@ -153,7 +153,7 @@ test("many files are hashed in order, and an unreadable one does not affect the 
   }
 });
 
-test("each small file's first bytes come with its hash, and none of the file before it", async (t) => {
+test("each small file's first bytes are returned with its hash, and none of the previous file's", async (t) => {
   const root = folder(t);
   const contents = Array.from({ length: 40 }, (_, at) => Buffer.alloc(at % 12, at));
   const files = contents.map((_, at) => ({ path: join(root, `f${at}`), relative: `f${at}` }));

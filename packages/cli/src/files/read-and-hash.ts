@@ -12,7 +12,7 @@ export interface HashedFile {
   readonly digest: Uint8Array;
   /** In bytes. */
   readonly size: number;
-  /** For a file that one read took whole: its first eight bytes in hexadecimal, which tell its kind. */
+  /** Set if the file was read in one piece: its first eight bytes in hexadecimal, which identify its format. */
   readonly start?: string | undefined;
 }
 

@@ -76,7 +76,7 @@ test("a guard notices each edit or rollback of its own state; --restart raises a
   assert.deepEqual((await guard.scan()).said, ["restarted"]);
 });
 
-test("a first scan that is killed while it writes leaves nothing half done; one under way is listed", async (t) => {
+test("a first scan that is killed while writing leaves no partial state; a running one is listed", async (t) => {
   const guard = guardOf("large", home, notaryArgs);
   // These rows are more than SQLite's cache holds, and enough for the second thread.
   await guard.call("add", ...deeds("large", 30_000), "--keep", "--rule", "deeds:append-only");
@@ -88,7 +88,7 @@ test("a first scan that is killed while it writes leaves nothing half done; one 
   await scan.ended;
   {
     using writing = new DatabaseSync(state);
-    writing.exec("PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE"); // the lock that a first scan has
+    writing.exec("PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE"); // the lock that a first scan holds
     assert.match(
       (await run(["guard", "list", ...notaryArgs], { home })).stdout,
       /^large: its first scan is under way/m,
@@ -107,7 +107,7 @@ test("wherever the disk fills up, a scan says so, and the next one loses nothing
   const guard = guardOf("full", home, notaryArgs);
   await guard.call("add", ...deeds("full", 200), "--rule", "deeds:append-only");
 
-  /** Scans with ever more room, until that is enough. */
+  /** Repeats the scan with more and more free disk space, until it succeeds. */
   async function scanInLittleRoom(): Promise<string[]> {
     for (let room = 0; ; room = 1.5 * room + 16_384) {
       rmSync(join(folder, "fill"), { force: true });

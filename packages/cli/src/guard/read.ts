@@ -118,7 +118,7 @@ export function configureLists(guard: Command): void {
         output.line(last === undefined ? `${name}: no scan yet.` : summaryLine(last));
         output.line(plain(`  ${source}: ${tables.map((table) => table.name).join(", ")}`));
       }).catch((error: unknown) => {
-        // Only a first scan keeps others from reading the state.
+        // The state is locked against readers only during a first scan.
         if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;
         output.value({ guard: name });
         output.line(`${name}: its first scan is under way.`);

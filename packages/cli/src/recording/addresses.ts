@@ -55,8 +55,9 @@ async function recordStream(address: string, recording: Recording): Promise<void
 }
 
 /**
- * ffmpeg calls H.265 `hev1`, which Apple's players refuse. Asked for `hvc1`, it refuses H.264 and removes the parameter
- * sets from the frames. So only the name is changed, if the header has all three kinds of them (ISO 14496-15 §8.4.1).
+ * ffmpeg tags H.265 as `hev1`, which Apple's players refuse. If it is asked for `hvc1`, it refuses H.264 and removes
+ * the parameter sets from the frames. So the tag is changed here instead, if the header has all three kinds of
+ * parameter set (ISO 14496-15 §8.4.1).
  */
 async function* withHvc1(pieces: AsyncIterable<Piece>): AsyncGenerator<Piece> {
   for await (const piece of pieces) {

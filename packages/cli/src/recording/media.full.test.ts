@@ -147,7 +147,7 @@ describe("video", { skip }, () => {
     assert.deepEqual(hashes("handed-out.mp4"), hashes("blurred.mp4"));
   });
 
-  test("an address is read through ffmpeg until it ends, and its H.265 is named as Apple's players want it", async () => {
+  test("an address is read through ffmpeg until it ends, and H.265 is tagged hvc1 for Apple's players", async () => {
     const encoder = ["-c:v", "libx265", "-preset", "ultrafast", "-x265-params", "log-level=none"];
     ffmpeg("-f", "lavfi", "-i", "testsrc=size=64x64:rate=10", "-t", "2", ...encoder, "camera.mkv");
     const address = pathToFileURL(join(home, "camera.mkv")).href;

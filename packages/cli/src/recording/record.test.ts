@@ -224,7 +224,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   await hears(/NEXT\.MP4\.part is passed over/);
   appendFileSync(at("SLOW.tlog"), flightLog(4).subarray(32));
   appendFileSync(at("SLOW.ts"), stream.subarray(1000));
-  utimesSync(at("SLOW.ts"), 1e9, 1e9); // as a copy that keeps the camera's time ends
+  utimesSync(at("SLOW.ts"), 1e9, 1e9); // like a finished copy that restores the camera's file date
   await hears(/EDITED\.MP4\.proof/, /REUSED\.MP4\.proof/, /REUSED\.SRT\.proof/, /SLOW\.tlog\.proof/, /SLOW\.ts\.proof/);
   assert.deepEqual([existsSync(proofOf("CUT.MP4")), existsSync(proofOf("STALLED.ts"))], [false, false]);
   appendFileSync(at("STALLED.ts"), stream.subarray(20 * 188));

@@ -213,7 +213,7 @@ export function printApproval({ application, step, words }: Described, output: O
   output.line(
     `You ${isDry ? "would " : ""}approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`,
   );
-  // An identification's own warning says what its key is.
+  // For an identification, the IDENTITY warning already explains the key that has no name.
   const unexplained = warnings.some(({ code }) => code === "IDENTITY") ? [] : words.changes;
   for (const line of [...words.changes, ...nameLimitText(application, unexplained), ...requests.map(requestText)])
     output.line(`  ${plain(line)}`);

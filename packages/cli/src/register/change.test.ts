@@ -1,4 +1,4 @@
-// What the options of `attestry register apply` ask for.
+// Tests which changes the options of `attestry register apply` produce.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, parseRules } from "@attestry/core/register";

@@ -90,7 +90,8 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
     ...(closes && options.into !== undefined ? [] : (options.end ?? [])).map(
       (entry): Change => ({ verb: "end", entry }),
     ),
-    ...readAdded(options, hashed), // after the ends, so that a new loan gets the rank of the one that it pays off
+    // Added after the entries that end, so that a new loan gets the rank of the one that it pays off.
+    ...readAdded(options, hashed),
     ...(options.set ?? []).map((text): Change => {
       const [field, value] = readPair("--set", "NAME=VALUE", text);
       return { verb: "set", field, digest: hashed(field, value) };
@@ -122,7 +123,10 @@ function withPartiesByName(options: ChangeOptions, byName: (name: string) => Par
   };
 }
 
-/** An heir or a buyer may not see the holder's name. With `--add` and no `--for`, `--to` means the entry's party. */
+/**
+ * Defaults `--from` to the record's only holder, since an heir or a buyer may not see the holder's name. With `--add`
+ * and no `--for`, `--to` means the new entry's party, so nothing is transferred.
+ */
 function withOnlyHolder(options: ChangeOptions, { change, replaces }: StepRule, record: RecordNow): ChangeOptions {
   const [holder, other] = (replaces ? asReplaceable(record) : record).holders;
   const isMove =

@@ -1,4 +1,4 @@
-// What somebody reads before they sign an application.
+// Tests the description of an application that a person reads before signing it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeBase64Url } from "@attestry/core";

@@ -138,7 +138,10 @@ const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, s
   none: "The rules do not show you the names and values that the record has. A registrar can compare them for you.",
 };
 
-/** Why this reader lacks names; empty if they have all. @param changes the lines that they are shown */
+/**
+ * Explains why some names are not shown to this reader; empty if all are.
+ * @param changes the lines that the reader is shown
+ */
 export function nameLimitText(
   { nameAccess }: Pick<ApplicationState, "nameAccess">,
   changes: readonly string[],

@@ -26,7 +26,10 @@ export interface StatusSource {
   readonly maxAge: number;
 }
 
-/** The status proof that it has stays unless there is a newer one. @param fresh the notary's own proof of the entry */
+/**
+ * Adds a status proof to the proof file. An existing one is replaced only by a newer one.
+ * @param fresh the notary's own proof of the entry
+ */
 export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: StatusSource): Promise<WithStatus> {
   const { notary, trust, maxAge } = source;
   if (fresh.evidence.laterUnknown !== undefined) return { proof, why: fresh.evidence.laterUnknown };
@@ -42,7 +45,7 @@ export async function addStatus(proof: Uint8Array, fresh: ProofFile, source: Sta
   const { checks, currentAsOf } = await verify({ proof: added, trust });
   const failed = checks.find((check) => check.name === "status" && check.status === "fail");
   if (failed !== undefined) return { proof, why: "The notary's is not valid." };
-  // A mirror's may be older than the one that the proof has.
+  // A mirror's status proof may be older than the one in the proof file.
   const hasOther = added !== proof && currentAsOf !== undefined && parseProofFile(proof).evidence.status !== undefined;
   const before = hasOther ? (await verify({ proof, trust })).currentAsOf : undefined;
   return (before ?? 0) > (currentAsOf ?? 0) ? { proof, asOf: before } : { proof: added, asOf: currentAsOf };

@@ -14,7 +14,7 @@ const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const clerk = await enrol(notary, "https://clerk.example.gov");
 const mallory = await enrol(notary, "https://mallory.example.com");
 
-/** Looks a file of that content up, which is in a folder of its own. */
+/** Verifies a file with that content and no proof, in a folder of its own. */
 async function verify(content: string): Promise<Json> {
   const folder = join(home, content);
   mkdirSync(folder, { recursive: true });

@@ -49,7 +49,7 @@ test("a wait that the user notices is explained, once", (t) => {
   assert.equal(onSlow.mock.callCount(), 1);
 });
 
-test("a verdict without the notary's answer says so in its first words, in JSON and in the last line", async (t) => {
+test("a verdict without the notary's answer says so at its start, in JSON and in the last line", async (t) => {
   const server = await startTestServer(t);
   const home = temporaryHome(t);
   for (const name of ["a.pdf", "b.pdf"]) {

@@ -109,7 +109,7 @@ async function judgeRecord(question: Question, context: JudgeContext, notary: Ch
   }
 }
 
-/** A trust file's greatest age also holds for a mirror's answer that it has no such entry. */
+/** The trust file's `maxStatusAge` also applies to a mirror's answer that it has no such entry. */
 function whyTooOld({ mirror }: ReachedNotary, { maxStatusAge = Number.POSITIVE_INFINITY }: Trust): string | undefined {
   const isTooOld = mirror !== undefined && Date.now() / 1000 - mirror.asOf > maxStatusAge;
   return isTooOld ? `The mirror is older than the ${maxStatusAge} seconds that the trust file allows.` : undefined;

@@ -19,7 +19,7 @@ import type { Backing, IssuersBasis } from "./unsigned-answers.ts";
  */
 export type NotaryContact = "reached" | "unreachable" | "behind" | "another_log" | "other_keys" | "not_asked";
 
-/** Since when (ISO 8601) and why the notary accepts an issuer no longer; the reason is the administrator's. */
+/** Since when (ISO 8601) and why an issuer is revoked. The reason is the one that the administrator gave. */
 export interface Withdrawal {
   readonly at: string;
   readonly reason: string;
@@ -35,10 +35,10 @@ export interface RecordStatus {
   readonly later?: Pick<VerifyOptions, Since> | undefined;
   /** Another log's proof of the same statement. */
   readonly inherited?: Uint8Array | undefined;
-  /** Index of the proven entry, when the notary has none or another there. */
+  /** Index of the proven entry, if the notary has no entry or a different one at that index. */
   readonly lost?: number | undefined;
   readonly ended?: Withdrawal | undefined;
-  /** What `ended` rests on. */
+  /** What proves the list of revoked issuers from which `ended` was taken. */
   readonly issuers?: IssuersBasis | undefined;
 }
 

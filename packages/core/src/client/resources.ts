@@ -19,7 +19,7 @@ export interface NotaryStatus
 
 /** The state of the log that a mirror has, as the log signed it. */
 export interface MirrorCopy {
-  /** The time up to which it has all entries, in whole seconds since 1970. */
+  /** The time up to which the mirror has all entries, in whole seconds since 1970. */
   readonly asOf: number;
   /** A signed note. */
   readonly checkpoint: string;

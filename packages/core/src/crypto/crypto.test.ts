@@ -199,7 +199,7 @@ for (const [algorithm, curve, digest] of [
   const keyOf = (point: InstanceType<typeof Point>): PublicKey => ({ algorithm, bytes: point.toBytes(false) });
   const liftX = (x: bigint) => Point.fromBytes(concatBytes(Uint8Array.of(2), numberToBytesBE(x, size)));
 
-  /** The smallest x from `start` on that has a point. */
+  /** The smallest x from `start` on for which the curve has a point. */
   function pointFrom(start: bigint): InstanceType<typeof Point> {
     for (let x = start; ; x++) {
       try {

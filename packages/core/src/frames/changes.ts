@@ -110,7 +110,7 @@ function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] 
   return runs.slice(0, count).map(({ times }, segment) => ({ segment, length: times.length }));
 }
 
-/** Adds the last runs to what was found, where the file lacks them and the recording hides them. */
+/** Adds the recording's last runs to the matches, if the file lacks them and the recording's edit list hides them. */
 function withTrimmed(runs: readonly SignedRun[], found: readonly Match[], track: HashedTrack | undefined): Found[] {
   // Uncompressed sound can end within a frame. That rest, of less than ten milliseconds, cannot be compared.
   const [before, last] = [found.at(-2), found.at(-1)];

@@ -72,8 +72,8 @@ function hasAnyFrame({ tracks }: Examined): boolean {
 }
 
 /**
- * The report on the whole of a video that was signed while it grew: its segments count bytes, but its frames give its
- * seconds. A pause of the recorder lost nothing of such a file.
+ * Converts the report to seconds, for a whole video that was signed while it grew: its segments count bytes, but its
+ * frames give the times. Gaps are dropped, since a pause of the recorder loses nothing of such a file.
  */
 export function inSeconds(proof: Recorded, report: SegmentsReport): SegmentsReport {
   return signedOf(proof) === undefined ? report : { ...report, unit: "seconds", gaps: [] };

@@ -41,9 +41,9 @@ const second = 1010;
 const maxReordered = 600;
 /** Milliseconds of sound that an encoder hides at the beginning. Remuxers keep them. */
 const longestPriming = 200;
-/** Of the hidden frames at either end, those that are signed singly: over two seconds of AAC. ffmpeg keeps about one. */
+/** How many hidden frames at each end are signed one by one: over two seconds of AAC. ffmpeg keeps about one second. */
 const mostHidden = 128;
-/** Of the hidden key frames at the end, those that are signed singly. ffmpeg ends with the first or the second. */
+/** How many hidden key frames at the end are signed one by one. ffmpeg ends a track with the first or the second. */
 const mostHiddenKeys = 4;
 
 /**

@@ -35,7 +35,7 @@ export const label = {
    * For the statement of a map's root: [the notary's own keys, public registers, lost entries]; see docs/format/map.md.
    */
   mapRoot: "attestry/map-root",
-  /** For the same statement: the hash of the list of revoked issuers. */
+  /** For the statement of a map's root: the hash of the list of revoked issuers. */
   revokedIssuers: "attestry/revoked-issuers",
   /**
    * Beside the statement: a status proof. The label is an integer, which older versions ignore; that is safe, since

@@ -63,7 +63,7 @@ test("a file with its proof is verified, whatever the issuer's algorithm, and th
   }
 });
 
-test("a cache that knows a head changes no report, for other entries, changed bytes and other trust", async () => {
+test("a warm cache changes no report, even for other entries, changed bytes or another trust file", async () => {
   const { log, issuer, index } = await notarised();
   const witness = testWitness("w1.example", time + 10);
   const trust = { ...log.trust, witnesses: [witness.verifierKey], quorum: 1 };
@@ -76,7 +76,7 @@ test("a cache that knows a head changes no report, for other entries, changed by
   await compare({ proof, trust: testLog("log.example.gov/1", time).trust }, "other keys");
   log.append(await signStatement({ ...claimsOf(issuer), subject: "next" }, issuer));
   await compare({ proof: await log.proof(index), trust }, "another head");
-  // The step is shorter than any hash or signature.
+  // The step of 31 bytes is shorter than any hash or signature, so each of them is hit.
   for (let at = 0; at < proof.length; at += 31)
     await compare({ proof: proof.with(at, (proof[at] as number) ^ 1), trust }, `byte ${at}`);
 });

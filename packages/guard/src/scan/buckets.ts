@@ -1,12 +1,12 @@
 /**
- * Hashes a large table's buckets on two threads. The second gets as many as it can take, and this one, which also reads
- * and writes the state, hashes the others. So neither waits, whatever the rows and the disk are like.
+ * Hashes a large table's buckets on two threads. The helper thread gets as many as it can take. The main thread, which
+ * also reads and writes the state, hashes the rest. So neither thread waits, whatever the rows and the disk are like.
  */
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { type Bucket, type Hashed, hashBucket } from "./bucket.ts";
 
-/** How many buckets the second thread may have at a time, and how many may wait for their turn in all. */
+/** The most buckets at the helper thread at a time, and the most that are queued in all. */
 const [mostGiven, mostAhead] = [3, 4];
 
 /** Yields each task with its bucket's hashes, in order. */
@@ -43,7 +43,7 @@ export async function* hashOnTwoThreads<T extends { readonly bucket: Bucket }>(
 
   try {
     for (const task of tasks) {
-      await setImmediate(); // lets the thread's answers in
+      await setImmediate(); // lets the event loop deliver the thread's answers
       ahead.push([task, given.length < mostGiven ? give(task.bucket) : Promise.resolve(hashBucket(task.bucket))]);
       if (ahead.length > mostAhead) yield await first();
     }
@@ -53,7 +53,7 @@ export async function* hashOnTwoThreads<T extends { readonly bucket: Bucket }>(
   }
 }
 
-/** The same for a table that is not worth the start of a thread. */
+/** Like `hashOnTwoThreads`, on this thread only: for a table too small to be worth starting a thread. */
 export function* hashHere<T extends { readonly bucket: Bucket }>(tasks: Iterable<T>): Generator<readonly [T, Hashed]> {
   for (const task of tasks) yield [task, hashBucket(task.bucket)];
 }

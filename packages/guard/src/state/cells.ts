@@ -101,7 +101,7 @@ export function makeCells(sources: readonly CellSource[], earlier?: Buffer): Buf
   return cells;
 }
 
-/** @param cells random bytes, of which the new cells' salts remain */
+/** @param cells prefilled with random bytes, which become the salts of the new cells */
 export function fillCells(cells: Buffer, sources: readonly CellSource[], earlier?: Buffer): void {
   const salts = saltsAt(cells);
   for (let column = 0; column < sources.length; column++) {

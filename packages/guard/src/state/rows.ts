@@ -34,7 +34,7 @@ export interface TableWriter {
   keyOf(text: string): string;
   /** The current rows whose keys begin with the prefix, in order. */
   bucket(prefix: string): Version[];
-  /** The same for a caller that hashes them elsewhere. It must pass that hash to `check` before it uses them. */
+  /** Like `bucket`, without the check. The caller must hash the rows, and call `check` before it uses them. */
   unchecked(prefix: string): Version[];
   /** @throws VERIFY_AUDIT unless the bucket had that hash at the previous scan, or was checked before */
   check(prefix: string, hash: StoredHash): void;

@@ -14,7 +14,7 @@ export function furtherHolderColumns({ columns }: Table, holder: readonly string
   return columns.filter((column) => stems.includes(stem(column)) && !holder.some((one) => isSameName(one, column)));
 }
 
-/** Returns a function that finds a filled column of a row which is like the source's, but is not in the mapping. */
+/** Returns a function that finds, in a row, a filled column for a further holder that the mapping leaves out. */
 export function overlookedReader(
   table: Table,
   text: TextOf,

@@ -126,7 +126,7 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
       const position = table.columns.indexOf(column);
       const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
-      // Under its own name, a column `address` that is not the land's would become public.
+      // A column `address` that is not the land's address is renamed, since a field of that name is public.
       const ownersAddress = column === "address" ? "postal address" : undefined;
       const usualName = isOutline ? "outline" : hasHolders ? ownersAddress : birthField(column);
       const name = usualName === undefined || known.has(usualName) ? column : usualName;

@@ -259,7 +259,7 @@ test("if a foreign transaction takes the anchor's nonce, the anchor is sent agai
   assert.equal(await nonceOf(chain, setting.account.address), ours.nonce + 2);
 });
 
-test("if another notary takes the nonce between signing and sending, that is a passing fault", async (t) => {
+test("if another notary takes the nonce between signing and sending, the fault is temporary", async (t) => {
   const { setting, chain } = await begin(t);
   await chain.control("evm_setAutomine", false);
   const { account } = setting;

@@ -178,8 +178,8 @@ async function deliver({ rpc, account }: Sending, sent: SentTransaction): Promis
   const known = await rpc.call("eth_getTransactionByHash", [sent.hashes.at(-1)]);
   if (known !== null) return sent;
   const { confirmed, pending } = await readNonces(rpc, account.address);
-  // Notaries of one database share the account, so another's transaction may be pending with this nonce. A replacement
-  // expects one there: its own predecessor.
+  // Notaries of one database share the account, so another notary's transaction may be pending with this nonce. When we
+  // replace our own transaction, a pending one is expected, so only confirmed ones count.
   if ((sent.hashes.length === 1 ? pending : confirmed) > sent.nonce) {
     throw new AttestryError(
       "UNAVAILABLE_LEDGER",

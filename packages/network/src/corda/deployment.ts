@@ -71,7 +71,7 @@ export async function describeDeployment(network: NetworkFolder): Promise<Deploy
   };
 }
 
-/** What run.sh calls a node's files and folder. */
+/** The name that run.sh uses for a node's files and folder. */
 const roleOf = ({ name }: NodeCard): string => (name === notaryName ? "notary" : "node");
 
 /** @param runs The machine's node, and Corda's notary if it runs on the same machine. */

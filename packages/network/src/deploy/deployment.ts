@@ -32,7 +32,7 @@ export interface Deployment {
 }
 
 export type PlacedNode = MemberNode & {
-  /** Where the others reach it. */
+  /** The host name or address at which other nodes reach it. */
   readonly host: string;
   /** Set for a node in the same cluster as the one being configured: the name of the address that its pod connects from. */
   readonly podName?: string;

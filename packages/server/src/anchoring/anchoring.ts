@@ -80,7 +80,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     opening.move();
     return anchorWith(store, names, options);
   } catch (error) {
-    // Not fatal: a database outage may be over by the next start, and the operator can grant a missing privilege.
+    // These errors fail the start: an outage may be over by the next one, and the operator can grant a privilege.
     if (options.storage.isShared && isAttestryError(error) && /^(USAGE|UNAVAILABLE)/.test(error.code)) throw error;
     logger.error({ err: error }, "anchoring cannot be started");
     const refuse = async (): Promise<never> => {

@@ -254,12 +254,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     notary.startAnchoring();
     return access.start();
   };
-  // The ledgers' drivers load slowly, so normally the server answers its first caller before.
+  // Ledger drivers load slowly, so this is normally deferred until the server can answer its first request.
   if (access.hasUnrecorded) await startWork();
   else setImmediate(startWork);
   peers?.offer(leading);
-  await peers?.beat().catch(() => {}); // otherwise the next beat tells the others
-  opening.defer(async () => peers?.leave()); // before the parts are closed that its tasks use
+  await peers?.beat().catch(() => {}); // if this fails, the next heartbeat tells the other notaries
+  opening.defer(async () => peers?.leave()); // runs before the parts that its tasks use are closed
   const opened = opening.move();
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {

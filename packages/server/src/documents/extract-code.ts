@@ -29,7 +29,10 @@ export function orderedFields({ fields }: RegisterRecord): RegisterRecord["field
   return fields.toSorted((a, b) => place(a.name) - place(b.name));
 }
 
-/** Only what the pages show, in their order. An outline is left out, since nobody compares coordinates by eye. */
+/**
+ * The facts for the QR code: only those that the extract prints, in the same order. An outline is left out, since
+ * nobody compares coordinates by eye.
+ */
 export function paperFactsOf(record: RegisterRecord, issuedAt: number): PaperFacts {
   const { register, number, version, state, holders, entries, parcels } = record;
   const fields = orderedFields(record).filter(({ name }) => name !== "outline" && name !== "geometry");

@@ -73,7 +73,7 @@ export function addReport(
 export interface Summaries {
   /** By the guard's id. */
   readonly all: Map<string, Summary>;
-  /** Takes the summaries that other notaries of the database have advanced. */
+  /** Loads the summaries that other notaries of the database have updated. */
   refresh(): Promise<void>;
   /** Resolves once the other notaries can read the summary of that guard. */
   share(id: string): Promise<void>;

@@ -23,7 +23,7 @@ import { sendProblem, toProblem } from "./problem.ts";
 import { createRateLimiter, type RateLimit } from "./rate-limit.ts";
 import { type Tls, tlsOptions } from "./tls.ts";
 
-// An import would read all the module's properties, and so load Node's WebSocket client: a thirtieth of the start.
+// An `import` would read all the module's properties and so load Node's WebSocket client: 3% of the start-up time.
 const { STATUS_CODES } = process.getBuiltinModule("node:http");
 
 export interface HttpOptions {

@@ -44,7 +44,7 @@ export function replaceTls(app: FastifyInstance, tls: Tls): void {
   for (const server of [app.server, ...otherServers(app)]) server.setSecureContext(options);
 }
 
-/** For "localhost" Fastify runs a server on each address, and has no public way to the others. */
+/** For "localhost" Fastify runs a server on each address, and has no public API for reaching the additional ones. */
 function otherServers(app: FastifyInstance): Server[] {
   const name = Object.getOwnPropertySymbols(app).find(({ description }) => description === "fastify.serverBindings");
   return name === undefined ? [] : Reflect.get(app, name);

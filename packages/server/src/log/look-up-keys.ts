@@ -47,6 +47,6 @@ export function issuerKey(issuer: string): Uint8Array {
 }
 
 function hashedKey(field: number, value: Uint8Array): Uint8Array {
-  // A copy: a view would make V8 move the hash out of its heap.
+  // `slice` copies: with a view (`subarray`), V8 would have to move the hash out of its heap.
   return sha256(concatBytes(Uint8Array.of(field), value)).slice(0, keyLength);
 }

@@ -16,7 +16,7 @@ const validity = 100;
 export function createReadiness(sequencer: Pick<Sequencer, "trouble" | "tryWrite">): () => Promise<void> {
   let trial: { readonly since: number; readonly outcome: Promise<void> } | undefined;
 
-  /** One test at a time, however many ask. */
+  /** Concurrent callers share one test write. */
   function start(): NonNullable<typeof trial> {
     const outcome = sequencer.tryWrite();
     const started = { since: performance.now(), outcome };

@@ -124,7 +124,7 @@ export interface Notary
    * register the map's root include that list. Default: none.
    */
   nameRegisters(list: () => Promise<readonly string[]>): void;
-  /** Sets the list of issuers from which statements of the map's root take those that are revoked. */
+  /** Sets the function that lists the issuers. Statements of the map's root include a hash of the revoked ones. */
   nameIssuers(list: RootsOptions["issuers"]): void;
   /** Sets the ledger checks that run before an extract or a record is reported as current. Default: none. */
   askLedgers(doubts: LedgerDoubts): void;

@@ -31,7 +31,10 @@ export interface Bundle extends Message {
 export interface Outbox {
   /** Resolves when it is on the disk. Never rejects. */
   add(channel: Channel, message: Message): Promise<void>;
-  /** Takes over what another notary could not deliver, except lines that were here before. Resolves when it is on the disk. */
+  /**
+   * Takes over the notices that another notary could not deliver, except lines that were already queued here. Resolves
+   * when it is on the disk.
+   */
   adopt(bundles: readonly Bundle[]): Promise<void>;
   waiting(): Bundle[];
   /** Does not wait for a delivery that is under way: it is repeated after the next start. */
@@ -92,7 +95,7 @@ export function openOutbox({ path, times = usualTimes, logger, deliver }: Outbox
   const save = createSaver(path, waiting, logger);
   let saved: Promise<void> = Promise.resolve();
   let isClosed = false;
-  /** The newest lines that were queued, each after its bundle's key. */
+  /** Recently queued lines, each prefixed with its bundle's key, so that `adopt` can skip them. */
   const known = new Set<string>();
 
   function enqueue(bundle: Bundle): void {

@@ -30,7 +30,7 @@ export async function noticeRoutes(app: FastifyInstance, { notices }: NoticeRout
   });
 }
 
-/** Passes the message of a configuration error to the administrator. Clients do not usually see it. */
+/** Passes the message of a configuration error to the administrator. Such messages are normally hidden from clients. */
 function tellAdministrator(error: unknown): never {
   throw isAttestryError(error) ? new AttestryError("MALFORMED_REQUEST", error.message, { cause: error }) : error;
 }

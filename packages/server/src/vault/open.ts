@@ -81,7 +81,7 @@ export async function openVault({
     ...(clock && { clock }),
     ...(peers && { loggedClasses }),
   });
-  // The file follows the log, since a backup of this folder may be restored without a database.
+  // `vault.json` is kept in step with the log, since a backup of this folder may be restored without a database.
   const saved = new Map(stored);
   peers?.onBeat(async () => {
     for (const [name, retention] of loggedClasses())

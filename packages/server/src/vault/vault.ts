@@ -227,7 +227,7 @@ export interface VaultOptions {
   readonly issuer: NotaryIssuer;
   /** Default: only "general", without retention. */
   readonly recordClasses?: RecordClasses;
-  /** The classes that override those, where other notaries may set them too. */
+  /** The classes in the log, which override `recordClasses`. Set when other notaries may change classes too. */
   readonly loggedClasses?: () => RecordClasses;
   /** Makes a change of a record class durable. Default: it lasts as long as the process. */
   readonly saveRecordClass?: (name: string, retention: Retention) => Promise<void>;

@@ -102,7 +102,7 @@ async function accessStatements(made: Map<string, NamedStatement>): Promise<void
   for (const call of Object.values(calls)) await call();
 }
 
-/** No update finds a row, so that the inserts run too. */
+/** A database in which no update matches a row, so that the inserts run too. */
 const withoutRows = (name: string, made: Map<string, NamedStatement>) => recordingDatabase(name, made, () => [], () => 0); // biome-ignore format: one line
 
 async function anchorStatements(made: Map<string, NamedStatement>): Promise<void> {

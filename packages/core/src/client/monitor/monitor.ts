@@ -179,7 +179,7 @@ async function readStart(note: string | undefined, { status }: Source): Promise<
 
 function findingOf(error: unknown, { mirrorAsOf }: Observed): MonitorFinding {
   if (error instanceof Alarm) {
-    // A mirror that is old or damaged says nothing against the log. Two signed histories do, wherever they are found.
+    // An old or damaged mirror is no evidence against the log. Two signed histories are, wherever they are found.
     const { kind } = error.finding;
     const fault = mirrorAsOf === undefined ? undefined : mirrorFaults[kind];
     return fault === undefined ? error.finding : { level: "unknown", kind, message: fault };

@@ -87,7 +87,7 @@ export async function runBeacon(node: BeaconNode, chain: BeaconChain): Promise<v
     "rest.address": "127.0.0.1",
     "rest.port": ports.rest,
     "rest.namespace": "*",
-    "rest.cors": "http://127.0.0.1", // by default every web page in a browser of this machine could use it
+    "rest.cors": "http://127.0.0.1", // By default, any web page open in a browser on this machine could call it
     beaconNodes: `http://127.0.0.1:${ports.rest}`,
     listenAddress: "127.0.0.1",
     port: ports.peers,

@@ -97,7 +97,8 @@ function Found({ words, index, state, answer, onFiles }: FoundProps): VNode | nu
   // A revocation carries the revoked record's number and hash. With the file, `verify()` reports "revoked"; without the
   // file, the page must too.
   const outcome = answer.outcome === "registered" && relation?.kind === "revokes" ? "revoked" : answer.outcome;
-  // The proof of a row is not the file that its scan registered, so comparing it here would call it altered.
+  // A guard's scan gets no comparison: a row's proof is not the file that the scan registered, and would show as
+  // altered.
   const isScan = outcome === "registered" && report?.statement?.contentType === guardScan;
   const headline = isScan && { title: words.scan.title, sentence: words.scan.sentence };
   return (

@@ -15,7 +15,9 @@ export interface IdentifyProps {
   readonly register: string;
   /** Shows this section even in a public register, where a pass adds only names, free text and unlisted applications. */
   readonly always?: boolean;
-  /** Shows nothing where passkeys do not work: another section says so, or the page is of use without one. */
+  /**
+   * Shows nothing where passkeys do not work: another section explains that, or the page is useful without a passkey.
+   */
   readonly quietly?: boolean | undefined;
 }
 

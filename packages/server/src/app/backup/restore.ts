@@ -147,7 +147,10 @@ function claimFolder(data: string, held: DisposableStack): void {
     if (name !== restoringName && name !== "objects") rmSync(join(data, name), { recursive: true });
 }
 
-/** A notary removes objects that its catalogue lacks. So a copy must not share a store with a notary that still runs. */
+/**
+ * Removes the object store from the restored `vault.json`, unless it is to be kept. A notary deletes objects that its
+ * catalogue lacks, so a copy must not share a store with a notary that still runs.
+ */
 async function leaveObjectStore({ data, keepObjectStore }: RestoreOptions): Promise<boolean> {
   const { vaultConfig } = dataFolder(data);
   const isNamed = readVaultConfig(vaultConfig).objects !== undefined;

@@ -71,7 +71,10 @@ export const runningChecks: Checks<RunningNotary> = {
     );
   },
 
-  /** Starts an upload of a terabyte without a token. The notary refuses it at once; a proxy that buffers never asks it. */
+  /**
+   * Starts an upload of a terabyte without a token. The notary refuses it at once; behind a proxy that buffers uploads,
+   * no answer comes.
+   */
   async uploads({ url, timeout }) {
     const headers = {
       "content-length": 1e12,

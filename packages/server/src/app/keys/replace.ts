@@ -18,7 +18,10 @@ import { checkRestored } from "../../folder/folder-state.ts";
 import { readPublicKey } from "../../keys/file-signer.ts";
 import { readOwnKeys, saveOwnKeys } from "../../keys/own-keys.ts";
 
-/** Keeps a notary from starting meanwhile. @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs */
+/**
+ * Locks the folder, so that no notary starts while keys are replaced.
+ * @throws USAGE for a folder without keys, CONFLICT_LOCKED while it runs
+ */
 export function lockKeys({ folder, keys }: DataFolder): Disposable {
   checkRestored(folder);
   if (!existsSync(keys))

@@ -241,7 +241,7 @@ async function audit(job: Job): Promise<Finding[]> {
   return findings;
 }
 
-/** Tells the other notaries of the database, which end their alarms when they start. */
+/** Stores the time of the repair in the database, so that the other notaries clear their alarms when they start. */
 async function tellMended({ storage, passphrase }: Job): Promise<void> {
   const { es256 } = await openLogKeys(storage.folder.keys, { passphrase, create: false });
   const tables = await openTables(storage, peersSchema);

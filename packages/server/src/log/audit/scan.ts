@@ -80,7 +80,7 @@ export function createCursor<T extends keyof LogRows>(context: AuditContext, tab
         }
         const page = await pages.next();
         if (page.done === true) {
-          isWhole = page.value ?? isWhole; // undefined when it ended before
+          isWhole = page.value ?? isWhole; // undefined if the generator had already ended
           return;
         }
         [waiting, next] = [page.value, 0];

@@ -54,7 +54,7 @@ export function createSeenChecker(context: AuditContext): SeenChecker {
       const [entry = new Uint8Array()] = await store.readEntries(row.index, row.index + 1);
       return equalBytes(leafHash(entry), row.leafHash) && context.deriveEntry(entry).issuedAt === row.issuedAt;
     } catch {
-      return true; // cannot be decided: the entry is a finding, one of too many to remember, or not a statement
+      return true; // Undecidable: the entry was reported as wrong but not remembered, or is not a statement
     }
   }
 

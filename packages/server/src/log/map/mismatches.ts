@@ -23,7 +23,7 @@ export interface Mismatches {
   list(): Mismatch[];
   /** Calls back for each mismatch that is not listed yet, and for each that is forgotten. Listeners must not throw. */
   watch(listener: (mismatch: Mismatch) => void, onCleared?: () => void): void;
-  /** Lists again what an earlier run found. No listener is called. */
+  /** Adds mismatches that were found earlier back to the list. No listener is called. */
   restore(earlier: readonly Mismatch[]): void;
 }
 

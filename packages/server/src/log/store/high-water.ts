@@ -42,7 +42,7 @@ export function readHighWaterMark(folder: string): HighWaterMark | undefined {
 
 /**
  * The error when the log ends before its mark, or is another log.
- * @param size the stored log's
+ * @param size the size of the stored log
  * @param marked the stored head of the mark's size; only requested when the log is that long
  */
 export function findRegression(

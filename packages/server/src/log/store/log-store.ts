@@ -161,8 +161,8 @@ export interface LogStore {
 }
 
 /**
- * Coordination of several processes that write to one log. The log's integrity does not depend on it, but on the
- * compare-and-swap.
+ * Coordination of several processes that write to one log. The log's integrity does not depend on this coordination,
+ * only on the compare-and-swap.
  */
 export interface SharedLog {
   /**

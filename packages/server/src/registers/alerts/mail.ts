@@ -61,7 +61,7 @@ const linkLifetime = 24 * 3600;
 /** A reserved subscription id. The key that encrypts confirmation links is derived from its secret. */
 const linkId = "confirmation";
 
-/** One hash for the addresses that many providers deliver alike: with other dots, or a tag after "+" (RFC 5233). */
+/** Hashes an address so that variants for the same inbox are equal: with other dots, or a tag after "+" (RFC 5233). */
 function inboxOf(address: string): string {
   const plain = address.toLowerCase().replace(/\+.*(?=@)|\.(?=.*@)/g, "");
   return createHash("sha256").update(plain).digest("hex");

@@ -145,8 +145,8 @@ async function adoptRecords(
     if (!stored.has(hash)) firsts.push({ name: valueName(hash), value: encodeValueMark("withheld") });
   await logWriter.write(outdated);
   await stateFirst(parts, register, firsts);
-  // A record that only a split opened is not named in the log. Without this entry the log would prove that it does not
-  // exist.
+  // A record that was opened by a split, and has no step of its own, is not named in the log. Without this entry the
+  // log would prove that it does not exist.
   const unnamed = records.filter(({ isNamed }) => !isNamed).map(({ number }) => recordSubject(register, number));
   const entries = Array.from({ length: Math.ceil(unnamed.length / namedAtOnce) }, (_, at) => {
     const entry = stateEntry(register, { changes: [], facts: [] });

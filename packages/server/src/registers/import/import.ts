@@ -115,7 +115,7 @@ export function importRecords(context: RegisterContext, register: string, option
 interface Piece {
   /** The position of its first record. */
   readonly from: number;
-  /** The names in those of its records that exist already. */
+  /** The names stored for those of the piece's records that already exist. */
   readonly names: Awaited<ReturnType<typeof openNames>>;
   readonly sealing: Promise<Secrets["seal"]>;
 }

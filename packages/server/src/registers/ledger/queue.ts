@@ -16,8 +16,8 @@ export interface LedgerQueue {
   start(): void;
   setProblem(register: string, application: number, problem: string | undefined): void;
   /**
-   * From when an application that was sent to the ledger can be ended, in seconds of Unix time. Until then the ledger
-   * could still accept it, although it refuses it now. Undefined until the ledger has refused it.
+   * The earliest time at which an application that was sent to the ledger can be ended, in seconds of Unix time. Until
+   * then the ledger could still accept it, although it refuses it now. Undefined until the ledger has refused it.
    */
   endsFrom(register: string, application: number): number | undefined;
   /** Why the ledger refuses an application, if it gave a reason. */

@@ -19,7 +19,8 @@ export async function searchRecords(
   const found = begun.flat().filter((number) => isGranted(grants, "parcels") || isNumber(number));
   const places = (record: RecordState): RecordState["fields"] =>
     placesOf(record).filter(({ name }) => isGranted(grants, "field", name));
-  // A town's name, or its largest owner's, may be in many thousands of records. Some may no longer have it.
+  // A town's name, or its largest owner's, may be in many thousands of records, so the look-up is limited. The limit
+  // has a margin, since some of those records may no longer contain the name.
   const mostValues = 4 * limit;
   if (["place", "address"].some((name) => isGranted(grants, "field", name))) {
     const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(wanted), mostValues);

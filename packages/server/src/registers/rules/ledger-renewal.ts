@@ -70,7 +70,7 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     if (!isLeaving) await ledger?.follow(rules);
     const agreed = next;
     await context.transact(async (tx) => {
-      if (context.rules.current(register).rules.version >= rules.version) return; // another notary was first
+      if (context.rules.current(register).rules.version >= rules.version) return; // another notary has already done it
       if (!isLeaving) await concludeSubmitted(tx, register);
       await enforce(tx, agreed);
     });

@@ -17,7 +17,7 @@ export interface Draft {
   load(kind: ItemKind, register: string, ids: Iterable<string>): Promise<void>;
   /** A loaded item, with the changes so far. */
   get<K extends ItemKind>(item: ItemId<K>): ItemValues[K] | undefined;
-  /** Changes a loaded item, unless it has that value. */
+  /** Changes a loaded item, unless it already has that value. */
   set<K extends ItemKind>(item: ItemId<K>, value: ItemValues[K]): void;
   /** Adds a fact that has no rows. */
   state(fact: Parameters<Facts["next"]>[0], value: Uint8Array): void;

@@ -34,8 +34,8 @@ const firstTables: Readonly<Record<string, TableShape>> = {
     },
     key: ["place"],
   },
-  // Not compact: each new value would rewrite a page at a random place in a large table, instead of a small index. Files
-  // of earlier versions have the compact table, which takes the same statements.
+  // Without `isCompact`: with it, each new value would rewrite a random page of a large table, instead of a small
+  // index. Files of earlier versions have the compact table, on which the same SQL works.
   secrets: { columns: { digest: "digest", sealed: "bytes", look_up: "digest" }, key: ["digest"] },
   secrets_key: { columns: { id: "integer", wrapped: "bytes" }, key: ["id"] },
   applications: {

@@ -140,7 +140,7 @@ export function showApplication(
   };
 }
 
-/** Which record is alike would tell that record's values. */
+/** Hides which record is a possible duplicate, since that would reveal that record's values. */
 function showWarning(warning: ApplicationWarning, grants: Grants): ApplicationWarning {
   if (warning.code !== "DUPLICATE" || isGranted(grants, "field")) return warning;
   return { code: "DUPLICATE", message: "It looks like another record. A registrar can see which." };

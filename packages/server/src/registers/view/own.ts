@@ -40,7 +40,7 @@ export function createOwnRecords(context: RegisterContext, notary: IssueExtractO
   return {
     async ownRecords(register, viewer) {
       const view = viewFor(context, register, viewer);
-      // That the index is still being built would tell anybody with a key that a hidden register is large.
+      // Saying that the index is still being built would reveal to anybody with a key that a hidden register is large.
       const seesAll = seesAllRecords(view.rules, viewer);
       if (!seesAll && viewer.parties.length > 0) await context.words.complete(register);
       const { records, isComplete } = await findOwnRecords(context, register, viewer.parties);

@@ -253,7 +253,7 @@ function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof p
   const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals: [], now };
   if (record !== undefined || unseen === undefined)
     return preview({ ...asked, record: record && recordStateOf(record) });
-  // The form has checked the commitment to a hidden record, with a hash that the notary tells only once.
+  // The form has already checked the commitment to a hidden record, with a hash that the notary sends only once.
   return preview({ ...asked, record: unseen, step: commitStep({ ...asked, record: unseen }) });
 }
 

@@ -40,7 +40,7 @@ export function readDraft(draft: Draft, given: Form): Asked {
   readOpening(sheet);
   readMove(sheet);
   change.push(...form.ends.filter((id) => draft.end.includes(id)).map((entry): Change => ({ verb: "end", entry })));
-  readEntry(sheet); // after the ends, so that a new loan gets the rank of the one that it pays off
+  readEntry(sheet); // Added after the entries that end, so that a new loan gets the rank of the one that it pays off
   readParticulars(sheet);
   if (form.ranks && draft.ranks.length > 0) change.push({ verb: "set", ranks: draft.ranks });
   readLinks(sheet);

@@ -74,7 +74,7 @@ function formOf(name: string, rule: StepRule, rules: Rules, record: RegisterReco
     sets: particularsOf(rule, rules, record),
     ranks: all("set ranks") && entries.filter(({ rank }) => rank !== undefined).length > 1,
     links: linksOf(rule, rules),
-    // Only officials approve a step on a ground such as a death, and so they cannot also apply: the heirs do.
+    // A step with a ground, such as a death, is approved only by officials. They cannot also apply, so the heirs do.
     isForParties:
       rule.needs.flat().some((need) => partyNeeds.includes(need) || need in rules.entries) ||
       (rule.ground !== undefined && !isRepresented(rule)),
