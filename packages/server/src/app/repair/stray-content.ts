@@ -4,8 +4,9 @@ import { openTables } from "../../db/tables.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import { catalogueSchema } from "../../vault/catalogue/schema.ts";
 import { sqlCatalogue } from "../../vault/catalogue/sql-catalogue.ts";
+import { isObjectId } from "../../vault/objects/object-store.ts";
 import { objectsSchema } from "../../vault/objects/schema.ts";
-import { listInconsistent, listWithoutObject } from "../../vault/objects/sql-store.ts";
+import { listWithoutObject, scanObjects } from "../../vault/objects/sql-store.ts";
 import { openObjects } from "../backup/records.ts";
 import type { Evidence } from "./evidence.ts";
 
@@ -25,7 +26,7 @@ const isErasedButStored = ({ record, problem }: Finding): boolean => record === 
  */
 export async function removeStrayContent(parts: StrayContentParts, findings: readonly Finding[]): Promise<string[]> {
   const { storage, evidence } = parts;
-  if (findings.length === 0 || findings.some((one) => "object" in one.at && !isErasedButStored(one))) return [];
+  if (findings.some((one) => "object" in one.at && !isErasedButStored(one))) return [];
   await using opened = new AsyncDisposableStack();
   const catalogue = sqlCatalogue(opened.adopt(await openTables(storage, catalogueSchema), (one) => one.close()));
   const mended: string[] = [];
@@ -42,7 +43,11 @@ export async function removeStrayContent(parts: StrayContentParts, findings: rea
   if (storage.database === undefined) return mended;
   const tables = opened.adopt(await openTables(storage, objectsSchema), (one) => one.close());
   const { db } = tables;
-  for (const id of [...(await listInconsistent(tables)).map((one) => one.id), ...(await listWithoutObject(tables))]) {
+  const ids = await listWithoutObject(tables);
+  // A complete object may be a record's content under another id, which the notary's sweep would remove without a trace.
+  // An incomplete one is what an interrupted upload or removal leaves, and is left to the sweep.
+  for await (const { id, sealed } of scanObjects(tables)) if (sealed !== null || !isObjectId(id)) ids.push(id);
+  for (const id of ids) {
     if (await catalogue.usesStorageId(id)) continue;
     for (const { idx } of await db.selectFrom("segment").select("idx").where("id", "=", id).execute()) {
       const segment = db.selectFrom("segment").selectAll().where("id", "=", id).where("idx", "=", idx);

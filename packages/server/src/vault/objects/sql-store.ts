@@ -12,6 +12,7 @@ import {
   checkObjectId,
   checkSegment,
   incompleteObject,
+  isObjectId,
   type ObjectState,
   type ObjectStore,
   wholeObject,
@@ -65,8 +66,12 @@ export function sharedObjects(tables: Tables<ObjectTables>): ObjectStore {
     },
 
     async list(after: string | undefined, limit: number): Promise<string[]> {
-      const later = db.selectFrom("object").where("id", ">", after ?? "");
-      return (await take(dialect, later.select("id").orderBy("id"), limit).execute()).map(({ id }) => id);
+      const ids: string[] = [];
+      for await (const { id } of scanObjects(tables, after)) {
+        if (ids.length === limit) break;
+        if (isObjectId(id)) ids.push(id); // `check` reports the others, which no method accepts
+      }
+      return ids;
     },
 
     check: () => check(tables),
@@ -112,14 +117,30 @@ async function remove({ db, dialect, transaction }: Tables<ObjectTables>, id: st
   });
 }
 
-/** The most objects that one query of the check reads. */
-const checkedAtOnce = 500;
+/** The most objects that one query reads. */
+const readAtOnce = 500;
+
+/** The objects' rows after that id, in the order of their ids. */
+export async function* scanObjects(
+  { db, dialect }: Sql<ObjectTables>,
+  after = "",
+): AsyncGenerator<ObjectTables["object"]> {
+  for (let last = after; ; ) {
+    const later = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", last).orderBy("id");
+    const rows = await take(dialect, later, readAtOnce).execute();
+    yield* rows;
+    if (rows.length < readAtOnce) return;
+    last = String(rows.at(-1)?.id);
+  }
+}
 
 async function check(on: Sql<ObjectTables>): Promise<string[]> {
   const wrong = (await listInconsistent(on)).map(
     ({ id, sealed, all, wanted }) =>
       `Object ${id} should have the segments 0 to ${sealed - 1}; it has ${wanted} of them, and ${all} in all.`,
   );
+  for await (const { id } of scanObjects(on))
+    if (!isObjectId(id)) wrong.push(`There is an object ${JSON.stringify(id)}, but the notary gives no such id.`);
   return [...wrong, ...(await listWithoutObject(on)).map((id) => `There are segments of ${id}, but no such object.`)];
 }
 
@@ -134,12 +155,12 @@ interface Inconsistent extends Readonly<Record<"sealed" | "all" | "wanted", numb
 }
 
 /** The objects that are marked as complete, and have too few or too many segments. */
-export async function listInconsistent({ db, dialect }: Sql<ObjectTables>): Promise<Inconsistent[]> {
+async function listInconsistent({ db, dialect }: Sql<ObjectTables>): Promise<Inconsistent[]> {
   const wrong: Inconsistent[] = [];
   for (let after = ""; ; ) {
     const later = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", after).orderBy("id");
     const rows = await db
-      .selectFrom(take(dialect, later, checkedAtOnce).as("page"))
+      .selectFrom(take(dialect, later, readAtOnce).as("page"))
       .leftJoin("segment as stored", "stored.id", "page.id")
       .select((eb) => [
         "page.id",
@@ -154,7 +175,7 @@ export async function listInconsistent({ db, dialect }: Sql<ObjectTables>): Prom
       if (sealed === null || (all === sealed && wanted === sealed)) continue;
       wrong.push({ id, sealed, all, wanted });
     }
-    if (rows.length < checkedAtOnce) return wrong;
+    if (rows.length < readAtOnce) return wrong;
     after = String(rows.at(-1)?.id);
   }
 }
