@@ -1,14 +1,15 @@
 /** `attestry clip`: cuts a part out of a recording, with a proof of its own; can blur and mute seconds of it. */
 import { existsSync } from "node:fs";
 import { extname, resolve } from "node:path";
-import { AttestryError, hasNoOriginalPicture, type Span } from "@attestry/core";
-import { type Clip, type ClipChoice, clipRecording } from "@attestry/core/frames";
+import { AttestryError, hasNoOriginalPicture, type ProofFile, type Span } from "@attestry/core";
+import { type Clip, type ClipChoice, clipRecording, durationOf } from "@attestry/core/frames";
 import type { Command } from "commander";
 import { action, type Context, type ExitCode } from "../command.ts";
 import { parseProofAt, readProofBytes } from "../files/proof.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
 import { clipError, writeNewFile } from "../recording/clip.ts";
+import { findRecordingProof } from "../recording/find-proof.ts";
 import { type Release, writeRelease } from "../recording/redact/release.ts";
 import { type Position, parsePosition } from "../recording/size.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
@@ -52,7 +53,7 @@ export function configure(command: Command): void {
     .option("--redacted <video>", "the recording as your editor wrote it; name the changed seconds with --blur")
     .option("--changed <numbers>", "which channels to change: 2 (default: all of their kind, or those that differ)")
     .requiredOption("--out <file>", "file for the part; its proof goes beside it")
-    .option("--proof <file>", "the recording's proof (default: RECORDING.proof)")
+    .option("--proof <file>", "the recording's proof, or the folder of proofs (default: RECORDING.proof)")
     .option("--server <url>", "for a redaction: the notary (default: $ATTESTRY_SERVER or http://127.0.0.1:8080)")
     .option("--data <dir>", "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)")
     .option("--json", "print one JSON object");
@@ -74,7 +75,7 @@ export function configure(command: Command): void {
 }
 
 async function clip({ output }: Context, options: Options, path: string): Promise<ExitCode> {
-  const { out, proof: proofPath = `${path}.proof` } = options;
+  const { out } = options;
   const choice = choiceOf(options);
   const redaction = redactionOf(options, choice);
   if (resolve(out) === resolve(path))
@@ -82,6 +83,7 @@ async function clip({ output }: Context, options: Options, path: string): Promis
   for (const one of [out, `${out}.proof`])
     if (existsSync(one))
       throw new AttestryError("CONFLICT_EXISTS", `${one} is there already. Name another file, or remove it.`);
+  const proofPath = await findRecordingProof(path, options.proof);
   const proof = parseProofAt(proofPath, readProofBytes(proofPath));
   const { recording } = proof;
   if (proof.source !== undefined)
@@ -122,6 +124,7 @@ async function clip({ output }: Context, options: Options, path: string): Promis
   }).catch((error: unknown) => {
     throw clipError(error, path);
   });
+  tellRangesAfterEnd(options, proof, output);
   if (proof.receipts.length === 0)
     output.note(
       `${plain(proofPath)} has no receipt yet, so ${plain(out)} cannot be verified. Let attestry record register the recording, then make the clip again.`,
@@ -142,6 +145,23 @@ function tellDifferences(part: Clip, out: string, output: Output): void {
   const isNamedAsStream = /^\.(m2?ts|ts)$/i.test(extname(out));
   if (extension !== undefined && isNamedAsStream !== (extension === ".ts"))
     output.note(`${plain(out)} has the recording's container. Some players need its name to end with ${extension}.`);
+}
+
+/** A mistyped time would otherwise release, without a word, the seconds that were meant to be withheld. */
+function tellRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
+  const last = recording?.marks.at(-1)?.mark;
+  const ends = last?.kind === "end" ? { seconds: last.from / 1000, bytes: last.offset } : undefined;
+  for (const name of ["without", "blur", "mute"] as const) {
+    for (const text of options[name] ?? []) {
+      const { from, unit } = rangeOf(`--${name}`, text);
+      const end = frames !== undefined && unit === "seconds" ? durationOf(frames) : ends?.[unit];
+      if (end === undefined || from < end) continue;
+      const where = spanText({ from: end, to: end }, { unit });
+      output.note(
+        `--${name} ${text} had no effect: the recording ends at ${where}. Check it before you release the file.`,
+      );
+    }
+  }
 }
 
 /** @throws USAGE */

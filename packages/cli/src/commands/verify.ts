@@ -1,7 +1,7 @@
 /** `attestry verify`: checks files against their proofs, and says what each verdict rests on. */
 
 import { existsSync, statSync } from "node:fs";
-import { basename, join, resolve, sep } from "node:path";
+import { basename, resolve } from "node:path";
 import { AttestryError, createVerifyCache, isAttestryError, isProofFileName, manifestName } from "@attestry/core";
 import { maxEntryStates, type Reached, reachNotary, reachNotaryForMany } from "@attestry/core/client/judge";
 import type { Command } from "commander";
@@ -9,7 +9,7 @@ import { action, type Context, type ExitCode } from "../command.ts";
 import { asAttestryError } from "../errors.ts";
 import { excludeOption } from "../files/exclude.ts";
 import { hashStandardInput } from "../files/hash-file.ts";
-import { orExported } from "../files/proof.ts";
+import { orExported, proofAmong } from "../files/proof.ts";
 import { type FoundFile, standardInput, walkFiles } from "../files/walk.ts";
 import { examples } from "../help.ts";
 import { judgeFile, type ProofLocation } from "../library/judge-file.ts";
@@ -106,7 +106,8 @@ function proofLocations(
   option: string | undefined,
 ): (file: FoundFile | undefined) => ProofLocation | undefined {
   if (option === undefined || isKind(option, "folder"))
-    return (file) => file && { path: orExported(proofAmong(option, file)), required: false, folder: option };
+    return (file) =>
+      file && { path: orExported(proofAmong(option, file, proofPathFor(file))), required: false, folder: option };
   if (paths.length > 1 || isKind(paths[0], "folder")) {
     if (!existsSync(option)) throw new AttestryError("USAGE", `--proof: there is no folder ${resolve(option)}.`);
     throw new AttestryError(
@@ -115,19 +116,6 @@ function proofLocations(
     );
   }
   return () => ({ path: option, required: true });
-}
-
-/**
- * Finds a file's proof in a folder of proofs. That folder mirrors the tree that was signed, so if only one file deep in
- * the tree is verified, its proof is looked for under the names of the file's parent folders too.
- */
-function proofAmong(folder: string | undefined, file: FoundFile): string {
-  const usual = proofPathFor(file);
-  if (folder === undefined || existsSync(orExported(usual))) return usual;
-  const names = resolve(file.path).split(sep);
-  const below = file.relative.split(/[\\/]/).length;
-  const deeper = names.slice(1, -below).map((_, at) => `${join(folder, ...names.slice(-below - 1 - at))}.proof`);
-  return deeper.find((path) => existsSync(path)) ?? usual;
 }
 
 function isKind(path: string | undefined, kind: "file" | "folder"): boolean {

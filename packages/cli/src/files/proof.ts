@@ -1,5 +1,6 @@
 /** Reads proof files from disk, for the commands. */
 import { existsSync, readFileSync, statSync } from "node:fs";
+import { join, resolve, sep } from "node:path";
 import {
   AttestryError,
   decodeSavedProof,
@@ -17,7 +18,7 @@ import { quoted } from "../terminal/output.ts";
 import { outOfBagProofs } from "./bag.ts";
 import { readSealedPdf } from "./pdf.ts";
 import { usualProof } from "./proof-location.ts";
-import { beginsLikeProof } from "./walk.ts";
+import { beginsLikeProof, type FoundFile } from "./walk.ts";
 
 /**
  * A proof file as it was saved, possibly by a mail program, or the proof inside a sealed PDF.
@@ -53,6 +54,18 @@ export function proofPath(given: string): string {
 export function orExported(proof: string): string {
   const exported = proof.replace(/proof$/, "tlog-proof");
   return !existsSync(proof) && existsSync(exported) && beginsLikeProof(exported) ? exported : proof;
+}
+
+/**
+ * Finds a file's proof in a folder of proofs. That folder mirrors the tree that was signed, so if only one file deep in
+ * the tree is verified, its proof is looked for under the names of the file's parent folders too.
+ */
+export function proofAmong(folder: string | undefined, file: FoundFile, usual: string): string {
+  if (folder === undefined || existsSync(orExported(usual))) return usual;
+  const names = resolve(file.path).split(sep);
+  const below = file.relative.split(/[\\/]/).length;
+  const deeper = names.slice(1, -below).map((_, at) => `${join(folder, ...names.slice(-below - 1 - at))}.proof`);
+  return deeper.find((path) => existsSync(path)) ?? usual;
 }
 
 /** Parses what was read from that path. @throws MALFORMED_* with the path, and how to get a proof */

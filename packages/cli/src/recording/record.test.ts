@@ -144,6 +144,11 @@ test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; cut sh
     (await verified(at("body-part.mp4"))).summary,
     /nothing in it was changed\. It is 0:02 to 0:06 of unit-3\/body\.mp4/,
   );
+  const cuts = ["--without", "2s-4s", "--without", "8:00-9:00"];
+  const mistyped = await run(["clip", "body.mp4", ...cuts, "--out", "body-cut.mp4"], { home });
+  assert.deepEqual(mistyped.stderr.match(/--without .* ends at 0:10/g), [
+    "--without 8:00-9:00 had no effect: the recording ends at 0:10",
+  ]);
   writeFileSync(at("body.ts"), videoOf(frames, "transport"));
   const remux = await run(["verify", "body.ts", "--proof", "body.mp4.proof", ...notaryArgs], { home });
   assert.match(
@@ -257,6 +262,13 @@ test("a watched folder signs each complete file once, even under a reused name, 
     reused.summary,
     /other content under this file name: earlier, as unit-12\/DCIM\/100MEDIA\/REUSED\.MP4\./,
   );
+  const clip = ["clip", at("REUSED.MP4"), "--to", "1M", "--out", "reused-part.bin"];
+  assert.match(
+    (await run(clip, { home })).stderr,
+    /There is no proof .* the recorder's folder of proofs, with --proof/,
+  );
+  assert.equal((await run([...clip, "--proof", out], { home })).stderr, "");
+  assert.match((await verified(join(home, "reused-part.bin"))).summary, /It is .* of unit-12#2\/DCIM/);
   const first = join(home, "first.mp4");
   writeFileSync(first, video(2));
   writeFileSync(`${first}.proof`, firstProofs[1] as Buffer);
