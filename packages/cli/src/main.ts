@@ -11,7 +11,8 @@ const home = homeFolder();
 const caches = process.env["XDG_CACHE_HOME"] || (home && join(home, ".cache"));
 if (caches && !process.env["NODE_COMPILE_CACHE"]) {
   const { directory } = enableCompileCache(join(caches, "attestry"));
-  if (directory !== undefined) process.env["NODE_COMPILE_CACHE"] = join(caches, "attestry"); // for threads
+  // Worker threads read this variable.
+  if (directory !== undefined) process.env["NODE_COMPILE_CACHE"] = join(caches, "attestry");
 }
 
 const { main } = await import("./program.ts");

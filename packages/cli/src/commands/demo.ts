@@ -70,7 +70,7 @@ async function demo({ output, untilInterrupted }: Context, options: Options, com
 
 Its data is in ${plain(data)}; delete that folder for a new county.
 Ctrl-C stops it; starting it again continues.`);
-  flushCompileCache(); // after a first start, Node would otherwise hold 20 MB of it in memory until the end
+  flushCompileCache(); // After a first start, Node would otherwise hold 20 MB of compiled code in memory until the end
   await interrupted;
   await running.close();
   output.note("Stopped.");

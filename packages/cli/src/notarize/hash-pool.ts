@@ -158,7 +158,7 @@ function createPool(onBytes: (count: number) => void, signing?: Promise<SigningC
     worker.removeAllListeners();
     worker.on("message", (message: number | GroupResult) => {
       if (typeof message === "number") return tell(message);
-      tell(message.sizes.reduce((sum, size) => sum + size, -told)); // small files were not reported yet
+      tell(message.sizes.reduce((sum, size) => sum + size, -told)); // reports the bytes of small files too
       if (message.took < 5) groupSize = Math.min(groupSize * 2, 256);
       else if (message.took > 40) groupSize = Math.max(Math.floor(groupSize / 2), 1);
       job.done(message);

@@ -165,7 +165,7 @@ async function recordOne(
   const events = { note, onTrouble, onErrorPage, onFiles };
   const resumed = device.interrupted();
   const resuming = device.resume();
-  resuming.catch(() => {}); // it is waited for below
+  resuming.catch(() => {}); // the promise is awaited below
   if (source === undefined || !comesOnce(source)) await resuming;
   while (source !== undefined && !stop.aborted) {
     try {

@@ -36,7 +36,7 @@ function tryParse(proof: Uint8Array, cache: VerifyCache | undefined): ProofFile 
   try {
     return cache?.parseProofFile(proof) ?? parseProofFile(proof);
   } catch (error) {
-    if (isAttestryError(error)) return undefined; // the verdict says what is wrong with it
+    if (isAttestryError(error)) return undefined; // the verdict reports what is wrong with the proof
     throw error;
   }
 }

@@ -100,7 +100,7 @@ export function findChanges(signed: SignedFrames, { tracks, flaws }: Examined): 
   };
 }
 
-/** The first runs, where the file lacks them, and the recording neither shows them nor needs them for what it shows. */
+/** The recording's first runs, if the file lacks them and they are neither shown nor needed to decode what is shown. */
 function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] {
   // Decoding that begins at an open key frame shows nothing before that frame.
   const needed = runs.findLastIndex(
@@ -173,7 +173,8 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     found.push(isHidden ? { segment: undefined, length, hidden: segment } : { segment, length, shift });
   }
   if (strange > 0) found.push({ segment: undefined, length: strange });
-  // A run that the file hides, as a trimmed copy does, is missing. Its frames are not foreign, unless they are a repeat.
+  // A run that the file hides, as a trimmed copy does, counts as missing. Its frames do not count as added, unless the
+  // file also shows that run.
   const shown = new Set(found.flatMap(({ segment }) => segment ?? []));
   return found.map((one) => (one.hidden === undefined || shown.has(one.hidden) ? one : { ...one, length: 0 }));
 }

@@ -90,7 +90,10 @@ function playable(track: HashedTrack, placed: readonly PlacedRun[], duration: nu
   return playing;
 }
 
-/** When other frames are shown. A changed picture also stays in place of those that are skipped after it. */
+/**
+ * The intervals in which frames other than the original ones are shown. A changed picture also stays on screen while
+ * the pictures after it are skipped.
+ */
 function changedOf(track: HashedTrack, playing: readonly Playing[], { layout }: SignedFrames): Interval[] {
   const isOriginal = new Uint8Array(track.times.length);
   const shiftOf = (position: number): number => shiftAt(layout, (track.times[position] as number) + 1);

@@ -84,7 +84,7 @@ export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout
         const last = placed.at(-1);
         const follows = last !== undefined && last.position + last.run.times.length === position;
         if (!follows && fitsLater(track, { run, position }, shift, tolerance)) return false;
-        // A run lies within one piece, or the tracks could show different times together.
+        // A run must lie within one piece of the layout, or the tracks could show different times together.
         return run.times.every((signed) => shiftAt(layout, signed - shift - overlap) <= shift);
       });
   };

@@ -136,7 +136,7 @@ function findPcm(fields: ReadonlyMap<number, Uint8Array>): Track["pcm"] {
   return rate >= 1000 && rate <= 1e6 && size > 0 && size <= 1024 ? pcmOf(rate, size) : undefined;
 }
 
-/** §5.1.3.5. Players differ in what they make of a group with several blocks. @throws Unreadable */
+/** §5.1.3.5. A group with several blocks is refused, since players treat it differently. @throws Unreadable */
 function onlyBlockIn(group: Uint8Array): Uint8Array {
   const [first, second] = childrenOf(group).filter(([id]) => id === ids.block || id === ids.simpleBlock);
   if (first === undefined || second !== undefined) throw new Unreadable();

@@ -35,7 +35,7 @@ export type SoundFormat = "mpeg" | "ac3";
 export interface Pcm {
   /** Samples a second. */
   readonly rate: number;
-  /** Of all channels together. */
+  /** Bytes of one sample of all channels together. */
   readonly bytesPerSample: number;
   readonly samplesPerFrame: number;
 }

@@ -8,7 +8,7 @@ import { numberAt, type Pcm, pcmOf, Unreadable } from "./media.ts";
 /** Compressed sound in blocks of one size. Each block is a frame. */
 export interface Blocks {
   readonly samples: number;
-  /** Of all channels together. */
+  /** Bytes of one block, for all channels together. */
   readonly bytes: number;
 }
 

@@ -144,7 +144,7 @@ const settingBoxes = new Set(["av1C", "vpcC", "dOps", "dfLa", "dac3", "dec3", "a
 
 const soundFormats = new Map<string | number, SoundFormat>([
   ["ac-3", "ac3"],
-  ["AC-3", "ac3"], // ffmpeg keeps the name that a transport stream registered
+  ["AC-3", "ac3"], // ffmpeg keeps this name when it remuxes a transport stream
   [".mp2", "mpeg"],
   [".mp3", "mpeg"],
   // The object types of `esds` for ISO 13818-3 and ISO 11172-3.
@@ -157,7 +157,7 @@ type Decoding = Pick<Mp4Track, "codec" | "settings" | "lengthSize" | "soundForma
 function decoderOf(kind: Track["kind"], { type, body }: Box): Decoding {
   if (kind === "data") return { codec: "other", settings: [], lengthSize: 0 };
   if (type === "encv" || type === "enca") unreadable(); // encrypted: keys and vectors are outside the frames
-  // ADPCM's frames say nothing of their channels, rate or coefficients.
+  // ADPCM frames do not contain their channels, rate or coefficients, so the whole description counts as settings.
   if (kind === "sound" && blocksOf({ type, body }))
     return { codec: "other", settings: [encodeUtf8(type), body], lengthSize: 0 };
   // §12.1.3, §12.2.3; QuickTime's later versions of a sound description are longer.

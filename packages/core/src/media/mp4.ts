@@ -125,7 +125,7 @@ function createFrameReader(
     for (const sample of samples) {
       count += 1;
       if (count > maxFrames || sample.size > largest || sample.offset < 0) throw new Unreadable();
-      flaws.hasExtras ||= sample.duration < 0; // players differ in what they make of it
+      flaws.hasExtras ||= sample.duration < 0; // players treat a negative duration differently
       if (!isWanted(sample)) continue;
       if (batch.length > 0 && (sample.offset < end || sample.offset + sample.size > start + mebibyte)) {
         yield await framesOf(batch);

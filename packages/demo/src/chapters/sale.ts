@@ -34,7 +34,7 @@ export const sale: Chapter<SaleView> = {
     const { holders, version, applications } = await createRegisterClient(stage.connection()).record("land", number);
     const holds = async (role: Role): Promise<boolean> => holders[0]?.party === (await castMember(stage, role)).party;
     const [seller, buyer] = sales[(await holds("sam")) ? 1 : 0];
-    // A visitor may have applied in the portal too. That application lacks the seller's signature, and holds up nothing.
+    // A visitor may have applied in the portal too. That application lacks the seller's signature, and blocks nothing.
     const pending = applications.find(
       ({ name, state, missing = [] }) =>
         name === "transfer" && state === "waiting" && !missing.some(({ party }) => party === holders[0]?.party),

@@ -114,7 +114,10 @@ export function createSorter(folder: string, mostBytes = 3_000_000): Sorter {
   };
 }
 
-/** A bucket's lines in the order of their keys. Each is decoded when its turn comes, and so is garbage soon after. */
+/**
+ * A bucket's lines in the order of their keys. Each line is decoded only when it is needed, so that it can be
+ * garbage-collected soon after.
+ */
 export function sortLines(lines: Lines): { readonly count: number; readonly sorted: Iterable<Line> } {
   const bytes = Buffer.from(lines.buffer);
   const [starts, ranks]: [number[], number[]] = [[], []];

@@ -36,7 +36,7 @@ export async function openSqlite(path: string, tables: readonly TableSettings[],
     return { time, layouts: tables.map((table) => describe(opened, table)), ...readers(opened), close };
   } catch (error) {
     await close();
-    // A full disk is the guard's own, so it is not reported as a failure of the source.
+    // If a disk is full, it is the guard's own, so this is not reported as a failure of the source.
     throw ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "") ? error : translate(error);
   }
 }

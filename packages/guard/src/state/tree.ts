@@ -97,7 +97,7 @@ export function digitAt(key: string, at: number): number {
   return digitOf(key.charCodeAt(at));
 }
 
-/** The same, from the digit's character code. */
+/** The value of a hexadecimal digit, given its character code. */
 export function digitOf(code: number): number {
   return code > 57 ? code - 87 : code - 48;
 }

@@ -36,7 +36,7 @@ export function ownColumns(fields: Iterable<string>): string[] {
   return [...Object.values(columns), ...[...fields].map((name) => fieldPrefix + name)];
 }
 
-/** Undefined when it is another table. */
+/** The mapping for a table that `export` wrote; undefined for any other table. */
 export function ownMapping(table: Table): Mapping | undefined {
   // A GeoJSON export omits columns that are empty in every row, and exports of earlier versions have no currency
   // column.

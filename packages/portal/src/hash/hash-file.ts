@@ -25,7 +25,7 @@ function start(): Worker {
   return worker;
 }
 
-/** A worker that could not load its code never will; the next file gets a new one. */
+/** Discards a worker that failed to load its code, since it never will. The next file gets a new one. */
 function discard(worker: Worker, error: ErrorEvent): void {
   error.preventDefault(); // marks the error as handled
   worker.terminate();

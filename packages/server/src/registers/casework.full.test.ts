@@ -80,7 +80,7 @@ test("search accepts informal input, and finds names only for those who may see 
   assert.equal(await found(registrar, "births", "Diaz"), "");
 });
 
-test("a large import is whole, and is indexed in the background; the answer says so until then", async (t) => {
+test("a large import is complete, and searches say that they are incomplete until it is indexed", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
   const birth = (number: string, name: string): OldRecord => ({ number, holders: [], fields: { name } });
   const records = Array.from({ length: 2100 }, (_, at) => birth(`B${at}`, at % 2 === 0 ? "Li Wei" : `Child ${at}`));

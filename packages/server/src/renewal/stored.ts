@@ -60,7 +60,7 @@ export interface StoredRenewals {
   addTo(proof: Uint8Array, index: number): Uint8Array;
 }
 
-/** Finds a new renewal as soon as it is there. */
+/** Opens the folder's renewals. A renewal that is added later is found without reopening. */
 export function openRenewals(folder: string): StoredRenewals {
   let recent: { readonly path: string; readonly number: number; readonly block: readonly Renewal[] } | undefined;
   return {

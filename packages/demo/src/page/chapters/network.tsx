@@ -71,7 +71,7 @@ interface Planned {
   readonly survivesRegion?: boolean;
 }
 
-/** The same of `attestry network status --json`. */
+/** The members of `attestry network status --json` that the tour shows. */
 interface Status {
   readonly nodes: readonly { readonly name: string; readonly height: number }[];
 }

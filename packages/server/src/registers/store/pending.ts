@@ -10,7 +10,7 @@ import type { DerivedStep, ItemChange, NewPending, Pending, Secret } from "./val
 /** From this number of items on, writing them on another thread is worth starting that thread. */
 const fewestInBulk = 400;
 
-/** Many steps that change nothing but their records, as those of an import, are written in bulk. */
+/** Chooses the bulk writer for many steps that change only their records, as in an import; otherwise the usual one. */
 function writerFor({ write, writeBulk }: StoreContext, pending: readonly NewPending[]): StoreContext["write"] {
   const isPlain = ({ kind, changes }: NewPending): boolean => kind === "step" && changes.length === 0;
   return pending.length >= fewestInBulk && pending.every(isPlain) ? writeBulk : write;

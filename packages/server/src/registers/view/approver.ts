@@ -30,7 +30,7 @@ export function warningsFor(rules: Rules, { step, approvals }: Application, rela
   const examines = isStaff || isExaminer(rules, viewer, step);
   const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   const concerns: Readonly<Record<WarningCode, boolean>> = {
-    // An official who may not see values could test guesses at them with applications of their own.
+    // Otherwise an official who may not see values could confirm guesses about them, by lodging applications.
     DUPLICATE:
       examines &&
       isGranted(grants, "application") &&

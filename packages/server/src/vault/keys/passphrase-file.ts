@@ -17,7 +17,7 @@ export async function openOrCreatePassphrase(path: string): Promise<string> {
     if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
   }
   await writePrivateFile(path, `${randomBytes(24).toString("base64url")}\n`).catch((error: unknown) => {
-    if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // another process was first
+    if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error; // another process created it first
   });
   return readPassphrase(path);
 }
