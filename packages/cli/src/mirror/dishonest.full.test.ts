@@ -117,6 +117,16 @@ test("a server that claims to be the notary must have the log's signature on its
   const hidden = await ask(server.url, through(findsNothing), { digest: good.digest }, trust);
   assert.deepEqual([hidden.outcome, hidden.isSearchUnsigned], ["not_found", true]);
 
+  const denied = async (status: number, question: Question): Promise<unknown[]> => {
+    const init = { status, headers: { "content-type": "application/problem+json" } };
+    const lie: Lie = async (path) => (path.endsWith("/proof") ? Response.json({ code: "NOT_FOUND" }, init) : undefined);
+    const answer = await ask(server.url, through(lie), question, trust);
+    return [told(answer), answer.isSearchUnsigned];
+  };
+  assert.deepEqual(await denied(404, { record: good.index }), ["not_found", true]);
+  assert.deepEqual(await denied(410, { record: good.index }), ["unreachable", undefined]);
+  assert.deepEqual(await denied(404, revoked), ["unchecked", undefined]);
+
   await t.test("replayed answers, and answers that another log signed, count as unsigned", async (t) => {
     const recorded = new Map<string, Response>();
     const records: Lie = async (path, real) => {

@@ -176,7 +176,8 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   const data = { status, ...(Number.isFinite(retryAfter) ? { retryAfter } : {}) };
   const isProblem = headers.get("content-type")?.split(";")[0]?.trim().toLowerCase() === "application/problem+json";
   const problem = isProblem ? parseProblem(bytes) : undefined;
-  if (problem !== undefined)
+  // A notary says "not found" only with 404, the one refusal whose signature is checked.
+  if (problem !== undefined && (problem.code !== "NOT_FOUND" || status === 404))
     return new AttestryError(problem.code, problem.detail, { data: { ...problem.data, ...data } });
   if (status === 404) {
     // an answer to HEAD has no body
