@@ -78,7 +78,9 @@ const namesOf = ({ holders }: ReadRow): string => holders.map(({ name, key }) =>
 function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
   const everybody = new Set(rows.map(namesOf));
   const charged = rows.filter(({ entry }) => entry !== undefined);
-  return [...Map.groupBy(charged, ({ entry }) => JSON.stringify(entry)).values()].map(([first, ...others]) => {
+  const groups = [...Map.groupBy(charged, ({ entry }) => JSON.stringify(entry)).values()];
+  checkDistinct(groups.map(([first]) => first as ReadRow));
+  return groups.map(([first, ...others]) => {
     const { entry, row } = first as ReadRow;
     const same = [first as ReadRow, ...others];
     const isRepeated = new Set(same.map(namesOf)).size === everybody.size;
@@ -88,6 +90,24 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
       `rows ${row} and ${others[0].row} have the same ${entry?.kind}, which may be one or two; write it once, or tell them apart by their text`,
     );
   });
+}
+
+/** @throws Contradiction if two entries differ only in how the name is written, or in details that one row leaves out */
+function checkDistinct(rows: readonly ReadRow[]): void {
+  const likeness = ({ entry }: ReadRow): string =>
+    JSON.stringify([entry?.kind, entry?.text, entry?.name?.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "")]);
+  const mayBeOne = ({ entry: a }: ReadRow, { entry: b }: ReadRow): boolean =>
+    (["key", "amount", "currency", "until"] as const).every(
+      (detail) => a?.[detail] === undefined || b?.[detail] === undefined || a[detail] === b[detail],
+    );
+  for (const alike of Map.groupBy(rows, likeness).values())
+    for (const [at, one] of alike.entries()) {
+      const other = alike.slice(at + 1).find((later) => mayBeOne(one, later));
+      if (other !== undefined)
+        throw new Contradiction(
+          `rows ${one.row} and ${other.row} have nearly the same ${one.entry?.kind}, which may be one or two; write it alike in both, or tell them apart by their text`,
+        );
+    }
 }
 
 /**

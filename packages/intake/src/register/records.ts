@@ -82,6 +82,10 @@ const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
 const total =
   /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$/i;
 
+/** What reports and database tools print between or below the rows: "Page 1 of 3", "(4 rows affected)", "Total 2020". */
+const footer =
+  /^(\(?\d+ (rows?|records?)(\(s\))?( affected| selected)?\)?\.?|(page|seite|página) \d+ (of|von|de) \d+|(sub|grand )?total \d{4}|(source|quelle|fuente): .*)$/i;
+
 function rowReader(
   table: Table,
   mapping: Mapping,
@@ -103,11 +107,15 @@ function rowReader(
     (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
   ]);
   const surplus = surplusOf(table);
+  const isHeading = (cells: readonly string[]): boolean =>
+    table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
   return ({ row, cells }) => {
     const named = number(cells);
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
     if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
     if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
+    if (footer.test(named) && !mapping.isOwn) return { row, why: `it is a footer ("${named}"), not a record` };
+    if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
         row,
