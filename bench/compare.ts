@@ -50,7 +50,9 @@ function row(figure: Figure, others: readonly Figure[][], these: readonly Figure
   };
 }
 
-/** The name by which figures are compared. A latency's full name has the measured rate, which differs between runs. */
+/**
+ * The name by which figures are matched between runs. A latency's full name includes the measured rate, which varies.
+ */
 function nameOf({ name }: Figure): string {
   return name.replace(/^receipt latency at \d+\/s/, "receipt latency at half load");
 }

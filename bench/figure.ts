@@ -27,7 +27,10 @@ export async function seconds(run: () => Promise<unknown> | unknown): Promise<nu
   return (performance.now() - start) / 1000;
 }
 
-/** The wall-clock and processor seconds that `run` takes. Other programs on the machine affect only the former. */
+/**
+ * The elapsed seconds and the processor seconds that `run` takes. Other programs on the machine affect only the elapsed
+ * time.
+ */
 export async function spent(
   run: () => Promise<unknown>,
 ): Promise<{ readonly wall: number; readonly processor: number }> {

@@ -1,6 +1,6 @@
 /**
- * A guard's scans of a table of ten columns, as whole commands, beside a program that only reads the rows with the same
- * driver. The source is PostgreSQL if it is installed, and SQLite otherwise.
+ * Times a guard's scans of a ten-column table, run as whole commands, against a program that only reads the rows with
+ * the same driver. The source is PostgreSQL if it is installed, and SQLite otherwise.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -20,7 +20,7 @@ interface Source {
   readonly source: string;
   readonly passwordFile?: string;
   sql(text: string): Promise<unknown>;
-  /** Finishes the work that loading a table leaves to the background, where it would compete with the scan. */
+  /** Finishes the database's background work after a table is loaded, so that it does not compete with the scan. */
   settle(): Promise<unknown>;
   stop(): Promise<void>;
 }
@@ -57,7 +57,7 @@ function tableOf(name: string, rows: number): string {
       i / 7.0, i % 500, 'Subject to the easement that is recorded under the number ' || i FROM n`;
 }
 
-/** Seconds on the clock and of the processor, and the most resident memory in MB. */
+/** Elapsed seconds, processor seconds, and peak resident memory in MB. */
 interface Cost {
   readonly time: number;
   readonly processor: number;
@@ -88,7 +88,7 @@ async function readOnly({ source, passwordFile }: Source, name: string, scratch:
 
 /**
  * Also scans a tenth of the rows or, in the long run of the benchmarks, ten times as many, to show how a scan scales.
- * That takes 15 GB of disk.
+ * The long run needs 15 GB of disk.
  */
 export const benchGuard: Bench = async ({ folder, quick }) => {
   const data = join(folder, "guard");

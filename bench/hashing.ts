@@ -142,7 +142,9 @@ function sizeOfOne(folder: string): number {
   return statSync(join(folder, name)).size;
 }
 
-/** The work for each file besides its hash: a signature, its check, and a file of this many bytes in that folder. */
+/**
+ * The extra work for each file besides hashing: signing, verifying, and writing a file of `bytes` bytes into `folder`.
+ */
 interface Beside {
   readonly folder: string;
   readonly bytes: number;

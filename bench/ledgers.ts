@@ -1,4 +1,7 @@
-/** Fabric and Corda: what anchoring there costs registration, and the time to verify a whole proof with such an anchor. */
+/**
+ * Fabric and Corda: how much anchoring on them slows registration, and the time to verify a whole proof with such an
+ * anchor.
+ */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseProofFile, parseTrustFile, verify } from "@attestry/core";

@@ -1,6 +1,6 @@
 /**
  * A load generator that needs little processor time, so that the server is measured even on a machine with few cores:
- * requests are prepared in advance, and answers hardly parsed.
+ * requests are prepared in advance, and responses are parsed only minimally.
  */
 import { connect, type Socket } from "node:net";
 

@@ -1,6 +1,6 @@
 /**
- * The time from nothing to a notary's first anchor on a consortium's ledger, compared with other vendors' templates and
- * quick starts.
+ * The time from an empty folder to a notary's first anchor on a consortium's ledger, compared with other vendors'
+ * templates and quick starts.
  */
 import { execFile } from "node:child_process";
 import { join } from "node:path";

@@ -1,6 +1,7 @@
 /**
- * What a recorder costs a device: a camera at 4 Mbit/s through ffmpeg, and 50 telemetry feeds over a real MQTT broker, in one process, with a notary
- * on the same machine. A minute by default; `--minutes=60` for the long run, which shows whether memory stays flat.
+ * A recorder's processor and memory use: a camera at 4 Mbit/s through ffmpeg, and 50 telemetry feeds over a real MQTT
+ * broker, in one process, with a notary on the same machine. A minute by default; `--minutes=60` for the long run,
+ * which shows whether memory stays flat.
  */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -112,7 +113,7 @@ function processorOf(pid: number): number {
   return (Number(fields[11]) + Number(fields[12])) / 100;
 }
 
-/** Encodes some seconds once, and then sends them again and again as fast as they play. */
+/** Encodes a few seconds of video once, and then streams them in a loop in real time. */
 async function startCamera(folder: string): Promise<{ readonly url: string; readonly process: ChildProcess }> {
   const clip = join(folder, "camera.mp4");
   const rate = ["-b:v", "4M", "-minrate", "4M", "-maxrate", "4M", "-bufsize", "4M", "-x264-params", "nal-hrd=cbr"];

@@ -13,10 +13,10 @@ const streetKinds = list("Lane Lane Street Street Road Avenue Court");
 
 /** This owner holds one title in a hundred. */
 export const largeOwner = "City of Millbrook";
-/** This surname is on one title in 50,000, and begins like the most common surname. */
+/** This surname is on one title in 50,000, and shares a prefix with the most common surname. */
 export const rareSurname = "Smiley";
 
-/** A number below `limit` that looks random, and is the same in every run. */
+/** A pseudo-random number below `limit`, the same in every run. */
 function draw(seed: string, limit: number): number {
   return Number.parseInt(hash("sha256", seed).slice(0, 8), 16) % limit;
 }

@@ -126,7 +126,10 @@ interface Asked {
   readonly applicant: Party;
 }
 
-/** Both owners of each title sell a bit of it to a third person, again and again: they, the buyer and an officer approve. */
+/**
+ * Both owners of each title repeatedly sell a small share to a third person. The owners, the buyer and an officer
+ * approve.
+ */
 async function benchSteps(registers: Registers, path: string, rounds: number, checks: number): Promise<Figure[]> {
   const [ana, ben, buyer, officer, senior] = Array.from({ length: 5 }, () => createIssuer().signer) as [
     Signer,

@@ -1,4 +1,7 @@
-/** The processor time that an installed notary takes to start. It builds `dist/`, as an installation does. */
+/**
+ * The processor time that an installed notary takes to start. The benchmark builds `dist/` first, as an installation
+ * does.
+ */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -11,7 +14,7 @@ const installed = join(root, "dist/attestry");
 export const benchStart: Bench = async ({ folder, quick }) => {
   execFileSync(process.execPath, [join(root, "scripts/run.mjs"), "scripts/pack/main.ts"], { cwd: root });
 
-  /** Processor seconds: the notary's until it is ready, and those of all its processes until they are idle. */
+  /** Returns the processor seconds of the notary until it is ready, and of all its processes until they are idle. */
   async function start(data: string, more: readonly string[]): Promise<{ ready: number; idle: number }> {
     const notary = await startNotary(join(folder, data), more, installed);
     try {

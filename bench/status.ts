@@ -1,4 +1,4 @@
-/** Status proofs: what one adds to a proof file, and how much a notary grows while nobody uses it. */
+/** Status proofs: how many bytes one adds to a proof file, and how much an idle notary's database grows. */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { keyThumbprint, sha256, signStatement, thumbprintUri, withStatusProof } from "@attestry/core";

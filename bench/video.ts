@@ -1,4 +1,4 @@
-/** A body camera's hour as an ordinary MP4 of 4 GB, signed by its frames with the whole command. */
+/** Times the command that signs, frame by frame, an hour of body camera video in an ordinary MP4 of 4 GB. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, fsyncSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
@@ -54,7 +54,7 @@ function filmHour(folder: string): string {
   const sources = "-f lavfi -i testsrc2=s=320x240:r=30,noise=alls=60:allf=t -f lavfi -i anoisesrc=r=48000 -t 10";
   ffmpeg(`${sources} -c:v libx264 -preset ultrafast -bf 2 -g 30 -b:v 8950k -maxrate 8950k -bufsize 2M -c:a aac`, short);
   ffmpeg("-stream_loop 359 -i", short, "-c", "copy", hour);
-  // Otherwise the system writes it to the disk while it is measured.
+  // Flush the file now, so that the system does not write it to disk during the measurement.
   const file = openSync(hour, "r");
   fsyncSync(file);
   closeSync(file);

@@ -83,7 +83,7 @@ async function startNotary(port: number): Promise<void> {
     stdio: ["ignore", "pipe", "inherit"],
     detached: true,
   });
-  const deadline = Date.now() + 600_000; // it installs, builds and starts: the network may be slow
+  const deadline = Date.now() + 600_000; // the command installs, builds and starts, and the network may be slow
   while (Date.now() < deadline) {
     assert.equal(notary.exitCode, null, "the notary ended before it was ready");
     const ready = await fetch(`http://127.0.0.1:${port}/readyz`).then(

@@ -1,6 +1,6 @@
 /**
- * The drill of a new version and each way back (docs/move.md), with the real earlier program and this clone's:
- * `upgrade-drill.ts --old PROGRAM`. It prints whether each guarantee held.
+ * The drill of an upgrade and of each way to roll it back (docs/move.md), with the real earlier program and this
+ * clone's: `upgrade-drill.ts --old PROGRAM`. It prints whether each guarantee held.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -33,7 +33,7 @@ function check(guarantee: string, holds: boolean): void {
   if (!holds) process.exitCode = 1;
 }
 
-/** Runs a notary for as long as it is used. */
+/** Starts a notary, calls `use`, and stops the notary. */
 async function serve(version: Version, data: string, use: (at: string[]) => Promise<unknown>): Promise<void> {
   const child = start(["up", "--data", data, "--port", "0", "--json"], { home, ...programs[version] });
   const ended = new Promise((done) => child.once("exit", done));

@@ -12,11 +12,11 @@ import type { InlineConfig } from "vite";
 import { updateManual } from "./manual.ts";
 
 const root: string = join(import.meta.dirname, "../..");
-/** What the notary serves. */
+/** The folder that the notary serves. */
 export const distFolder: string = join(import.meta.dirname, "dist");
 const stampFile = ".stamp";
 
-/** What the builds and `npm run dev` share. */
+/** The Vite settings shared by the builds and `npm run dev`. */
 export const viteConfig: InlineConfig & { readonly root: string } = {
   configFile: false,
   root: import.meta.dirname,

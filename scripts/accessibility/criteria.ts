@@ -1,6 +1,6 @@
 /** The success criteria of WCAG 2.0, levels A and AA, which the Revised Section 508 Standards require (E205.4, E207.2). */
 
-/** A criterion's result that is stated here instead of derived from the tests. It takes precedence over theirs. */
+/** A criterion's result that is stated here instead of derived from the tests. It overrides the tests' result. */
 type Known = readonly [
   level: "Partially Supports" | "Does Not Support" | "Not Applicable" | "Not Evaluated",
   remark: string,

@@ -8,7 +8,7 @@ const packages = join(import.meta.dirname, "../../packages");
 
 export const apiTypesFile: string = join(packages, "core/src/client/api-types.ts");
 
-/** What the server's schemas use of JSON Schema. */
+/** The subset of JSON Schema that the server's schemas use. */
 interface Schema {
   readonly title?: string;
   readonly description?: string;

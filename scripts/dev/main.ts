@@ -45,6 +45,6 @@ async function stop(): Promise<void> {
   process.exit(0);
 }
 
-// The IPC channel to scripts/run.mjs closes when that ends, however it ends.
+// The IPC channel to scripts/run.mjs closes when that process ends, for whatever reason.
 for (const event of ["SIGINT", "SIGTERM", "SIGHUP", "disconnect"]) process.on(event, stop);
 await restart();

@@ -1,4 +1,4 @@
-/** A notary from its sources, in a process that can be replaced. */
+/** Runs a notary from its sources, in a process that can be restarted. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The drill of a whole site: while clients are at work, each notary, the primary and the object store are killed in turn. */
+/**
+ * The failover drill of a whole site: while clients are working, each notary, the primary and the object store are
+ * killed in turn.
+ */
 import { createNotaryClient } from "../../packages/core/src/client/index.ts";
 import { browsing } from "./browsing.ts";
 import { type Drill, messageOf, promise, type Stage, step, waitFor } from "./drill.ts";

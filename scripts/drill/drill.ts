@@ -27,7 +27,7 @@ export function promise(what: string, holds: boolean, instead = ""): void {
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Asks until the answer is neither false, undefined nor an error. @throws after two minutes */
+/** Polls until the result is neither false, undefined nor an error. @throws after two minutes */
 export async function waitFor<T>(what: string, ask: () => Promise<T | false | undefined> | T | false): Promise<T> {
   let problem = "";
   for (const deadline = Date.now() + 120_000; Date.now() < deadline; await pause(250)) {
@@ -41,7 +41,7 @@ export async function waitFor<T>(what: string, ask: () => Promise<T | false | un
   throw new Error(`it waited two minutes in vain for ${what}${problem}`);
 }
 
-/** Returns how many promises were broken. If any was, the folder with the programs' logs is kept. */
+/** Returns the number of guarantees that failed. If any did, the folder with the programs' logs is kept. */
 export async function runDrill({ play }: Drill): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), "attestry-drill-"));
   chmodSync(folder, 0o711); // for root, PostgreSQL runs as another user

@@ -1,5 +1,5 @@
 // `npm run drill [NAME…]`: the failover drills, on real processes (docs/failover.md). Prints each step and whether each
-// promise held. The exit code is 1 if one did not, and 2 if a drill could not begin.
+// guarantee held. The exit code is 1 if one did not, and 2 if a drill could not begin.
 import { clusterDrill } from "./cluster.ts";
 import { type Drill, runDrill } from "./drill.ts";
 import { describeMissing } from "./programs.ts";

@@ -11,7 +11,7 @@ import { fromTemplate, kill, killFamily, pathOf, startLogged } from "./programs.
 export interface DatabaseServer {
   readonly name: string;
   readonly port: number;
-  /** Of Patroni's own API. */
+  /** The port of Patroni's own API. */
   readonly apiPort: number;
   /** Whether Patroni answers 200 for this role. */
   is(role: "primary" | "replica" | "synchronous"): Promise<boolean>;
@@ -36,7 +36,7 @@ export async function startDatabases(stage: Stage, tls: Record<"cert" | "key", s
   for (const name of ["db-1", "db-2", "db-3"]) {
     const server = await prepareServer(stage, name, { etcd, password, ...tls });
     server.start();
-    // The first creates the cluster, and the others copy it.
+    // The first server creates the cluster, and the others copy it.
     if (servers.push(server) === 1) await waitFor("the first database", () => server.is("primary"));
   }
   const having = async (role: Parameters<DatabaseServer["is"]>[0]): Promise<DatabaseServer[]> =>
@@ -59,7 +59,7 @@ async function startEtcd({ folder, after }: Stage): Promise<string[]> {
       ...[`--name=${name}`, `--data-dir=${join(folder, name)}`, `--initial-cluster=${cluster}`],
       ...[`--listen-client-urls=http://${client}`, `--advertise-client-urls=http://${client}`],
       ...[`--listen-peer-urls=http://${peer}`, `--initial-advertise-peer-urls=http://${peer}`],
-      ...["--heartbeat-interval=300", "--election-timeout=3000"], // all of the drill shares one disk
+      ...["--heartbeat-interval=300", "--election-timeout=3000"], // all processes of the drill share one disk
     ]);
     after(() => kill(child));
   }
@@ -114,7 +114,7 @@ async function prepareServer(stage: Stage, name: string, shared: Shared): Promis
     await ended;
   }
 
-  // After SIGQUIT it frees its shared memory.
+  // After SIGQUIT, PostgreSQL frees its shared memory.
   stage.after(() => end((pid) => process.kill(pid, "SIGQUIT")));
   return {
     name,

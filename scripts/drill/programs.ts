@@ -28,7 +28,7 @@ export function pathOf(program: Program): string {
   return folders.map((folder) => join(folder, program)).find(existsSync) ?? "";
 }
 
-/** The commands that install those that are missing. */
+/** The commands that install the missing programs. */
 export function describeMissing(programs: readonly Program[]): string[] {
   const missing = programs.filter((program) => pathOf(program) === "");
   const packages = missing.flatMap((program) => (program === "weed" ? [] : debianPackages[program]));
@@ -51,7 +51,7 @@ export function startLogged(
   return child;
 }
 
-/** Resolves when it has ended. */
+/** Kills the process, and resolves when it has ended. */
 export async function kill(child: ChildProcess): Promise<void> {
   if (child.kill("SIGKILL")) await once(child, "exit");
 }

@@ -15,10 +15,10 @@ import { fromTemplate, kill, pathOf, startLogged } from "./programs.ts";
 
 export interface NotaryMachine {
   readonly name: string;
-  /** Its own address, which the balancer hides. */
+  /** The notary's own address, behind the load balancer. */
   readonly url: string;
   readonly data: string;
-  /** SIGKILL; its data folder is lost with it. */
+  /** Kills the notary with SIGKILL; its data folder is lost too. */
   kill(): Promise<void>;
   /** Starts a notary on an empty folder, which joins the others. */
   start(): Promise<void>;
@@ -125,7 +125,10 @@ function startBalancer({ folder, after }: Stage, { servers }: Databases, ports: 
   after(() => kill(child));
 }
 
-/** A chain apart from the notaries, with the log's contract. Returns the notaries' options for it. */
+/**
+ * Starts a chain that is independent of the notaries, and deploys the log's contract. Returns the notaries' options for
+ * it.
+ */
 async function startLedger(
   { after }: Stage,
   attestry: Site["attestry"],

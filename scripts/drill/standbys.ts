@@ -1,5 +1,5 @@
 /**
- * Drills of a failover by hand: several notaries over PostgreSQL, whose primary dies, once with a delayed standby and
+ * Drills of a manual failover: several notaries over PostgreSQL, whose primary dies, once with a delayed standby and
  * once with a synchronous one that becomes unreachable.
  */
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";

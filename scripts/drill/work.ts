@@ -1,4 +1,6 @@
-/** What the office does during the drill, through the balancer: notarizing, uploads, and steps of a register. */
+/**
+ * The clients' workload during the drill, sent through the load balancer: notarizing, uploads, and steps of a register.
+ */
 import { randomBytes } from "node:crypto";
 import { createNotaryClient, createRegisterClient, createVaultClient } from "../../packages/core/src/client/index.ts";
 import { encodeHex, isAttestryError, sha256 } from "../../packages/core/src/index.ts";
@@ -31,7 +33,7 @@ async function checkAll(acknowledged: Acknowledged, insist: Insist): ReturnType<
 }
 
 function notarizing({ url }: Contact, issuer: Issuer): Work {
-  const notary = createNotaryClient({ url }); // it checks each receipt against the log's keys
+  const notary = createNotaryClient({ url }); // the client checks each receipt against the log's keys
   const acknowledged: Acknowledged = new Map();
   return {
     name: "notarizing",
@@ -60,7 +62,7 @@ function uploading(contact: Contact, issuer: Issuer): Work {
     rest: 2500,
     check: (insist) => checkAll(acknowledged, insist),
     async round(insist) {
-      // In two requests, which the balancer sends to different notaries.
+      // The content is uploaded in two requests, which the load balancer sends to different notaries.
       const content = randomBytes(segment + 20_000);
       const id = await insist(() => vault.beginUpload({ size: content.length }));
       let stored = 0;

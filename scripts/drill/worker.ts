@@ -4,7 +4,7 @@ import { pause, retry } from "../../packages/core/src/async/retry.ts";
 import { isAttestryError } from "../../packages/core/src/index.ts";
 import { messageOf } from "./drill.ts";
 
-/** Makes a call until it succeeds. @throws errors that a client would not retry */
+/** Retries a call until it succeeds. @throws errors that a client would not retry */
 export type Insist = <T>(call: () => Promise<T>) => Promise<T>;
 
 export interface Work {
@@ -12,7 +12,7 @@ export interface Work {
   /** Milliseconds between two rounds. */
   readonly rest: number;
   round(insist: Insist): Promise<void>;
-  /** How many things were acknowledged, and those that the site no longer has. */
+  /** Returns how many items were acknowledged, and those that the site no longer has. */
   check(insist: Insist): Promise<{ readonly count: number; readonly lost: readonly string[] }>;
 }
 
@@ -24,9 +24,9 @@ export interface Worker extends Pick<Work, "name"> {
   readonly errors: readonly string[];
   /** When a call last failed, and why. */
   readonly failed: { readonly at: number; readonly reason: string };
-  /** When the last call that had failed or hung came to its end. */
+  /** When the last call that had failed or hung finished. */
   readonly troubledUntil: number;
-  /** Lets the round end, and checks all that was acknowledged. */
+  /** Lets the round finish, and checks every acknowledged item. */
   finish(): ReturnType<Work["check"]>;
   abort(): void;
 }

@@ -1,5 +1,5 @@
 /**
- * What `npm pack --workspace @attestry/core` runs before and after: `publish` compiles the package and points its
+ * The hooks before and after `npm pack --workspace @attestry/core`: `publish` compiles the package and points its
  * manifest to the compiled files; `restore` restores the repository's manifest, which names the sources.
  */
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** The licences of the bundled packages, as each requires: its name, its version and the text. */
+/**
+ * Collects the licences of the bundled packages, as those licences require: each package's name, version and licence
+ * text.
+ */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
@@ -13,7 +16,7 @@ export function licencesOf(modules: readonly string[]): string {
 
 function packageOf(module: string): string {
   let folder = dirname(module);
-  // Some have a nested manifest without a name, which only sets the module type.
+  // Some packages have a nested manifest without a name, which only sets the module type.
   while (!existsSync(join(folder, "package.json")) || readJson(folder).name === undefined) folder = dirname(folder);
   return folder;
 }

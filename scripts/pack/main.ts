@@ -30,7 +30,7 @@ function libraryEntries(): Record<string, string> {
   return Object.fromEntries(named.map(([name, path]) => [name.slice(2) || "index", join(core, String(path))]));
 }
 
-/** Writes what installs the pinned Node, in the lock file's version, on machines whose own Node is too old. */
+/** Writes the files that install the lock file's Node version on machines whose own Node is too old. */
 function writeRuntime(folder: string): void {
   mkdirSync(folder);
   const { optionalDependencies } = JSON.parse(readFileSync(join(cli, "package.json"), "utf8")) as {
@@ -71,7 +71,7 @@ async function build(folder: string): Promise<void> {
   const inPortal = Object.keys(portal.dependencies)
     .filter((name) => !name.startsWith("@attestry/"))
     .map((name) => join(root, "node_modules", name, "package.json"));
-  const font = join(root, "node_modules/@expo-google-fonts/noto-sans/package.json"); // a font of it is included
+  const font = join(root, "node_modules/@expo-google-fonts/noto-sans/package.json"); // one of this package's fonts is included
   writeFileSync(join(folder, "LICENCES.txt"), licencesOf([...modules, ...inPortal, font]));
 }
 

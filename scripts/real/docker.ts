@@ -8,17 +8,17 @@ export interface DockerOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Long enough to pull an image over a slow line. */
+/** Long enough to pull an image over a slow connection. */
 const timeout = 1_800_000;
 
-/** Returns what it prints. @throws with what it printed, unless it ends with 0 */
+/** Runs docker, and returns its output. @throws an error with the output, unless it exits with 0 */
 export async function docker(args: readonly string[], { env, signal }: DockerOptions = {}): Promise<string> {
   const options = { env: { ...process.env, ...env }, timeout, maxBuffer: 2 ** 26, ...(signal && { signal }) };
   const { stdout, stderr } = await promisify(execFile)("docker", args, options);
   return `${stdout}${stderr}`.trim();
 }
 
-/** Returns the versions, for the report. @throws with what to do about the problem */
+/** Returns the versions, for the report. @throws an error that says how to fix the problem */
 export async function checkDocker(): Promise<string[]> {
   const engine = await docker(["version", "--format", "{{.Server.Version}}"]).catch((cause) => {
     const message =

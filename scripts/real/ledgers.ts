@@ -1,4 +1,7 @@
-/** The story of a ledger network: four members found it, a fifth joins, a node dies, and proofs verify offline. */
+/**
+ * An end-to-end scenario of a ledger network: four members create it, a fifth joins, a node dies, and proofs verify
+ * offline.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { openRpc } from "@attestry/ledger/rpc";

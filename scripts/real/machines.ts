@@ -1,4 +1,4 @@
-/** Where a story's nodes run: in containers, from the files that `attestry network files` writes, or as a trial. */
+/** Runs a scenario's nodes: in containers, from the files that `attestry network files` writes, or as a trial. */
 import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,12 +16,12 @@ export interface Machines {
   readonly domain: string | undefined;
   /** Starts these nodes of a network's folder, or restarts them with its present plan. They may not answer yet. */
   start(folder: string, nodes: readonly string[]): Promise<void>;
-  /** Ends a node as a power cut would. */
+  /** Kills a node, as a power cut would. */
   kill(folder: string, node: string): Promise<void>;
 }
 
 export interface Product {
-  /** The ports that a member's commands use. The first is the plan's `rpc`; the others keep their distance from it. */
+  /** The ports that a member's commands use. The first is the plan's `rpc`; the others are at fixed offsets from it. */
   readonly ports: readonly [number, ...number[]];
   readonly scheme: "http" | "https";
   readonly environment?: Readonly<Record<string, string>>;
@@ -78,7 +78,7 @@ export async function inContainers(story: Story, product: Product): Promise<Mach
 }
 
 /**
- * Maps the product's ports to local ones, at the same distances from one free port.
+ * Maps the product's ports to local ones, at the same offsets from one free port.
  * @throws if one of the resulting ports belongs to another node
  */
 async function placePorts({ ports }: Product, taken: readonly number[]): Promise<Map<number, number>> {

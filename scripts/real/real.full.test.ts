@@ -1,6 +1,6 @@
 /**
- * `npm run test:real` without Docker. The stories run on their nearest relatives, geth and PostgreSQL; the containers'
- * commands go to a script that only records them.
+ * `npm run test:real` without Docker. The scenarios run on the closest substitutes, geth and PostgreSQL; the
+ * containers' commands go to a script that only records them.
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -37,7 +37,7 @@ function standInForDocker(t: TestContext, script = "echo what Docker says"): () 
   return () => readFileSync(join(folder, "docker.calls"), "utf8").trim().split("\n");
 }
 
-test("without Docker, its engine or Compose, it says what to do", async (t) => {
+test("without Docker, its engine or Compose, the command says what to do", async (t) => {
   const empty = join(temporaryFolder(t), "bin");
   mkdirSync(empty);
   const main = join(import.meta.dirname, "main.ts");

@@ -1,4 +1,4 @@
-/** The story of a notary on a database server that dies, and SQL Server in a container for it. */
+/** An end-to-end scenario of a notary whose database server dies, and SQL Server in a container to run it on. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -13,7 +13,7 @@ import type { Play, Story } from "./story.ts";
 export interface DatabaseServer {
   /** The address of an empty database. */
   readonly url: string;
-  /** Ends the server as a power cut would. */
+  /** Kills the server, as a power cut would. */
   kill(): Promise<void>;
   /** Starts the server, which may not accept connections yet when this resolves. */
   start(): Promise<void>;

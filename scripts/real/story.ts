@@ -1,4 +1,7 @@
-/** Runs a story step by step in a temporary folder, removes what it started, and writes its report. */
+/**
+ * Runs a story (an end-to-end scenario) step by step in a temporary folder, removes what it started, and writes its
+ * report.
+ */
 import { spawnSync } from "node:child_process";
 import { availableParallelism, totalmem } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,7 +19,7 @@ export interface Story extends Scope {
   step<T>(title: string, act: () => Promise<T>): Promise<T>;
   /** Runs a command, and returns what it prints with `--json`. @throws unless it ends with 0 */
   attestry(...args: string[]): Promise<Json>;
-  /** The same, whatever its exit code. */
+  /** Like `attestry`, but accepts any exit code. */
   ask(...args: string[]): Promise<Json>;
   /** Repeats `act` until it does not throw. @throws its last error after ten minutes */
   until<T>(act: () => Promise<T>): Promise<T>;

@@ -1,6 +1,6 @@
 /**
- * Finds circles among folders, at every depth. The rule: whatever lies side by side in a folder can be put in an order
- * in which imports run one way.
+ * Finds import cycles among folders, at every depth. The rule: the files and subfolders of a folder can be put in an
+ * order in which imports run one way.
  *
  * - A subfolder counts as one part, with all the files in it and below it.
  * - Each file directly in a folder is a part by itself, beside the subfolders. So drivers in subfolders may import
@@ -19,7 +19,7 @@ export interface Link {
   readonly imports: readonly Import[];
 }
 
-/** For each part that lies on a circle, the shortest such circle; each circle once. */
+/** For each part that is on a cycle, the shortest such cycle; each cycle is listed once. */
 export function findCircles(imports: readonly Import[]): Link[][] {
   const graph: Graph = new Map();
   for (const one of imports) {
@@ -35,7 +35,7 @@ export function findCircles(imports: readonly Import[]): Link[][] {
   return [...circles.values()];
 }
 
-/** The two parts, side by side in one folder, that an import connects. */
+/** The two sibling parts that an import connects. */
 function siblings({ from, to }: Import): [string, string] {
   const [importing, imported] = [from.split(/(?<=\/)/), to.split(/(?<=\/)/)];
   const depth = importing.findIndex((name, index) => name !== imported[index]) + 1;

@@ -1,6 +1,6 @@
 /**
- * `npm run structure [-- PACKAGE_FOLDER…]`: fails on a circle among the folders of a package (circles.ts), and on an
- * import against the server's layers (layers.ts).
+ * `npm run structure [-- PACKAGE_FOLDER…]`: fails on an import cycle among the folders of a package (circles.ts), and
+ * on an import against the server's layers (layers.ts).
  */
 import { globSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -48,7 +48,7 @@ test("every form of import is read, but no comment, other package or test", (t) 
   );
 });
 
-test("a circle of folders is found at any depth and length, though no files form one", () => {
+test("a cycle of folders is found at any depth and length, even if no files form one", () => {
   assert.deepEqual(circlesOf("a/1 b/1", "b/2 a/2"), ["a/,b/"]);
   assert.deepEqual(circlesOf("a/x/1 b/1", "b/2 c/1", "c/2 a/y/1"), ["a/,b/,c/"]);
   assert.deepEqual(circlesOf("a/x/1 a/y/1", "a/y/2 a/x/2"), ["a/x/,a/y/"]);
@@ -72,7 +72,7 @@ test("an import of a higher layer is found, also through a file that has no laye
   ]);
 });
 
-test("the command fails on a circle and names its imports, and passes without one", (t) => {
+test("the command fails on a cycle and names its imports, and passes without one", (t) => {
   const check = (sources: Record<string, string>) =>
     spawnSync(process.execPath, [join(import.meta.dirname, "main.ts"), writePackage(t, sources)], { encoding: "utf8" });
   const downward = { "vault/store.ts": `import "../log/heads.ts";` };

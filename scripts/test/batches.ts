@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 
-/** A file that starts a line with this, and the reason, shares its process with no other. */
+/** A test file with a line that starts with this text, followed by the reason, gets a process of its own. */
 const aloneMark = /^\/\/ Needs a process of its own: /m;
 
 /** Files that take much longer than others. They run alone, and first, so that all jobs end together. */

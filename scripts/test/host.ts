@@ -35,9 +35,9 @@ async function* printCauses(events: AsyncIterable<TestEvent>): AsyncGenerator<Te
   }
 }
 
-/** What a test file can change for the files after it. */
+/** The process state that a test file could change for the files after it. */
 function processState(): unknown[] {
-  const { NODE_TEST_WORKER_ID: _, ...environment } = process.env; // Node's runner sets this one
+  const { NODE_TEST_WORKER_ID: _, ...environment } = process.env; // Node's runner sets this variable
   const functions = [fs, fs.promises, crypto].flatMap((module) => Object.values(module));
   return [environment, process.cwd(), process.umask(), functions, fetch, Date, Date.now, setTimeout];
 }

@@ -36,7 +36,7 @@ export async function bundleLibraries(): Promise<void> {
     platform: "node",
     logLevel: "silent",
     input: Object.fromEntries(libraries.map((name) => [name, entryOf(name)])),
-    external: ["pino"], // it opens files beside its source
+    external: ["pino"], // pino opens files beside its source
     plugins: [
       {
         name: "wrappers",
@@ -50,6 +50,6 @@ export async function bundleLibraries(): Promise<void> {
     renameSync(draft, folder);
   } catch (error) {
     rmSync(draft, { recursive: true });
-    if (!existsSync(folder)) throw error; // otherwise another test run was faster
+    if (!existsSync(folder)) throw error; // otherwise another test run created the folder first
   }
 }

@@ -22,9 +22,12 @@ export interface FileResult {
 export interface RunOptions {
   readonly nodeOptions?: readonly string[];
   readonly env: NodeJS.ProcessEnv;
-  /** Milliseconds until a file is ended, with all that it started. */
+  /** Milliseconds after which a file is killed, with all processes that it started. */
   readonly timeout?: number;
-  /** Milliseconds without output until a file with a failed case is ended: such a case often leaves a server open. */
+  /**
+   * Milliseconds without output after which a file with a failed case is killed, since such a case often leaves a
+   * server open.
+   */
   readonly silenceAfterFailure?: number;
   readonly onOutput?: (text: string) => void;
   readonly onResult: (result: FileResult, output: string) => void;
@@ -43,7 +46,7 @@ export async function runFiles(files: readonly string[], options: RunOptions): P
   while (waiting.length > 0) await runHost(waiting, options);
 }
 
-/** Takes at least one file off the list. */
+/** Runs a host, which takes at least one file off the list. */
 async function runHost(waiting: string[], options: RunOptions): Promise<void> {
   const { nodeOptions = [], env, timeout = 900_000, silenceAfterFailure = 120_000, onOutput, onResult } = options;
   const node = [process.execPath, ...testOptions, ...nodeOptions, join(import.meta.dirname, "host.ts"), ...waiting];
@@ -100,7 +103,7 @@ function readCounts(output: string, isFailed: boolean): Omit<FileResult, "file" 
   };
 }
 
-/** Ends all running files, with what they started. */
+/** Kills all running test files and the processes that they started. */
 export function stopAll(): void {
   for (const group of groups) stop(group);
 }

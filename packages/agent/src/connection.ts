@@ -74,7 +74,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Record
       return learnName(notary);
     });
     connection.catch(() => {
-      connection = undefined; // to be tried again
+      connection = undefined; // so that the next call connects again
     });
     return connection;
   };

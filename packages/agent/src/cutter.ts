@@ -23,9 +23,9 @@ export interface Piece {
   readonly notBefore?: number | undefined;
   /** Whether the source knows that it missed input just before. That is signed as a gap, however short. */
   readonly followsOutage?: boolean | undefined;
-  /** Whether a segment must not end here, since a player could not begin with what follows. */
+  /** Whether a segment must not end here, since a player could not start at the next piece. */
   readonly isPartial?: boolean | undefined;
-  /** Whether it is a header that a player needs first. It becomes a segment of its own, with no duration. */
+  /** Whether this is a header that a player needs first. It becomes a segment of its own, with no duration. */
   readonly isHeader?: boolean | undefined;
   /**
    * The track, from 1, if tracks are signed separately. A segment holds one track; all tracks have segments for the

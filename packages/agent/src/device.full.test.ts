@@ -41,7 +41,7 @@ async function finish({ device, troubles }: TestDevice): Promise<void> {
 }
 
 test("after a kill at any moment, nothing acknowledged is lost and no gap is hidden", async (t) => {
-  await killRecorders({ kills: 12, seed: 7, folder: temporaryFolder(t) }); // scripts/kill-recorder.ts does it hundreds of times
+  await killRecorders({ kills: 12, seed: 7, folder: temporaryFolder(t) }); // scripts/kill-recorder.ts runs hundreds of kills
 });
 
 test("recording continues offline; after reconnecting, one entry covers the whole backlog", async (t) => {

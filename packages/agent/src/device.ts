@@ -233,7 +233,7 @@ export function openDevice(options: DeviceOptions): Device {
               await end("continued");
               recorder = await begin(source);
               [began, base] = [clock.elapsed(), reached];
-              // Without the header, what follows could not be played.
+              // Without the header, the new recording could not be played.
               if (header !== undefined) await recorder.write(header);
             }
             reached = part.notBefore ?? reached;

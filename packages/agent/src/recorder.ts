@@ -64,7 +64,10 @@ export interface Recorder {
   /** Call periodically: ends a segment that is due although no input arrives. */
   tick(): void;
   gap(reason: GapReason, at: number): void;
-  /** Resolves when all is signed and on the disk. @param video the whole content, for a recording that was resumed */
+  /**
+   * Resolves when everything is signed and on the disk.
+   * @param video the whole content, for a recording that was resumed
+   */
   end(reason: EndReason, video?: IndexedVideo): Promise<void>;
 }
 

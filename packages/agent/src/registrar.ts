@@ -33,7 +33,7 @@ export interface Registrar {
   offer(head: Head): void;
   /** Resolves when all is registered, or with the blocking error after `patience` milliseconds. */
   settle(patience: number): Promise<AttestryError | undefined>;
-  /** What is not registered yet. */
+  /** The marks that are not registered yet. */
   backlog(): Backlog;
   /** Stops registering. Once the promise resolves, nothing more is sent. */
   stop(): Promise<void>;

@@ -4,7 +4,7 @@ import type { Clock } from "./recorder.ts";
 import type { Backlog } from "./registrar.ts";
 
 export interface DeviceStatus {
-  /** Since the program started, like all counts here. */
+  /** Counted since the program started, like all counts here. */
   readonly segments: number;
   readonly bytes: number;
   readonly gaps: number;

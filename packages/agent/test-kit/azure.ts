@@ -8,7 +8,7 @@ import { type Answer, type Scope, type Service, serve } from "./platforms.ts";
 export interface AttestationService extends Service {
   /** DER. */
   readonly certificate: Uint8Array;
-  /** Seconds that its next tokens are valid; undefined: it is out of order. */
+  /** The lifetime of the next tokens in seconds; undefined simulates an outage. */
   lifetime: number | undefined;
 }
 
@@ -116,7 +116,10 @@ interface Host {
   readonly quote?: Uint8Array;
 }
 
-/** As kinvolk/azure-cvm-tooling asks it. Without the header it answers 400 (learn.microsoft.com, "Instance Metadata Service"). */
+/**
+ * Answers the requests that kinvolk/azure-cvm-tooling makes. Without the required header it answers 400
+ * (learn.microsoft.com, "Instance Metadata Service").
+ */
 export function metadataService(t: Scope, host: Host): Promise<Service> {
   return serve(t, (path, body, headers) => {
     if (headers["metadata"] !== "true") return { status: 400, body: "Required metadata header not specified" };

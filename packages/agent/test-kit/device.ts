@@ -21,13 +21,13 @@ export interface TestDevice {
   readonly recorded: Recorded[];
   readonly troubles: string[];
   readonly link: TestLink;
-  /** Trusts its notary. */
+  /** Trust settings that name the device's notary. */
   readonly trust: Trust;
 }
 
 export interface TestLink {
   isCut: boolean;
-  /** Milliseconds that a request takes to the notary, and its answer back. */
+  /** The simulated delay of a request to the notary and of its answer, in milliseconds. */
   delay: number;
 }
 
@@ -100,7 +100,7 @@ export function testDevice(options: TestDeviceOptions): TestDevice {
   return { device, registered, recorded, troubles, link, trust: log.trust };
 }
 
-/** Gives content in pieces, each some milliseconds after the one before. */
+/** Yields the content in chunks, with some milliseconds between them. */
 export async function* piecesOf(content: Uint8Array, length: number, apart = 0): AsyncGenerator<Piece> {
   for (let at = 0; at < content.length; at += length) {
     yield { bytes: content.subarray(at, at + length) };

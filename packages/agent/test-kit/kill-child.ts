@@ -1,6 +1,6 @@
 /**
- * Resumes what was left in a folder, records into it, and is killed at the nth step: `node kill-child.ts FOLDER SEED N
- * CLOCK LINK ROOM`. Each acknowledgement by the log is printed at once.
+ * A recorder that resumes the unfinished recordings in a folder, records into it, and is killed at the nth step: `node
+ * kill-child.ts FOLDER SEED N CLOCK LINK ROOM`. Each acknowledgement by the log is printed at once.
  */
 import { rmSync, statfsSync, writeFileSync, writeSync } from "node:fs";
 import { flushCompileCache } from "node:module";

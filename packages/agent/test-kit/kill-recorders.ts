@@ -18,7 +18,7 @@ export interface KillOptions {
   onFolder?(kills: number): void;
 }
 
-/** Bytes that each recorder would record. */
+/** The length of each recording in bytes, if the recorder is not killed. */
 export const contentLength = 120_000;
 const killsInFolder = 4;
 /** About the number of steps of an uninterrupted recorder. */

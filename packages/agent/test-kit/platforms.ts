@@ -1,6 +1,6 @@
 /**
- * For tests: folders laid out like configfs-tsm and Gramine's /dev/attestation, whose pipes answer as the kernel does, and a server that
- * gives collateral like Intel's and AMD's services.
+ * For tests: folders laid out like configfs-tsm and Gramine's /dev/attestation, whose pipes answer as the kernel does,
+ * and a server that serves collateral like Intel's and AMD's services.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -22,13 +22,13 @@ export const lacksPipes: string | false =
 
 export interface ReportFolder {
   readonly path: string;
-  /** Times that a report was made. */
+  /** The number of reports made so far. */
   readonly reports: number;
 }
 
 /**
- * `/sys/kernel/config/tsm/report` with an entry that is there already, as from an earlier run. The rules are those of
- * Linux's Documentation/ABI/testing/configfs-tsm-report.
+ * Simulates `/sys/kernel/config/tsm/report` with an entry left from an earlier run. It follows Linux's
+ * Documentation/ABI/testing/configfs-tsm-report.
  * @param floor the guest's privilege level: only SEV-SNP has one
  */
 export function tsmFolder(
@@ -58,7 +58,7 @@ export function tsmFolder(
   });
 }
 
-/** `/dev/attestation` */
+/** Simulates Gramine's `/dev/attestation`. */
 export function gramineFolder(t: Scope, quote: (data: Uint8Array) => Uint8Array, type = "dcap"): ReportFolder {
   const path = mkdtempSync(join(tmpdir(), "attestry-platform-"));
   writeFileSync(join(path, "attestation_type"), type);
@@ -131,7 +131,7 @@ export async function serve(
   return { url: `http://127.0.0.1:${port}`, asked };
 }
 
-/** Intel's collateral for that machine, in the answers of a cache (PCCS). */
+/** Serves Intel's collateral for that machine, as a caching service (PCCS) does. */
 export async function intelService(t: Scope, platform: TestPlatform): Promise<Service> {
   const collateral = await platform.collateral();
   const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
@@ -156,12 +156,12 @@ export async function intelService(t: Scope, platform: TestPlatform): Promise<Se
 export interface AmdService extends Service {
   /** How many of the next requests get 429. */
   busy: number;
-  /** DER: the revocation list that it gives. */
+  /** The revocation list that the service returns, in DER. */
   revocations: Uint8Array;
 }
 
 /**
- * AMD's Key Distribution Service for one chip (AMD's publication 57230). What belongs to a VLEK is under /vlek, as the
+ * AMD's Key Distribution Service for one chip (AMD's publication 57230). The files for a VLEK are under /vlek, as the
  * ASVK's certificate says, and a VLEK's own certificate is not served. The real wait after a 429 is ten seconds.
  */
 export async function amdService(t: Scope, platform: AmdPlatform): Promise<AmdService> {

@@ -1,4 +1,4 @@
-/** Tiny videos from a real ffmpeg, and proofs of them that no notary has seen. */
+/** Tiny videos made by a real ffmpeg, and proofs of them without receipts. */
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -74,7 +74,7 @@ export interface Decoded {
   readonly hash: string;
 }
 
-/** The pictures that ffmpeg shows. The sound is decoded too, and must have no error. */
+/** Decodes the video's pictures with ffmpeg. The sound is decoded too, and must have no error. */
 export function decode(path: string): Decoded[] {
   const options = [timing, "passthrough", "-enc_time_base:v", "1:1000", "-f", "framemd5", "-"];
   const lines = ffmpeg("-copyts", "-threads", "1", "-i", path, "-map", "0:v:0", "-map", "0:a?", ...options).split("\n");
@@ -85,7 +85,7 @@ export function decode(path: string): Decoded[] {
   }));
 }
 
-/** The seconds of the key frames, since the first. */
+/** The times of the key frames, in seconds since the first. */
 export function keyFrames(path: string): number[] {
   const options = [
     "-v",
@@ -112,7 +112,10 @@ export async function withChangedFrame(path: string, time: number): Promise<Uint
   return content.bytes.with(at, (content.bytes[at] as number) ^ 16);
 }
 
-/** The file of ffmpeg with edit lists that show only `length` seconds from `from` on, as a phone trims a video. */
+/**
+ * Changes the edit lists of a file from ffmpeg to show only `length` seconds starting at `from`, as a phone trims a
+ * video.
+ */
 export function trimmed(file: Buffer, from: number, length: number): Buffer {
   for (let at = file.indexOf("elst", file.lastIndexOf("moov")); at > 0; at = file.indexOf("elst", at + 1)) {
     const timescale = file.readUInt32BE(file.indexOf("mdhd", at) + 16);

@@ -10,8 +10,9 @@ export const lacksCompiler: string | false =
     : "this needs Linux, a C compiler and openssl";
 
 /**
- * Makes the folder a Windows with VBS and an attestation key; they are its files `vbs` and `attestry-aik`.
- * @returns the variables by which a recorder finds it
+ * Sets up the folder as a simulated Windows installation. Its files `vbs` and `attestry-aik` stand for VBS and an
+ * attestation key.
+ * @returns the environment variables by which a recorder finds it
  */
 export function installWindows(root: string): { readonly SystemRoot: string; readonly PATH: string } {
   const [system, client] = [join(root, "System32"), join(root, "client")];
@@ -19,7 +20,8 @@ export function installWindows(root: string): { readonly SystemRoot: string; rea
   const library = join(system, "ncrypt.dll");
   const flags = ["-shared", "-fPIC", "-Wl,--hash-style=gnu,-soname,windows"];
   execFileSync("cc", [...flags, "-o", library, join(import.meta.dirname, "windows.c")]);
-  // Linux's linker takes "@" for the start of a version, so the names get it afterwards. Their hashes stay the same.
+  // Linux's linker reads "@" as the start of a symbol version, so it is patched into the names after linking. The
+  // names' hashes stay the same.
   const bytes = readFileSync(library, "latin1").replace(/\?aYAH(\w+)A9\0/g, "@@YAH$1@Z\0");
   writeFileSync(library, bytes, "latin1");
   linkSync(library, join(client, "azure-attest-manager.dll")); // one file, so that both share the keys' handles

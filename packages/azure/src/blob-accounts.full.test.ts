@@ -78,7 +78,7 @@ test("Azure Blob: account settings that agencies use", { skip: missing ?? false 
     },
   );
 
-  await t.test("a busy account is asked until it answers, or the time is up", async (t) => {
+  await t.test("a request to a busy account is retried until it succeeds or times out", async (t) => {
     const [store, id] = [await openBlobStore(fixture()), newObjectId()];
     let asked = 0;
     intercept = () => (++asked <= 4 ? refusal(503, "ServerBusy") : undefined);

@@ -24,7 +24,7 @@ export function openBlobBackup(
     isDurableWhenRead: true,
     async put(file, bytes) {
       opening ??= ask(({ abortSignal }) => openContainer(container, abortSignal)).catch((error: unknown) => {
-        opening = undefined; // a failure is not remembered
+        opening = undefined; // a failure is not cached
         throw error;
       });
       await opening;

@@ -1,6 +1,6 @@
 /**
- * Requests to a container of Blob Storage. Each request has the whole time-out to itself, so a listing or a removal may
- * be of any length.
+ * Requests to a container of Blob Storage. The time-out applies to each request separately, so a listing or a removal
+ * may take any time.
  */
 
 import { AttestryError } from "@attestry/core";

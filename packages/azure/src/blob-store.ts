@@ -101,7 +101,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
     },
     async remove(id) {
       checkObjectId(id);
-      // The marker blob goes first, so that an interrupted removal leaves an unfinished object.
+      // The marker blob is removed first, so that an interrupted removal leaves an unfinished object.
       await requests.remove(`${id}/${wholeName}`);
       await forEach(requests.blobs(`${id}/`), ({ name }) => requests.remove(name));
       await requests.remove(id); // its folder, in a hierarchical namespace

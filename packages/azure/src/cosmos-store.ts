@@ -90,7 +90,7 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
 
   async function remove(abortSignal: AbortSignal, id: string): Promise<void> {
     checkObjectId(id);
-    // The head first: an interrupted removal then leaves an unfinished object.
+    // The head is removed first, so that an interrupted removal leaves an unfinished object.
     const head = await readItem<HeadItem>(abortSignal, id, headId);
     if (head?.segments !== undefined && !(await replaceHead(abortSignal, { id: headId, object: id }, head._etag))) {
       return remove(abortSignal, id);

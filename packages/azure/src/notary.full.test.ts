@@ -29,7 +29,7 @@ after(async () => {
   for (const clean of cleanups.reverse()) await clean();
 });
 
-/** A vault with a key, and what `vault.json` says of it. */
+/** A vault with a key, and its settings for `vault.json`. */
 function createKeyVault(): { readonly vault: FakeVault; readonly keys: object } {
   const vault = createFakeVault("records", "https://vault.azure.net");
   const host = `records-${vaults.size}.vault.azure.net`;

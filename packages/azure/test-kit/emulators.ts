@@ -1,4 +1,4 @@
-/** What the tests of this package share: the emulators, in processes of their own, and why they cannot run. */
+/** Shared by this package's tests: starts the emulators as separate processes, or gives the reason to skip. */
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -24,7 +24,7 @@ export interface Emulator {
   stop(signal?: NodeJS.Signals): Promise<void>;
 }
 
-/** Starts a program of the emulators' packages and waits for the line that says that it listens. */
+/** Starts an emulator, and waits until it prints that it is listening. */
 async function startEmulator(program: string, args: (port: number) => readonly string[]): Promise<Emulator> {
   const port = await freePort();
   const path = join(import.meta.dirname, "../sdk/node_modules", program);
@@ -56,18 +56,18 @@ export function startCosmosEmulator(): Promise<Emulator> {
   return startEmulator("@vercel/cosmosdb-server/lib/cli.js", (port) => ["--port", String(port), ...options]);
 }
 
-// The account and key that azurite is published with.
+// Azurite's well-known account name and key.
 const account = "devstoreaccount1";
 const publishedKey = "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
 
-/** A new container of the emulator behind a port. */
+/** Creates a container in the Blob Storage emulator on that port. */
 export function blobFixture(port: number, key: string = publishedKey): BlobStoreOptions & { connectionString: string } {
   const endpoint = `http://127.0.0.1:${port}/${account}`;
   const connectionString = `DefaultEndpointsProtocol=http;AccountName=${account};AccountKey=${key};BlobEndpoint=${endpoint};`;
   return { connectionString, container: `vault-${randomBytes(8).toString("hex")}`, patience: 20_000 };
 }
 
-/** A new container of the emulator behind a port. */
+/** Creates a container in the Cosmos DB emulator on that port. */
 export function cosmosFixture(port: number): CosmosStoreOptions & { key: string } {
   const container = `vault-${randomBytes(8).toString("hex")}`;
   const key = Buffer.from("the emulator takes any key").toString("base64");

@@ -31,7 +31,7 @@ export type Answer = readonly [status: number, body: object, headers?: Readonly<
 export interface FakeVault {
   readonly transport: HttpClient;
   answer(url: URL, authorization: string | undefined, body: string): Answer;
-  /** Makes a new version of the key, which is the newest. */
+  /** Adds a new version of the key. */
   rotate(): void;
   /** Changes the newest version. */
   set(settings: KeySettings): void;

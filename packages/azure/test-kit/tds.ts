@@ -8,7 +8,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { Duplex } from "node:stream";
 import tls from "node:tls";
 
-/** What the client asked. */
+/** A statement that the client sent. */
 export interface Asked {
   readonly text: string;
   /** Names and types of the parameters, as `sp_executesql` has them; undefined for a batch. */
@@ -46,9 +46,9 @@ export interface TdsServer {
   readonly port: number;
   /** The user names of the accepted logins. */
   readonly logins: string[];
-  /** What the clients sent in the clear. */
+  /** The bytes that clients sent unencrypted. */
   readonly inClear: Buffer[];
-  /** Connections now open. */
+  /** The number of open connections. */
   readonly open: () => number;
   hangUp(): void;
   close(): Promise<void>;

@@ -25,7 +25,7 @@ test("the demo", async (t) => {
   await once(killed, "exit");
   writeFileSync(stray, "");
   const first = await startDemo(t, options);
-  await t.test("makes the county anew if it was killed while making it", () => assert.ok(!existsSync(stray)));
+  await t.test("creates the county again if it was killed while creating it", () => assert.ok(!existsSync(stray)));
 
   await t.test("lets a visitor take every chapter", (t) => takeTour(t, first));
 

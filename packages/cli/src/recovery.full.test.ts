@@ -134,7 +134,7 @@ describe("a log restored from an older copy", () => {
     assert.equal(values[0].index, 0, JSON.stringify(values));
   });
 
-  test("is detected by a running client: what it registers gets no proof, and nobody can register", async (t) => {
+  test("is detected by a running client, which gets no proof, after which nobody can register", async (t) => {
     const home = temporaryHome(t);
     let notary = await startNotary(t, home, ["--no-ledger"]);
     const signer = testSigner();

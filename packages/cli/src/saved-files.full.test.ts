@@ -119,7 +119,7 @@ describe("saved files", () => {
     for (const name of ["bom", "utf16"]) {
       const args = ["verify", "deed.txt", "--offline", "--trust", at(`trust/${name}.trust.json`)];
       const { values } = await runJson(args, here);
-      assert.notEqual(values[0].verdict, undefined, JSON.stringify(values[0])); // any verdict shows that it was read
+      assert.notEqual(values[0].verdict, undefined, JSON.stringify(values[0])); // any verdict shows that the file was read
     }
     mkdirSync(join(here.home, "data"));
     cpSync(at("trust/bom.known-logs.json"), join(here.home, "data/known-logs.json"));

@@ -1,4 +1,4 @@
-/** What the tests of anchors on the command line share: nodes, contracts that operators deployed, and authorities of openssl. */
+/** Shared by the command line's anchor tests: ledger nodes, deployed contracts, and openssl time stamp authorities. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -23,7 +23,7 @@ export async function covered(url: string, entries: number, at = 0): Promise<Jso
   return targets[at];
 }
 
-/** Asks a ledger's node. */
+/** Sends a JSON-RPC request to a ledger's node. */
 export async function ask(node: string, method: string, ...params: unknown[]): Promise<Json> {
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
   const response = await fetch(node, { method: "POST", headers: { "content-type": "application/json" }, body });

@@ -1,5 +1,5 @@
 /**
- * Loaded before a command: its clock is $CLOCK_AHEAD seconds ahead of the machine's. With $CLOCK_LEAPS the clock is
+ * Preloaded into a command to set its clock $CLOCK_AHEAD seconds ahead of the machine's. With $CLOCK_LEAPS the clock is
  * correct at first, jumps ahead at SIGUSR2, and is correct again after the next SIGUSR2.
  */
 const { now } = Date;

@@ -29,7 +29,7 @@ process.on("message", async ({ args, cwd, env }: CommandRequest) => {
   for (const stream of [process.stdout, process.stderr]) stream.write(`${endMark}${code}\n`);
 });
 
-/** Undoes what commands do to their process. Returns whether nothing else is left. */
+/** Undoes a command's changes to the process. Returns whether nothing is left open or running. */
 async function cleanUp(): Promise<boolean> {
   await setImmediate(); // the request that ended the command counts as active until its callback returns
   // A command that failed may still have work running, which only ending the process stops.
@@ -38,7 +38,7 @@ async function cleanUp(): Promise<boolean> {
   process.umask(umask);
   process.removeAllListeners("SIGHUP");
   for (const listener of process.listeners("disconnect").slice(1)) process.off("disconnect", listener);
-  for (const socket of sockets.splice(0)) socket.destroy(); // `fetch` would reuse them
+  for (const socket of sockets.splice(0)) socket.destroy(); // `fetch` would reuse these sockets in the next command
   await setImmediate();
   await setImmediate(); // handles close at the end of a turn of the event loop
   process.chdir("/");

@@ -1,5 +1,5 @@
-/** `attestry demo` as a process of its own, and the tour's shortcuts as its page uses them. */
-import "../../demo/build.ts"; // a fresh clone has no page of the tour yet
+/** Runs `attestry demo` as a separate process, and calls the tour's shortcuts as its page does. */
+import "../../demo/build.ts"; // builds the tour's page, which a fresh clone lacks
 import assert from "node:assert/strict";
 import { type Json, launch, nextLine, type RunOptions, type Scope } from "./program.ts";
 
@@ -14,7 +14,7 @@ export interface TestDemo {
   ask(path: string, method?: "GET" | "POST"): Promise<Json>;
 }
 
-/** In its usual folder below `home`, on a free port; it ends with the test at the latest. */
+/** Starts the demo in its default folder below `home`, on a free port. It is stopped when the test ends. */
 export async function startDemo(t: Scope, options: RunOptions): Promise<TestDemo> {
   const { process: child, ended } = launch(["demo", "--port", "0", "--json"], options);
   let hasEnded = false;

@@ -6,9 +6,9 @@ import { DatabaseSync } from "node:sqlite";
 import { type Json, runJson } from "./program.ts";
 
 export interface TestGuard {
-  /** `attestry guard COMMAND NAME …`: its exit code, and its JSON values, the first of them also as `value`. */
+  /** Runs `attestry guard COMMAND NAME …`. Returns its exit code and its JSON values, the first also as `value`. */
   call(command: string, ...args: string[]): Promise<{ code: number | null; value: Json; values: Json[] }>;
-  /** Adds it and makes its first scan. @returns what `add` printed */
+  /** Adds the guard and runs its first scan. @returns what `add` printed */
   begin(...args: string[]): Promise<Json>;
   /** Scans. @returns the result, with `said`: each alarm as "REASONS TABLE KEY COLUMNS", sorted */
   scan(): Promise<Json>;
@@ -49,11 +49,11 @@ export function guardOf(name: string, home: string, notaryArgs: readonly string[
 }
 
 export interface SqliteKit {
-  /** Runs statements in a file of the home folder. */
+  /** Runs SQL statements on a database file in the home folder. */
   sql(file: string, text: string): void;
-  /** Makes NAME.db with that many deeds, and gives the options that name it. */
+  /** Creates NAME.db with that many deeds, and returns the command-line options that name it. */
   deeds(name: string, count: number): string[];
-  /** What `verify --offline` says of a row's proof. */
+  /** The verdict of `verify --offline` on a row's proof. */
   verdictOf(row: Json): Promise<Json>;
   /** Parses row.json. */
   readRow(): Json;

@@ -55,7 +55,7 @@ export function runInHost(request: CommandRequest): RunningCommand {
   return { process: host, ended };
 }
 
-/** What a process prints until it closes, or until both outputs have an end mark. */
+/** Collects a process's output until it closes, or until both stdout and stderr have an end mark. */
 export function collect(child: ChildProcess): Promise<Ran> {
   const { promise, resolve, reject } = Promise.withResolvers<Ran>();
   const printed = { stdout: "", stderr: "" };

@@ -1,4 +1,4 @@
-/** What a clone offers to programs, by name: exports, commands with their options, routes, and errors' exit codes. */
+/** Lists the public interfaces of a clone: exports, commands with their options, routes, and errors' exit codes. */
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Command } from "commander";

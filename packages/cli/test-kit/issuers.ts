@@ -37,7 +37,7 @@ export async function enrol({ url, data }: RunningNotary, name: string): Promise
   };
 }
 
-/** A trust file that names the notary's log and more. */
+/** A trust file that names the notary's log, plus any extra members. */
 export async function trustFile({ url }: RunningNotary, more: object = {}): Promise<string> {
   const { origin, verifierKeys, receiptKey }: NotaryStatus = await createNotaryClient({ url }).status();
   return JSON.stringify({ logs: [{ origin, verifierKeys, receiptKeys: [receiptKey] }], ...more });

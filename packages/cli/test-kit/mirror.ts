@@ -1,4 +1,4 @@
-/** What the tests of mirrors share: a location in memory, and web servers that only hand out files. */
+/** Shared by the mirror tests: an in-memory location, and static web servers. */
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import type { MirrorStore } from "@attestry/core/mirror";

@@ -1,4 +1,4 @@
-/** What the tests of the commands share: the program, a real notary, and a home of their own for each test. */
+/** Shared by the command tests: the program, a real notary, and a separate home folder for each test. */
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { homedir } from "node:os";
@@ -27,7 +27,7 @@ export interface Scope {
   after(done: () => void | Promise<void>): void;
 }
 
-/** A folder that is gone when the test ends; it serves as the commands' home and working folder. */
+/** A temporary folder, removed when the test ends. It is the commands' home and working folder. */
 export const temporaryHome: (t: Scope) => string = temporaryFolder;
 
 /** Starts the real binary, for tests of signals and streams. */
@@ -48,11 +48,11 @@ export async function runEach(lines: readonly (readonly string[])[], options: Ru
   return results;
 }
 
-/** Starts a command as `run` does, and gives its process too. */
+/** Starts a command as `run` does, and also returns its process. */
 export function launch(args: readonly string[], options: RunOptions): RunningCommand {
   if (!needsOwnProcess(args, options)) return runInHost({ args, cwd: options.home, env: environment(options) });
   const child = start(args, options);
-  child.stdin?.on("error", () => {}); // it need not read its input
+  child.stdin?.on("error", () => {}); // the command may exit without reading its input
   child.stdin?.end(options.input ?? "");
   return { process: child, ended: collect(child) };
 }
@@ -86,7 +86,7 @@ export async function runJson(
   return { ...ran, values };
 }
 
-// What a command printed: the tests say which members they expect of it.
+// A command's parsed JSON output. It is untyped, since each test asserts the members that it expects.
 // biome-ignore lint/suspicious/noExplicitAny: an assertion fails on a member that is not there
 export type Json = any;
 
@@ -96,12 +96,12 @@ export interface RunningNotary {
   readonly origin: string;
   readonly verifierKeys: readonly string[];
   readonly process: ChildProcess;
-  /** Ends it as Ctrl-C does. */
+  /** Stops the notary as Ctrl-C does. */
   stop(): Promise<number | null>;
   kill(): Promise<void>;
 }
 
-/** `attestry up` on a free port, with its data in `home/notary`; it ends with the test at the latest. */
+/** Starts `attestry up` on a free port, with its data in `home/notary`. It is stopped when the test ends. */
 export async function startNotary(
   t: Scope,
   home: string,
@@ -120,7 +120,7 @@ export async function startNotary(
     return exitCode;
   };
   t.after(async () => {
-    // After an orderly stop the process can run the next notary. One that a test has left stuck is killed.
+    // After an orderly stop the process can run the next notary. A notary that a test has left stuck is killed.
     const timer = setTimeout(() => end("SIGKILL"), 2000);
     await end("SIGINT");
     clearTimeout(timer);
@@ -143,7 +143,10 @@ export async function startNotary(
   };
 }
 
-/** One notary for all tests of a file, in `home`, below which each works in a folder of its own; `notaryArgs` are the options that name it. */
+/**
+ * Starts one notary for all tests of a file. Each test works in its own folder below `home`; `notaryArgs` are the
+ * options that point a command to the notary.
+ */
 export async function startSuite(
   args: readonly string[] = [],
 ): Promise<{ suite: Scope; home: string; notary: RunningNotary; notaryArgs: string[] }> {

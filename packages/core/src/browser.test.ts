@@ -55,7 +55,7 @@ test("the import walk detects Node's modules where they are imported", () => {
   assert.ok(specifiers.includes("node:crypto"));
 });
 
-// From here on as in a browser: the promises of verify() must hold with the other provider too.
+// From here on, run as in a browser: the guarantees of verify() must hold with the other provider too.
 let swapped = 0;
 registerHooks({
   resolve(specifier, context, next) {

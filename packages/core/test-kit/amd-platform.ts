@@ -5,13 +5,13 @@ import { extension, issue, pem } from "./certificates.ts";
 import { revocationList } from "./intel-platform.ts";
 
 export interface AmdPlatform {
-  /** What signs its reports: the chip's key, or one that AMD gave the host. */
+  /** The key that signs the reports: the chip's own key, or one that AMD gave the host. */
   readonly key: "VCEK" | "VLEK";
   /** DER. */
   readonly root: Uint8Array;
   /** DER: VCEK, ASK, ARK. */
   readonly chain: readonly Uint8Array[];
-  /** The same as PEM. */
+  /** The same chain as PEM. */
   readonly certificates: Uint8Array;
   /** @param data 64 bytes */
   report(data: Uint8Array, options?: ReportOptions): Uint8Array;

@@ -1,4 +1,4 @@
-/** Issues certificates for the tests, with `@peculiar/x509`: another implementation than the one under test. */
+/** Issues certificates for the tests, with `@peculiar/x509`: an implementation independent of the one under test. */
 import "reflect-metadata";
 import { webcrypto } from "node:crypto";
 import * as x509 from "@peculiar/x509";
@@ -58,7 +58,7 @@ export interface IssueOptions {
   readonly by?: Issued;
   readonly kind?: KeyKind;
   readonly keys?: CryptoKeyPair;
-  /** Absent: not a CA's, with no basic constraints at all. */
+  /** If absent, the certificate is not a CA's and has no basic constraints. */
   readonly ca?: { readonly pathLength?: number };
   /** Absent: digitalSignature for leafs, keyCertSign for CAs. `null`: no such extension. */
   readonly usage?: number | null;
@@ -66,7 +66,7 @@ export interface IssueOptions {
   readonly notAfter?: number;
   readonly names?: readonly x509.JsonGeneralName[];
   readonly extensions?: readonly x509.Extension[];
-  /** No extension but those asked for: no key identifiers either. */
+  /** Adds only the requested extensions, and no key identifiers. */
   readonly bare?: true;
 }
 

@@ -1,4 +1,4 @@
-/** Mails and ZIP archives as they arrive. */
+/** Builds mails and ZIP archives for tests. */
 import { crc32, deflateRawSync } from "node:zlib";
 
 export type TestFiles = readonly (readonly [name: string, content: Uint8Array | string])[];

@@ -1,4 +1,7 @@
-/** For tests: files with content credentials, right or wrong in the part that a test asks for. Hashes are computed here in the plainest way. */
+/**
+ * For tests: files with content credentials, either valid or with the fault that a test asks for. Hashes are computed
+ * here in the simplest way.
+ */
 import { createHash, webcrypto } from "node:crypto";
 import { type CborMap, type CborValue, encodeCbor, Tagged } from "../src/cose/cbor.ts";
 import { encodeSign1, sigStructure } from "../src/cose/sign1.ts";
@@ -10,13 +13,13 @@ export interface CredentialParts {
   readonly exclusions?: readonly CborValue[];
   /** Types of boxes to leave out when computing the hash, so that it agrees with `exclusions`. */
   readonly leaves?: readonly string[];
-  /** Says that it was made from another file. */
+  /** Makes the manifest state that the file was made from another file. */
   readonly isEdited?: boolean;
-  /** Manifests of the files that it was made from, as `ingredient` makes them. */
+  /** Manifests of the source files, from `ingredient`. */
   readonly ingredients?: readonly Ingredient[];
   /** Labels of the ingredient's assertions that the signer says it has removed. */
   readonly redacts?: readonly string[];
-  /** Hashes of blocks of a thousand bytes of the video: all, or the one at the top of their tree. */
+  /** Hashes the video in blocks of a thousand bytes, and lists each block's hash or only the root of their tree. */
   readonly blocks?: "each" | "top";
   /** Changes the assertions after their hashes were put in the claim. */
   readonly spoil?: (assertions: Buffer[]) => Buffer[];
@@ -27,7 +30,7 @@ export interface CredentialParts {
 export interface Ingredient {
   /** The manifest as it is in the store; undefined: it is missing. */
   readonly manifest: Buffer | undefined;
-  /** The assertion about it. */
+  /** The members of the ingredient's assertion. */
   readonly members: CborMap;
 }
 
@@ -71,7 +74,7 @@ async function makeStore(binding: Buffer, parts: CredentialParts): Promise<Buffe
 
 /** The box in an MP4 file that has credentials with that binding to the content. */
 export async function credentialsBox(binding: Buffer, parts: CredentialParts): Promise<Buffer> {
-  // Zeros give it a fixed length, as real signers do: a time stamp's signature has a varying one.
+  // Pad with zeros to a fixed length, as real signers do, since the length of a time stamp's signature varies.
   return ownBox("manifest", Buffer.alloc(8), Buffer.concat([await makeStore(binding, parts)], 8192));
 }
 
@@ -157,7 +160,7 @@ export async function signedVideo(parts: CredentialParts): Promise<Buffer> {
   return Buffer.concat(await build(sha256(...hashed)));
 }
 
-/** A JPEG file, as far as its segments go; the credentials are in two of them. */
+/** A JPEG file with valid segments but no real picture. The credentials are split over two segments. */
 export async function signedPicture(parts: CredentialParts): Promise<Buffer> {
   const segment = (kind: number, ...body: readonly Uint8Array[]): Buffer => {
     const all = Buffer.concat([Buffer.of(0xff, kind, 0, 0), ...body]);

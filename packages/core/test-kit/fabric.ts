@@ -103,7 +103,10 @@ export function configurationBlock(
   };
 }
 
-/** The block with the signatures of those members' orderers. @param configuration the number of the block that was in force */
+/**
+ * The block with the signatures of those members' orderers.
+ * @param configuration the number of the block with the configuration in force
+ */
 export async function signBlock(
   block: FabricBlock,
   { members, consensus }: Pick<ChannelOptions, "members" | "consensus">,

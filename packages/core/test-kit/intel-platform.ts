@@ -24,9 +24,9 @@ export interface TestPlatform {
 }
 
 export interface CollateralOptions {
-  /** What Intel ranks the machine as. */
+  /** The TCB status that Intel gives the machine. */
   readonly level?: string;
-  /** The least version of each component that this level asks for; the machine has 5. */
+  /** The minimum version of each component for this level; the machine has version 5. */
   readonly least?: number;
   readonly isRevoked?: boolean;
   /**
@@ -194,7 +194,7 @@ function machineReport(code: Uint8Array, data: Uint8Array, isDebug: boolean, sec
   return report;
 }
 
-/** What Intel puts into a machine's certificate. */
+/** The extension that Intel puts into a machine's certificate. */
 function machineFacts(): Uint8Array {
   const fact = (id: readonly number[], value: Buffer): Buffer => tlv(0x30, tlv(6, oid(id)), value);
   const versions = Array.from({ length: 17 }, (_, at) =>

@@ -84,7 +84,7 @@ export interface TestLedger {
   anchor(checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">, time?: number): Promise<EvmAnchor>;
 }
 
-/** A ledger of `validators` validators, of which just enough seal each block. */
+/** A ledger with `validators` validators. Each block has the minimum number of seals. */
 export function testLedger(consensus: BftKind = "qbft", validators = 4): TestLedger {
   const keys = Array.from({ length: validators }, (_, n) => validatorKey(n));
   const contract = new Uint8Array(20).fill(0xac);

@@ -1,4 +1,4 @@
-/** For tests: keys and a log in memory that hands out real proof files. */
+/** For tests: keys and an in-memory log that produces real proof files. */
 import { generateKeyPairSync, type KeyObject, sign } from "node:crypto";
 import type { FixedAlgorithm } from "../src/crypto/port.ts";
 import {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { isAttestryError } from "../src/index.ts";
 
-/** The error's code, or `accepted`. Any other error is a fault of ours. */
+/** The error's code, or `accepted`. Any other error is a bug. */
 export function codeOf(action: Promise<unknown>): Promise<string> {
   return action.then(
     () => "accepted",

@@ -1,4 +1,7 @@
-/** What a phone answers to a register's page (Web Authentication §6.3.3), made as browsers and authenticators make it. */
+/**
+ * A phone's passkey assertion for a register's page (Web Authentication §6.3.3), built as browsers and authenticators
+ * build it.
+ */
 import { createHash, createSign } from "node:crypto";
 import { encodeUtf8 } from "../src/index.ts";
 import { type Assertion, type Hash, type PasskeyApproval, passkeyApproval } from "../src/register/index.ts";

@@ -46,7 +46,7 @@ export function contentOf(...parts: readonly Uint8Array[]): Content & { readonly
   return { size: bytes.length, read: async (from, to) => bytes.subarray(from, to), bytes };
 }
 
-/** The same bytes for the same seed, and no two stretches alike. */
+/** Pseudo-random bytes, the same for the same seed, in which no stretch repeats. */
 export function noise(length: number, seed = 1): Uint8Array {
   const bytes = new Uint8Array(length);
   let state = seed;

@@ -1,4 +1,7 @@
-/** For tests: a recording of two channels, three seconds long, and a redacted file in which the second was changed. */
+/**
+ * For tests: a recording of two channels, three seconds long, and a redacted file in which the second channel was
+ * changed.
+ */
 import {
   concatBytes,
   createFrontier,
@@ -40,7 +43,7 @@ export function header(...tracks: readonly Uint8Array[]): Uint8Array {
   return concatBytes(box("ftyp", 1), box("moov", box("mvhd", 0), ...tracks));
 }
 
-/** A second of a track: one sample. */
+/** One second of a track, as a fragment with one sample. */
 export function fragment(id: number, second: number, seed: number): Uint8Array {
   const run = box("trun", 0x100, 1, 1000);
   const own = box("traf", box("tfhd", 0, id), box("tfdt", 0, second * 1000), run);

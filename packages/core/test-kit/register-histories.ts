@@ -1,5 +1,5 @@
 /**
- * Histories that every engine of a register must answer alike, as data that a registrar can read. `register-stage.ts` plays them.
+ * Histories that every engine of a register must decide in the same way, as data that a registrar can read. `register-stage.ts` plays them.
  *
  * People are capital letters; offices go by their names ("officer", "officer 2" for a second person). `by` names who signs, the applicant
  * first. A day is a working day. The changes, one a line:

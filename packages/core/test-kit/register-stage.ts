@@ -167,7 +167,7 @@ export class Stage {
     return versionStatus(this.record(number), version, this.rules);
   }
 
-  /** Who is notified when no order is in force any more. */
+  /** The parties to notify if none of the record's orders is in force any more. */
   told(number?: string): string {
     const tell = fallenOrders(this.record(number), []).flatMap((one) => one.tell.map(nameOf));
     return [...new Set(tell)].sort().join(", ");

@@ -25,7 +25,7 @@ export function sample(path: string): Uint8Array {
   return new Uint8Array(readFileSync(join(folder, path)));
 }
 
-/** Intel's collateral as the samples have it, and a time at which all of it held: whole seconds since 1970. */
+/** Intel's collateral from the samples, and a time at which all of it was valid, in whole seconds since 1970. */
 export function intelSample(path: string): { readonly collateral: IntelCollateral; readonly at: number } {
   const parts = json(path) as Record<string, string>;
   const text = (name: string): Uint8Array => encodeUtf8(parts[name] ?? "");

@@ -1,4 +1,4 @@
-/** Makes tokens for the tests, right in every part or wrong in the parts that a test asks for. */
+/** Makes time stamp tokens for tests, either valid or with the faults that a test asks for. */
 import { webcrypto } from "node:crypto";
 import { concatBytes, encodeUtf8 } from "../src/bytes.ts";
 import { type DigestName, digestOf, encodeDigestAlgorithm, type Imprint } from "../src/timestamp/digest.ts";
@@ -27,7 +27,7 @@ export function purposes(critical: boolean, ...ids: readonly string[]): ReturnTy
   return extension("2.5.29.37", critical, derSequence(...ids.map(derOid)));
 }
 
-/** An authority's certificate as it should be. */
+/** Issues a valid certificate for a time stamp authority. */
 export function issueAuthority(options: Partial<Parameters<typeof issue>[0]> = {}): Promise<Issued> {
   return issue({ subject: "CN=Time", extensions: [purposes(true, purpose.timeStamping)], ...options });
 }
@@ -49,14 +49,14 @@ export const sha1Imprint: Uint8Array = derSequence(sha1, derOctets(new Uint8Arra
 /** Each part is DER, and replaces the correct one. */
 export interface Parts {
   readonly authority: Issued;
-  /** Default: the authority's alone. */
+  /** The certificates in the token. Default: only the authority's. */
   readonly certificates?: readonly Uint8Array[];
   readonly infoVersion?: number;
   readonly imprint?: Uint8Array;
   readonly time?: string;
   /** What follows the time in TSTInfo. */
   readonly infoRest?: readonly Uint8Array[];
-  /** What follows TSTInfo where it should end. */
+  /** Trailing bytes after TSTInfo. */
   readonly afterInfo?: Uint8Array;
   readonly infoType?: string;
   readonly version?: number;

@@ -91,7 +91,7 @@ export interface ProofVector {
   readonly trust: Record<string, unknown>;
   readonly expect: {
     readonly verdict: string;
-    /** Error code of each check that fails, by the check's name; null for one that has none. */
+    /** Error code of each check that fails, by the check's name; null for a check that has no code. */
     readonly failed: Readonly<Record<string, string | null>>;
   };
 }

@@ -59,7 +59,10 @@ export function videoOf(frames: readonly Frame[], container: "mp4" | "transport"
   return written(frames, createMp4Writer(source, false));
 }
 
-/** The pictures as H.265 in a transport stream. Each key frame but the first is open: it precedes two earlier pictures. */
+/**
+ * The pictures as H.265 in a transport stream. Each key frame but the first starts an open group: it precedes two
+ * earlier pictures.
+ */
 export function openGroupsOf(frames: readonly Frame[]): Uint8Array {
   const unitOf = (type: number, body: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(type << 1, 1), body);
   const settings = [32, 33, 34].map((type) => unitOf(type, sequence));

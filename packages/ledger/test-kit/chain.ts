@@ -33,7 +33,7 @@ export async function startChain(moreArguments: readonly string[] = [], folder?:
   };
 }
 
-/** An account that exists nowhere yet; the same for the same name. */
+/** An unfunded account, derived from the name. */
 export function accountOf(name: string): EvmAccount {
   return createAccount(sha256(new TextEncoder().encode(name)));
 }

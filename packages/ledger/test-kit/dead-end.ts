@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 
-/** Host and port of a server that hangs up on everybody, until the process ends. */
+/** Host and port of a server that closes every connection at once. It runs until the process ends. */
 export async function openDeadEnd(): Promise<string> {
   const server = createServer((socket) => socket.destroy());
   await once(server.listen(0, "127.0.0.1"), "listening");

@@ -12,12 +12,12 @@ import { encodeExtraData } from "../../core/src/anchor/evm/extra-data.ts";
 import { encodeRlp } from "../../core/src/anchor/evm/rlp.ts";
 import { addressOf, validatorKey } from "../../core/test-kit/ledger.ts";
 
-// In .nodes, where scripts/get-geth.sh puts geth, or wherever the environment says.
+// In .nodes, where scripts/get-geth.sh puts geth, unless an environment variable names another folder.
 const nodes = join(import.meta.dirname, "../../../.nodes");
 const geth = process.env["ATTESTRY_GETH"] ?? join(nodes, "geth");
 const quorum = process.env["ATTESTRY_QUORUM"] ?? join(nodes, "quorum");
 
-/** Why tests with such a node are skipped; `false` where they are not. */
+/** Why tests with such a node are skipped; `false` if they can run. */
 export const noGeth: string | false = !existsSync(geth) && "there is no geth: scripts/get-geth.sh makes one";
 export const noQuorum: string | false =
   !existsSync(quorum) && "there is no GoQuorum: set ATTESTRY_QUORUM to the geth of its version 24.4.1";
@@ -27,7 +27,7 @@ export interface GethNode {
   close(): Promise<void>;
 }
 
-// No peers but those that are named, and nothing that others on the network could reach.
+// Options that allow only the named peers, and open no port to the network.
 const alone = [
   "--nodiscover",
   "--nat",
@@ -144,7 +144,7 @@ function extraDataOf(consensus: QuorumConsensus, validators: readonly Uint8Array
   return concatBytes(vanity, encodeRlp([validators, new Uint8Array(), []]));
 }
 
-/** Resolves when the node says where it listens. */
+/** Starts a node, and resolves when it prints its address. */
 async function run(program: string, args: readonly string[], env: Record<string, string> = {}): Promise<GethNode> {
   const child = spawn(program, args, { stdio: ["ignore", "ignore", "pipe"], env: { ...process.env, ...env } });
   const said: string[] = [];

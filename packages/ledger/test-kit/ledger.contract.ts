@@ -1,4 +1,7 @@
-/** What every driver of the `Ledger` port must do, against the real thing; `ledger.test.ts` runs it for each. */
+/**
+ * The contract tests that every `Ledger` driver must pass against a real node; `ledger.test.ts` runs them for each
+ * driver.
+ */
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { Signer } from "@attestry/core";
@@ -16,13 +19,13 @@ export interface LedgerFixture {
   readonly signForLedger: Signer;
   /** A ledger of the same driver whose node does not exist. */
   readonly unreachable: Ledger;
-  /** On a ledger without reorganizations, what is included is final. */
+  /** Whether an included anchor is final at once, as on a ledger without reorganizations. */
   readonly isFinalAtOnce?: boolean | undefined;
   /** Default true. */
   readonly hasBlocks?: boolean | undefined;
-  /** Includes what was sent. */
+  /** Includes the pending transactions in the ledger. */
   include(): Promise<void>;
-  /** Includes what was sent, and makes all that is included final. */
+  /** Includes the pending transactions, and makes all included ones final. */
   finalise(): Promise<void>;
   /** How many anchors of a target the ledger holds. */
   countAnchors(target: AnchorTarget): Promise<number>;
@@ -59,7 +62,7 @@ export function testLedger(driver: string, create: () => Promise<LedgerFixture>)
       return target;
     };
 
-    test("takes an anchor from absent through included to final, and proves it to core", async () => {
+    test("takes an anchor from absent through included to final, and gives a proof that core accepts", async () => {
       const target = nextTarget();
       assert.deepEqual(await ledger.readAnchor(target), { state: "absent" });
       await ledger.submitAnchor(target, submission());

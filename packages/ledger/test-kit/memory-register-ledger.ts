@@ -1,4 +1,4 @@
-/** A ledger of registers in memory, which decides as the contract does: for tests of what a notary does with it. */
+/** An in-memory register ledger that decides as the contract does, for testing how a notary uses a ledger. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import {
   entryNumber,
@@ -16,7 +16,7 @@ import {
 import type { RegisterLedger, SentStep, TakenStep } from "../src/register-ledger.ts";
 
 export interface MemoryRegisterLedger extends RegisterLedger {
-  /** Sends everything that was ever sent once more, as anybody could. Returns how many steps the ledger accepted. */
+  /** Replays every step that was ever sent, as anybody could. Returns how many steps the ledger accepted. */
   replay(): number;
 }
 

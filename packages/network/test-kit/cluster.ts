@@ -13,7 +13,7 @@ export interface Cluster {
   readonly balancers: readonly { readonly ports: Record<number, string[]>; readonly keepsSource: boolean }[];
   /** The program whose pod this name resolves to in the cluster's DNS. */
   podOf(name: string): string | undefined;
-  /** The kinds of place, such as zones, in which the scheduler keeps a program apart from another. */
+  /** The topologies, such as zones, across which the scheduler spreads these two programs. */
   keepsApart(program: string, other: string): string[];
   /** Whether `kubectl rollout restart` replaces a pod that is not ready. */
   restartsUnready(program: string): boolean;

@@ -6,7 +6,7 @@ export interface Placement {
   /** The node's name, and the host that the plan gives it. */
   readonly node: string;
   readonly host: string;
-  /** An existing network of Docker's, which takes the place of the internet. */
+  /** An existing Docker network that stands in for the internet. */
   readonly network: string;
   /** The ports to publish on loopback, each with its number there. */
   readonly ports: ReadonlyMap<number, number>;

@@ -14,7 +14,7 @@ import { createInterface } from "node:readline";
  */
 export type Serve = (settings: Readonly<Record<string, string>>) => () => void;
 
-/** @param version what it prints when asked for that */
+/** @param version what the program prints when asked for its version */
 export async function standIn(file: string, version: string, serve: Serve): Promise<void> {
   const server = createServer((socket) => {
     const settings: Record<string, string> = {};

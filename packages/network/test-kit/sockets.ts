@@ -1,4 +1,4 @@
-/** Where a process listens, on Linux. */
+/** Finds the addresses on which a process listens, on Linux. */
 import { existsSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 
 /** The addresses of a process's listening sockets, in the form of proc_net(5). */

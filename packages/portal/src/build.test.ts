@@ -34,26 +34,29 @@ test("the portal builds, and a notary serves its page with every file that the p
     "only those who import load the readers of files",
   );
 
-  await t.test("and the whole manual, whose links lead to its pages, headings and pictures", async () => {
-    const pages = (await (await server.fetch(`${filesPath}/pages.json`)).json()) as ManualPage[];
-    assert.ok(pages.length >= globSync("**/*.md", { cwd: join(import.meta.dirname, "../../../docs") }).length);
-    const places = new Set(pages.flatMap((one) => sectionsOf(one).map(({ anchor }) => pageHref(one.name, anchor))));
-    const named = (name: string): string[] =>
-      pages.flatMap(({ blocks }) => blocks.flatMap((one) => attributesOf(one, name)));
-    const links = [...named("href"), ...named("src")].filter((href) => href.startsWith("/"));
-    const pictures = new Set(links.filter((href) => href.startsWith(filesPath)));
-    assert.ok(links.length > 300 && pictures.size > 0, `only ${links.length} links and ${pictures.size} pictures`);
-    const fromPortal = globSync("**/*.tsx", { cwd: import.meta.dirname }).flatMap(
-      (file) => readFileSync(join(import.meta.dirname, file), "utf8").match(/(?<=")\/manual[^"]*/g) ?? [],
-    );
-    assert.deepEqual(
-      [...links, ...fromPortal].filter((href) => !places.has(href) && !pictures.has(href)),
-      [],
-    );
-    for (const path of pictures)
-      assert.match((await server.fetch(path)).headers.get("content-type") ?? "", /^image\//, path);
-    assert.ok(!(await (await server.fetch("/sw.js")).text()).includes(filesPath), "it is loaded only when asked for");
-  });
+  await t.test(
+    "the notary also serves the whole manual, whose links lead to its pages, headings and pictures",
+    async () => {
+      const pages = (await (await server.fetch(`${filesPath}/pages.json`)).json()) as ManualPage[];
+      assert.ok(pages.length >= globSync("**/*.md", { cwd: join(import.meta.dirname, "../../../docs") }).length);
+      const places = new Set(pages.flatMap((one) => sectionsOf(one).map(({ anchor }) => pageHref(one.name, anchor))));
+      const named = (name: string): string[] =>
+        pages.flatMap(({ blocks }) => blocks.flatMap((one) => attributesOf(one, name)));
+      const links = [...named("href"), ...named("src")].filter((href) => href.startsWith("/"));
+      const pictures = new Set(links.filter((href) => href.startsWith(filesPath)));
+      assert.ok(links.length > 300 && pictures.size > 0, `only ${links.length} links and ${pictures.size} pictures`);
+      const fromPortal = globSync("**/*.tsx", { cwd: import.meta.dirname }).flatMap(
+        (file) => readFileSync(join(import.meta.dirname, file), "utf8").match(/(?<=")\/manual[^"]*/g) ?? [],
+      );
+      assert.deepEqual(
+        [...links, ...fromPortal].filter((href) => !places.has(href) && !pictures.has(href)),
+        [],
+      );
+      for (const path of pictures)
+        assert.match((await server.fetch(path)).headers.get("content-type") ?? "", /^image\//, path);
+      assert.ok(!(await (await server.fetch("/sw.js")).text()).includes(filesPath), "it is loaded only when asked for");
+    },
+  );
 });
 
 test("a changed document reaches the manual and its search; markup and scripts in it stay text", async (t) => {

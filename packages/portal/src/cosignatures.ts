@@ -6,7 +6,7 @@ export interface GoodSignature {
   readonly time: number;
 }
 
-/** The valid signatures by the keys; none, if one of the keys has an invalid signature on the note. */
+/** The valid signatures by these keys; empty if any of the keys has an invalid signature on the note. */
 export async function goodSignatures(note: Note, keys: readonly VerifierKey[]): Promise<readonly GoodSignature[]> {
   const known = keys.filter(({ name, keyId }) =>
     note.signatures.some((line) => line.name === name && equalBytes(line.keyId, keyId)),

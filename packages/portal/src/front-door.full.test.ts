@@ -1,4 +1,7 @@
-/** What a newcomer meets: the start page's tasks, empty pages, help, the manual, and the header on a phone. */
+/**
+ * The first things that a new user sees: the start page's tasks, empty pages, help, the manual, and the header on a
+ * phone.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";

@@ -13,7 +13,7 @@ export async function labelOf(file: File): Promise<ObjectLabel> {
   return { file: { name: file.name, modifiedAt: new Date(file.lastModified).toISOString() }, preview };
 }
 
-/** The length and the current picture of what a player has loaded. */
+/** The duration and the current frame of the video in a player. */
 function previewOf(player: HTMLVideoElement): NonNullable<ObjectLabel["preview"]> {
   const seconds = Number.isFinite(player.duration) ? player.duration : undefined;
   if (player.videoWidth === 0) return { seconds };

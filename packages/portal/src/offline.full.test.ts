@@ -10,7 +10,7 @@ test("once visited, the page works offline, in either language, and verifies a f
   const page = await openPage(t, server.url, { serviceWorker: true });
   if (page === undefined) return;
   await page.evaluate(async () => {
-    await navigator.serviceWorker.ready; // it is active, so everything is cached
+    await navigator.serviceWorker.ready; // the service worker is active, so everything is cached
   });
   await page.waitForFunction(() => localStorage.getItem("attestry.known-logs") !== null);
   await server.close();

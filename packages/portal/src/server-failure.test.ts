@@ -8,7 +8,7 @@ test("a refusal of tampered data is not reported as an unreachable notary", asyn
   assert.equal(await codeOf('{"code":"UNAVAILABLE_MISMATCH"}'), "UNAVAILABLE_MISMATCH");
 });
 
-test("any other failure, also a gateway's page, means that the notary cannot be reached", async () => {
+test("any other failure, including a gateway's error page, means that the notary cannot be reached", async () => {
   for (const body of ['{"code":"INTERNAL"}', "<h1>Bad Gateway</h1>", "null", ""])
     assert.equal(await codeOf(body), "UNAVAILABLE_SERVER");
 });

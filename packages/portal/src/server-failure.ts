@@ -1,4 +1,4 @@
-/** What a 5xx answer means to a page. */
+/** Converts a 5xx response into the error that a page shows. */
 import { AttestryError } from "@attestry/core";
 
 /** A notary that refuses data which differs from its log is not "unreachable": only a repair helps, not another try. */

@@ -12,7 +12,7 @@ import {
 } from "../test-kit/browser.ts";
 import { sessionOf } from "../test-kit/staff.ts";
 
-test("the chosen language is in the address, is remembered, and is the document's", async (t) => {
+test("the chosen language is in the address, is remembered, and is set as the document's language", async (t) => {
   const { url } = await startPortal(t);
   const page = await openPage(t, url);
   if (page === undefined) return;

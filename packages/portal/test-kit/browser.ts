@@ -31,7 +31,7 @@ export interface OpenOptions extends BrowserContextOptions {
 /** The time-out of waits in milliseconds, long enough for a busy machine. */
 const patience = 60_000;
 
-/** A name of this machine under which pages are not secure contexts, unlike `localhost`. */
+/** A host name for this machine under which pages are not secure contexts, unlike `localhost`. */
 export const plainHost = "notary.test";
 
 const scriptOptions = [
@@ -85,8 +85,8 @@ export async function startPortal(t: TestContext, options: Partial<ServerOptions
 }
 
 /**
- * Opens an address of the portal in a context of its own, and fails the test at its end when the page broke: a script error, a
- * violation of the Content-Security-Policy, or a request to anyone else.
+ * Opens an address of the portal in a new browser context. The test fails at its end if the page had a script error,
+ * violated the Content-Security-Policy, or sent a request to another origin.
  */
 export async function openPage(t: TestContext, url: string, options: OpenOptions = {}): Promise<Page | undefined> {
   const running = await openBrowser(t);
@@ -113,7 +113,7 @@ export async function openPage(t: TestContext, url: string, options: OpenOptions
   return page;
 }
 
-/** What must never happen on a page. A notary that cannot be reached is no fault of the page. */
+/** Collects errors that must never occur on a page. An unreachable notary does not count as one. */
 function watchFaults(page: Page, origin: string): string[] {
   const faults: string[] = [];
   page.on("pageerror", (error) => faults.push(`script error: ${error.message}`));
@@ -188,7 +188,7 @@ export async function screenshot(
   await page.screenshot({ path: join(screenshots, `${name}.png`), fullPage });
 }
 
-/** Presses Tab until what has the focus matches the selector. @throws when it is not among the next `most` stops */
+/** Presses Tab until the focused element matches the selector. @throws if it is not among the next `most` tab stops */
 export async function tabTo(page: Page, selector: string, most = 40): Promise<void> {
   for (let stop = 0; stop < most; stop++) {
     await page.keyboard.press("Tab");

@@ -1,4 +1,4 @@
-/** Where this machine's Chromium is. The project never downloads one. */
+/** Finds this machine's Chromium. The project never downloads one. */
 import { accessSync, constants } from "node:fs";
 
 const candidates = [
@@ -11,7 +11,7 @@ const candidates = [
   "C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe",
 ];
 
-/** CHROMIUM_PATH, or where it usually is; undefined when this machine has none. */
+/** CHROMIUM_PATH, or the usual installation path; undefined if this machine has no Chromium. */
 export function chromiumPath(): string | undefined {
   const named = process.env["CHROMIUM_PATH"];
   return (named === undefined || named === "" ? candidates : [named]).find(isExecutable);

@@ -5,11 +5,11 @@ import { appendFileSync } from "node:fs";
 export interface Observation {
   readonly by: "axe-core" | "keyboard";
   readonly passed: readonly string[];
-  /** Criteria that axe-core could not decide, and a person would have to. */
+  /** Criteria that axe-core could not decide, and that need a manual check. */
   readonly undecided?: readonly string[];
 }
 
-/** A failed check is not noted: it fails its test, and then there is no report. */
+/** A failed check is not recorded: it fails its test, and then no report is written. */
 export function observe(observation: Observation): void {
   const path = process.env["ACCESSIBILITY_OBSERVATIONS"];
   if (path) appendFileSync(path, `${JSON.stringify(observation)}\n`);

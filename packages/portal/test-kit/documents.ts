@@ -1,4 +1,4 @@
-/** Documents that look like an office's, for previews and pictures. */
+/** Realistic office documents, for previews and screenshots. */
 import { buffer } from "node:stream/consumers";
 import PDFDocument from "pdfkit";
 

@@ -17,7 +17,7 @@ function residentBytes(process: number): number {
     const [, kibibytes = "0"] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${process}/status`, "utf8")) ?? [];
     return Number(kibibytes) * 1024;
   } catch {
-    return 0; // it ended meanwhile
+    return 0; // the process has ended meanwhile
   }
 }
 

@@ -9,7 +9,7 @@ import type { Person } from "../../server/test-kit/register.ts";
 import { type OpenOptions, openPage } from "./browser.ts";
 
 export interface PhoneOptions extends OpenOptions {
-  /** A passkey (P-256) that came to the device from another one. */
+  /** A passkey (P-256) that was synced from another device. */
   readonly passkey?: KeyObject;
 }
 
@@ -26,9 +26,9 @@ export async function openPhone(
 }
 
 export interface Authenticator {
-  /** Replaces its passkeys by this one, or by none. */
+  /** Replaces the authenticator's passkeys with this one, or removes them all. */
   hold(passkey: KeyObject | undefined): Promise<void>;
-  /** Of its first passkey: PKCS #8, in base64. */
+  /** The private key of the authenticator's first passkey: PKCS #8, in base64. */
   privateKey(): Promise<string>;
 }
 

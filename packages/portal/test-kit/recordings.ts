@@ -19,7 +19,7 @@ import { register, type TestFile, testFile } from "./records.ts";
 
 /** The segments and gaps that a device recorded, in order. */
 export type Taken =
-  /** `channel`: of a video whose tracks are signed separately. */
+  /** `channel` is set for a video whose tracks are signed separately. */
   | { readonly bytes: Uint8Array; readonly seconds: number; readonly channel?: number }
   | { readonly gap: GapReason; readonly seconds: number };
 

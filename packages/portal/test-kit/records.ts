@@ -23,7 +23,7 @@ export interface RecordOptions {
   readonly name?: string;
   readonly content?: Uint8Array;
   readonly claims?: Partial<StatementClaims>;
-  /** Instead of the server's own issuer. */
+  /** The issuer to use instead of the server's own. */
   readonly issuer?: Issuer;
 }
 

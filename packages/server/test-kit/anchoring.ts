@@ -1,4 +1,4 @@
-/** Anchors for tests, as a notary keeps them. */
+/** Anchors for tests, in the form in which a notary stores them. */
 import { type Checkpoint, checkEvmAnchor, encodeEvmAnchor, encodeHex } from "@attestry/core";
 import type { AnchorRecord } from "@attestry/ledger";
 import { type TestLedger, testLedger } from "../../core/test-kit/ledger.ts";

@@ -1,4 +1,4 @@
-/** What every `BackupStore` driver must do. */
+/** The contract tests that every `BackupStore` driver must pass. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import type { BackupStore } from "../src/app/backup/repository/store.ts";

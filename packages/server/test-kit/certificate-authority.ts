@@ -30,7 +30,7 @@ export interface AgencyCertificate {
 }
 
 export interface CertifyOptions extends Pick<IssueOptions, "kind" | "keys" | "notAfter"> {
-  /** What the certificate names. OCSP needs openssl. Default: the list. */
+  /** The revocation source that the certificate names. OCSP needs openssl. Default: the list. */
   readonly revocation?: "list" | "ocsp" | "none";
 }
 
@@ -38,7 +38,7 @@ export interface TestCertificateAuthority {
   readonly url: string;
   readonly rootFile: string;
   readonly issuing: Issued;
-  /** Serial numbers; add to it. */
+  /** The serial numbers of revoked certificates; a test may add to the set. */
   readonly revoked: Set<string>;
   /** Replaces every answer; an empty one has the status 503. */
   answer: Uint8Array | undefined;

@@ -1,4 +1,4 @@
-/** Plays a guard towards a notary: registers scans with invented findings, and gives their reports. */
+/** Simulates a guard for a notary: registers scans with invented findings, and returns their reports. */
 import assert from "node:assert/strict";
 import { concatBytes, decodeHex, encodeHex, sha256 } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
@@ -23,7 +23,7 @@ export interface InventedScan extends Partial<Pick<ScanReport, "alarms" | "notic
   readonly changed?: number;
   /** The hashes of the tables' descriptions. */
   readonly described?: readonly string[];
-  /** Whether the guard begins anew. */
+  /** Whether this is the guard's first scan, or it starts over. */
   readonly isFirst?: boolean;
 }
 

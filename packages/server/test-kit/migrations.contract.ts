@@ -1,4 +1,4 @@
-/** What the runner of migrations does in every kind of database. */
+/** The contract tests of the migration runner, for every kind of database. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { AnyTables, Migration, Schema } from "../src/db/sql/schema.ts";
@@ -42,7 +42,7 @@ export function testMigrations(kind: string, create: (t: TestContext) => Promise
 
     const failing = addMigration(second, ({ run }) => run("select nothing from nowhere"));
     await assert.rejects(openTables(storage, failing), refusal("FATAL_CORRUPT"));
-    await (await openTables(storage, first)).close(); // it still has version 1
+    await (await openTables(storage, first)).close(); // the database still has version 1
 
     for (const readOnly of [false, false, true]) {
       const { db, close } = await openTables(storage, second, { readOnly });

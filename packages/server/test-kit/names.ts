@@ -12,7 +12,7 @@ export const builtInNames: readonly string[] = [
   "Ирина Әлібекқызы",
 ];
 
-/** They need the add-on `fonts`. */
+/** Names that need the add-on `fonts`. */
 export const furtherNames: readonly string[] = [
   "ليلى حداد",
   "עדי בן־דוד",

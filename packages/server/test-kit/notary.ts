@@ -1,4 +1,4 @@
-/** What the tests of this package share: folders, servers, issuers and statements of their own. */
+/** Shared by this package's tests: temporary folders, servers, issuers and statements. */
 
 import { generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -79,7 +79,7 @@ export interface TestServer extends RunningServer {
   readonly issuer: Issuer;
   readonly token: string;
   fetch(path: string, init?: RequestInit): Promise<Response>;
-  /** Registers a batch; each member of `entries` as it was answered. */
+  /** Registers a batch, and returns the members of the answer's `entries`. */
   batch(statements: readonly Uint8Array[]): Promise<BatchAnswer>;
 }
 

@@ -1,4 +1,4 @@
-/** Takes the signatures out of a PDF, and has openssl check them. */
+/** Extracts the signatures from a PDF, and checks them with openssl. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -17,10 +17,10 @@ export function testStamper(folder: string): Stamper {
 }
 
 export interface FoundSignature {
-  /** The bytes that it covers. */
+  /** The bytes that the signature covers. */
   readonly signed: Buffer;
   readonly der: Uint8Array;
-  /** The length of its revision. */
+  /** The length of the PDF revision that the signature covers. */
   readonly end: number;
 }
 

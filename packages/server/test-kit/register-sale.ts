@@ -23,7 +23,7 @@ export async function awaitLedger(url: string): Promise<void> {
   while (!(await client.rules("land")).text.includes('"ledger"')) await setTimeout(50);
 }
 
-/** The record, once the notary reaches the register's ledger. */
+/** Returns the record once the notary has connected to the register's ledger. */
 export async function awaitConnected(client: RegisterClient, number: string): Promise<RegisterRecord> {
   for (;;) {
     const record = await client.record("land", number);
@@ -32,7 +32,7 @@ export async function awaitConnected(client: RegisterClient, number: string): Pr
   }
 }
 
-/** Somebody whose key is the same in every process. */
+/** A person whose key is derived from their name, and so is the same in every process. */
 function named(name: string): Person {
   const ecdh = createECDH("prime256v1");
   ecdh.setPrivateKey(sha256(encodeUtf8(name)));
@@ -51,7 +51,7 @@ export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior"
   senior: named("senior"),
 };
 
-/** Moves title 4711 to somebody, who applies and signs first. Returns what became of the application. */
+/** Moves title 4711 to somebody, who applies and signs first. Returns the application's final state. */
 export async function moveTitle(
   client: RegisterClient,
   name: string,
@@ -73,7 +73,7 @@ export async function moveTitle(
   return state;
 }
 
-/** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Returns what became of the sale. */
+/** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Returns the sale's final state. */
 export async function sellTitle({ url, token }: Sale): Promise<ApplicationState> {
   const client = createRegisterClient({ url, token });
   const { ana, ben, officer, senior } = partiesOfSale;

@@ -66,7 +66,7 @@ export interface Asked extends Partial<Pick<Step, "register" | "instruments" | "
 export interface RegisterStage {
   readonly server: TestServer;
   readonly anybody: RegisterClient;
-  /** Each of these two has only that role. */
+  /** Each of these two clients has only the role that it is named after. */
   readonly registrar: RegisterClient;
   readonly administrator: RegisterClient;
   readonly officer: Person;
@@ -75,7 +75,7 @@ export interface RegisterStage {
   readonly judge: Person;
   /** Imports the title, and replaces the owner's name by their key. */
   ownTitle(number: string, owner: Person, name?: string): Promise<void>;
-  /** Lodges a step for the record's version, signed by the first; the others approve. */
+  /** Lodges a step for the record's current version. The first person applies, and the others approve. */
   apply(asked: Asked, ...people: readonly Person[]): Promise<ApplicationState>;
   approve(application: ApplicationState, ...people: readonly Person[]): Promise<ApplicationState>;
 }

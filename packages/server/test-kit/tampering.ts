@@ -7,7 +7,7 @@ import type { TestContext } from "node:test";
 import { auditData } from "../src/app/audit/data-folder.ts";
 import { temporaryFolder } from "./notary.ts";
 
-/** SQL, or a change of the file itself; and what the audit says. */
+/** A change (SQL, or a function that edits the file), and the audit's expected message. */
 export type Tampering = readonly [change: string | ((path: string) => void), says: RegExp];
 
 export const deleted = (path: string): void => rmSync(path);

@@ -30,7 +30,7 @@ export interface TestAuthority {
   readonly authority: TimeStampAuthority;
   readonly signer: Signer;
   readonly certificates: AuthorityCertificates;
-  /** What it logged. */
+  /** The authority's log messages. */
   readonly logged: unknown[];
 }
 
@@ -62,7 +62,7 @@ export async function serve(t: TestContext, listener: RequestListener): Promise<
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/tsr`;
 }
 
-/** An authority over HTTP that answers with what `answer` makes of the request. */
+/** An authority over HTTP that answers each request with the result of `answer`. */
 export function serveAnswers(
   t: TestContext,
   answer: (request: Uint8Array) => Uint8Array | Promise<Uint8Array>,

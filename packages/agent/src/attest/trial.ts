@@ -1,6 +1,6 @@
 /**
  * Tries each step of getting and checking hardware evidence, for `attestry doctor --attest`. It stores nothing, and its
- * result has no secret, so that it can be sent to whoever maintains a driver.
+ * result has no secret, so that it can be sent to a driver's maintainer.
  */
 import { randomBytes } from "node:crypto";
 import {

@@ -55,7 +55,7 @@ export async function* splitPackets(pieces: AsyncIterable<Piece>, format: Packet
   if (held.length > 0) yield { bytes: held, at: clock.elapsed };
 }
 
-/** The whole packets, and the data between them, which has no stamp. */
+/** Yields the whole packets, and the data between them, which has no time stamp. */
 function* packetsIn(
   bytes: Uint8Array,
   { packetLength, timeOf }: PacketFormat,

@@ -1,4 +1,4 @@
-/** Limits how much of the connection uploads take. */
+/** Limits the bandwidth that uploads use. */
 import type { UploadState, VaultClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 

@@ -12,7 +12,7 @@ export interface Ring {
 
 const [blockLength, slots] = [512 * 1024, 12];
 const ringLength = slots * blockLength;
-/** Bytes after the last slot. What wraps around is copied there, so that it is in one piece. */
+/** Extra bytes after the last slot. Data that wraps around is copied there, so that it is contiguous. */
 const overhang = 1024 * 1024;
 const [filled, needed] = [0, 1];
 const all = 2 ** 31 - 1;
@@ -47,7 +47,7 @@ export function* fill(ring: Ring, descriptor: number, size: number): Generator<U
 }
 
 /**
- * The bytes from `from` up to `to`, valid until the next call; earlier ones are given up. Undefined if the ring no
+ * The bytes from `from` up to `to`, valid until the next call; earlier bytes are released. Undefined if the ring no
  * longer has them, or cannot hold them in one piece.
  * @param failure rejects if the thread that fills the ring fails
  */

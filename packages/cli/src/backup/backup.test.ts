@@ -111,7 +111,7 @@ test("the newest copy is lost", async (t) => {
       );
       await until(() => notary.status.anchoring.places[0]?.newestFinal !== undefined);
 
-      // Somebody who has pinned only the successor.
+      // A user who has pinned only the successor's keys.
       const newcomer = ["--server", url, "--data", "newcomer"];
       await run(["verify", values[0].successor.announcement, ...newcomer], { home });
       assert.equal((await run(["proof", "refresh", "scans", ...newcomer], { home })).code, 0);

@@ -3,7 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { BackupLocation, Snapshot } from "@attestry/server/backup";
 import { count } from "../terminal/progress.ts";
 
-/** @throws USAGE for an empty name, as from an unset variable: it would mean the working folder */
+/** @throws USAGE for an empty name, as from an unset variable, since it would mean the working folder */
 export function backupLocation(location: string, keysLocation: string | undefined): Omit<BackupLocation, "passphrase"> {
   if (location === "" || keysLocation === "")
     throw new AttestryError("USAGE", "The name of the backup's location is empty.");

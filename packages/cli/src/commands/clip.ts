@@ -147,7 +147,7 @@ function tellDifferences(part: Clip, out: string, output: Output): void {
     output.note(`${plain(out)} has the recording's container. Some players need its name to end with ${extension}.`);
 }
 
-/** A mistyped time would otherwise release, without a word, the seconds that were meant to be withheld. */
+/** A mistyped time would otherwise release, with no warning, the seconds that were meant to be withheld. */
 function tellRangesAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
   const last = recording?.marks.at(-1)?.mark;
   const ends = last?.kind === "end" ? { seconds: last.from / 1000, bytes: last.offset } : undefined;

@@ -19,7 +19,7 @@ interface Options {
 
 const portal = fileURLToPath(new URL("../../../portal/dist/", import.meta.url));
 
-/** @param commands the program's commands, which the demo runs to make the county and for the visitor */
+/** @param commands the program's commands, which the demo runs to create the county and on the visitor's behalf */
 export function demoWith(commands: CommandList): CommandModule {
   return {
     configure(command: Command): void {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-test("a join file brings a notary's keys and settings to a new folder", async (t) => {
+test("a join file copies a notary's keys and settings to a new folder", async (t) => {
   const [home, newHome] = [temporaryHome(t), temporaryHome(t)];
   const [file, data] = [join(home, "notary.join"), join(newHome, "notary")];
   const options = { home, env: { ATTESTRY_PASSPHRASE: "the passphrase of the join file" } };

@@ -70,7 +70,8 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
   if (every === undefined) await pass();
   while (every !== undefined && !signal.aborted) {
     await pass().catch((thrown: unknown) => {
-      // As a service it keeps running if the notary is down or the disk is full, but stops if the log fails a check.
+      // As a service the mirror keeps running if the notary is down or the disk is full, but stops if the log fails a
+      // check.
       const error = asAttestryError(thrown);
       if (error.code.startsWith("VERIFY_") || error.code.startsWith("USAGE")) throw error;
       if (!signal.aborted) printError(error, output);

@@ -15,7 +15,7 @@ export async function hashFile(path: string, onBytes: (count: number) => void = 
   }
 }
 
-/** Standard input to its end. */
+/** Hashes standard input to its end. */
 export async function hashStandardInput(onBytes?: (count: number) => void): Promise<HashedFile> {
   const hash = createHash("sha256");
   let size = 0;

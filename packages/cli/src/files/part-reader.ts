@@ -19,7 +19,7 @@ export interface PartReader {
    * `renew` is called.
    */
   part(at: number): Promise<Uint8Array>;
-  /** Allocates new buffers, since somebody may still be reading the old ones. */
+  /** Allocates new buffers, since a caller may still be reading the old ones. */
   renew(): void;
   /** SHA-256 of the whole file, including parts that were not read yet. @throws an error of code FILE_CHANGED */
   finish(): Promise<Uint8Array>;
@@ -51,7 +51,7 @@ export async function openParts(path: string, onBytes: (count: number) => void):
     const buffer = older.length >= length ? older : Buffer.allocUnsafeSlow(length);
     buffers = [newer, buffer];
     const bytes = fill(file, buffer.subarray(0, length), at);
-    bytes.catch(() => {}); // it may never be requested
+    bytes.catch(() => {}); // this part may never be requested
     return bytes;
   }
 

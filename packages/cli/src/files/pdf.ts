@@ -5,7 +5,7 @@ import type { ReadPdf } from "@attestry/core/client/judge";
 import { fileError } from "../errors.ts";
 import { writeFileWhole } from "./write-file.ts";
 
-/** The whole file; undefined when it is no PDF, or too large to be a sealed one. @throws USAGE_FILE */
+/** The whole file; undefined if it is not a PDF, or too large to be a sealed one. @throws USAGE_FILE */
 export function readPdf(path: string): Uint8Array | undefined {
   let descriptor: number | undefined;
   try {
@@ -38,7 +38,7 @@ export function readSealedPdf(path: string): ReturnType<typeof openSealedPdf> {
 
 /**
  * Puts a newer proof into a sealed PDF. Returns false if the file is not a sealed PDF.
- * @throws as `writeFileWhole`; VERIFY_DIGEST when the document is not the one that the proof is of
+ * @throws as `writeFileWhole`; VERIFY_DIGEST when the document is not the one that the proof covers
  */
 export function replaceSealedProof(path: string, proof: Uint8Array): boolean {
   const sealed = readSealedPdf(path);

@@ -26,15 +26,15 @@ export interface FoundFile {
 }
 
 export interface WalkEvents {
-  /** Something that should have been read, but cannot be. */
+  /** Called for a path that should have been read, but cannot be. */
   onProblem(path: string, error: AttestryError): void;
-  /** Something skipped on purpose. */
+  /** Called for a path that is skipped on purpose. */
   onSkipped(path: string, why: string): void;
   /** Called for each proof in a folder, including saved earlier ones. */
   onProof?(proof: string): void;
   /** Called for each file or folder in a folder that is skipped because of its name, unless `exclude` matches it. */
   onHidden?(path: string): void;
-  /** A proof in a folder without its file. */
+  /** Called for a proof in a folder whose file is missing. */
   onLoneProof?(proof: string): void;
 }
 
@@ -74,7 +74,7 @@ export async function* walkFiles(
   }
 }
 
-/** This program's own files: temporary ones, and what a recorder has not registered yet. */
+/** This program's own files: temporary files, and a recorder's spool of unregistered marks. */
 const unfinished = /^\.(attestry-[^/]*\.tmp|.+\.spool(-wal|-shm|\.reserve|\.damaged-.*)?)$/;
 
 /**

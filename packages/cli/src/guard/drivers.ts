@@ -27,7 +27,7 @@ export const drivers: Drivers = {
       query_timeout: timeouts.request,
       types: { getTypeParser: () => (text: string) => text },
     });
-    client.on("error", () => {}); // the next query reports it
+    client.on("error", () => {}); // the next query reports the error
     await client.connect().catch(async (error: unknown) => {
       await client.end();
       throw error;

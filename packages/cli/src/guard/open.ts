@@ -1,4 +1,4 @@
-/** What the guard's commands share: their options, the guard, and its signer. */
+/** Shared by the guard's commands: their options, the guard, and its signer. */
 import type { VaultClient } from "@attestry/core/client";
 import { type Guard, type Issuer, openGuard } from "@attestry/guard";
 import type { Command } from "commander";

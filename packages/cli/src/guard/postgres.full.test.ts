@@ -271,7 +271,7 @@ test("between scans the service reports writes that the application did not vouc
   const application = await connect(url);
   t.after(() => application.end());
   try {
-    await until(() => results().length >= 2 || printed.includes('"error"')); // its address, and its first scan
+    await until(() => results().length >= 2 || printed.includes('"error"')); // the service has printed its address and its first scan
     for (const statement of [
       "UPDATE deeds SET owner = 'buyer', signed = now() WHERE id = 1",
       "UPDATE deeds SET owner = 'heir', price = NULL WHERE id = 1",

@@ -1,4 +1,7 @@
-/** `attestry key accept`: trusts a log's new keys on the word of its operator, where the old keys cannot vouch for them. */
+/**
+ * `attestry key accept`: trusts a log's new keys on its operator's say-so, for cases in which the old keys cannot vouch
+ * for them.
+ */
 import {
   AttestryError,
   encodeUtf8,

@@ -1,4 +1,4 @@
-/** Checks of arguments, for programs that no compiler has checked. */
+/** Checks the library's arguments at run time, for callers without a type checker. */
 import { AttestryError, type Signer } from "@attestry/core";
 
 /** @throws USAGE */
@@ -13,7 +13,7 @@ export function keyOf(options: { readonly key?: Signer | undefined } | undefined
   throw new AttestryError("USAGE", 'The option key must be a loaded key: { key: await loadKey("key.pem") }');
 }
 
-/** An option that is undefined counts as not given. */
+/** Drops the options that are undefined, since they count as not given. */
 export function defined<T extends object>(options: T): { [Name in keyof T]?: Exclude<T[Name], undefined> } {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as never;
 }

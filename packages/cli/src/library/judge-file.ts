@@ -1,4 +1,4 @@
-/** The report on one hashed file, whatever it is: a document, a credential, a guarded row or a recording. */
+/** Verifies one hashed file of any kind: a document, a credential, a guarded row or a recording. */
 import { existsSync } from "node:fs";
 import { pdfReader } from "../files/pdf.ts";
 import { readProofBytes } from "../files/proof.ts";

@@ -39,7 +39,7 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
   await run.finish({ ...stated, server, data, reason, exclude });
   if (problems[0] !== undefined) throw problems[0];
   const files = outcomes.map(([path, outcome]) => ({ path, ...notarizedOf(outcome) }));
-  const manifest = files.pop() as NotarizedFolder["manifest"]; // `finish` always reports it, and last
+  const manifest = files.pop() as NotarizedFolder["manifest"]; // `finish` always reports the manifest, as the last file
   return { manifest, files: files.sort((one, other) => (one.path < other.path ? -1 : 1)) };
 }
 

@@ -38,7 +38,7 @@ export interface NotarizeOptions extends NotaryOptions {
   readonly out?: string | undefined;
   /** The path of an earlier file's proof, which this file replaces, and the public reason. */
   readonly supersedes?: { readonly proof: string; readonly reason: string } | undefined;
-  /** Notarizes a file again that has a proof, even if it changed. The earlier proof is kept. */
+  /** Notarizes a file again even if it has a proof, and even if it has changed. The earlier proof is kept. */
   readonly force?: boolean | undefined;
   /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
   readonly store?: boolean | undefined;
@@ -52,7 +52,7 @@ export interface NotarizeOptions extends NotaryOptions {
 
 /** A file that has a proof. */
 export interface Notarized {
-  /** `already`: it had a proof of this content, so nothing was registered. */
+  /** `already`: the file had a proof of this content, so nothing was registered. */
   readonly status: "notarized" | "already";
   /** The path of its proof. */
   readonly proof: string;
@@ -143,7 +143,7 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly row?: ShownRow | undefined;
   /** For a recording: which of its segments the file holds. */
   readonly segments?: SegmentsReport | undefined;
-  /** Show these whatever the verdict. */
+  /** Warnings to show to the user, whatever the verdict. */
   readonly warnings: readonly string[];
 }
 
@@ -174,7 +174,7 @@ export interface FileInFolder extends FileVerification {
   readonly manifest?: Readonly<Record<"missing" | "added" | "changed" | "unchecked", readonly string[]>> | undefined;
 }
 
-/** Who reads a register. Without a key or a token, you see what is public. */
+/** The identity with which a register is read. Without a key or a token, you see only public data. */
 export interface ReadOptions extends NotaryOptions {
   /** The key of a party or an official, who may see more. */
   readonly key?: Signer | undefined;
@@ -231,7 +231,7 @@ export interface StepOptions extends ReadOptions {
 /** A party: a loaded key, the path of a PEM file with its public key, or a key or id as the commands print them. */
 export type PartyKey = string | { readonly publicKey: PublicKey };
 
-/** Who approves. */
+/** The approver. */
 export interface ApproveOptions extends ReadOptions {
   /** The key of a party or an official whose approval the rules require. */
   readonly key: Signer;
@@ -247,7 +247,7 @@ export interface Application extends ApplicationState {
   readonly application: number;
   /** Only `registered` has changed the record. `refused` is final. */
   readonly state: "received" | "waiting" | "registered" | "refused";
-  /** Why it waits or was refused, as a sentence for people. */
+  /** Why the application waits or was refused, as a readable sentence. */
   readonly message: string;
   /** What the step changes, a line for each change. */
   readonly changes: readonly string[];
@@ -267,7 +267,7 @@ export interface VouchedChange {
   readonly removed?: boolean | undefined;
 }
 
-/** Where the guard is. */
+/** The guard's address and token. */
 export interface VouchOptions {
   /** The address that `attestry guard run` prints. */
   readonly guard: string;

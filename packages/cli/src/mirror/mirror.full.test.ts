@@ -1,4 +1,4 @@
-/** Mirrors of real notaries: what they answer, how they grow, and that they are never wrong. */
+/** Mirrors of real notaries: their answers, their growth, and that they never cause a wrong verdict. */
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";
@@ -72,7 +72,7 @@ function ask(whom: TestServer | Pick<MirrorStore, "get">, question: Question, tr
   return judge(question, { trust, pins: { list: () => [], add() {} }, reach: () => reachNotary(options) });
 }
 
-/** The outcome, or "unknown" where it leaves open whether there is a later statement. */
+/** The outcome, or "unknown" if it is left open whether there is a later statement. */
 function told({ outcome, report }: Answer): string {
   const isOpen = report?.checks.some(({ name, status }) => name === "later" && status === "unknown");
   return isOpen && outcome === "verified" ? "unknown" : outcome.replace(/incomplete|unreachable/, "unknown");
@@ -356,7 +356,7 @@ test("of many heads in one second only a few are fetched, and each entry keeps i
   }
 });
 
-test("a mirror has nothing of a closed register, and names no issuer who has not registered", async (t) => {
+test("a mirror has no data of a closed register, and names no issuer who has not registered anything", async (t) => {
   const server = await startTestServer(t);
   const admin = { url: server.url, token: server.token };
   const fields = { name: "Zelda Quixote", "date-of-birth": "2020-03-04", mother: "Mara Diaz-Quixote" };

@@ -1,4 +1,4 @@
-/** What a monitor finds at real notaries, and at logs that misbehave. */
+/** A monitor's findings at real notaries, and at logs that misbehave. */
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { type TestContext, test } from "node:test";
@@ -48,7 +48,7 @@ async function copyOf(t: TestContext, server: TestServer): Promise<string> {
   return copy;
 }
 
-/** The notary's answers, changed for the paths that match. */
+/** Passes on the notary's answers, and changes those for the matching paths. */
 function changing(path: RegExp, change: (bytes: Uint8Array) => Uint8Array | Response): typeof fetch {
   return async (url, init) => {
     const answer = await fetch(url, init);

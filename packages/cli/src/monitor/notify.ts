@@ -14,7 +14,10 @@ export function webhookUrl(option: string | undefined): URL | undefined {
   );
 }
 
-/** Resolves when the receiver has accepted it. @throws UNAVAILABLE_SERVER; USAGE_FILE, MALFORMED_NOTE for the file */
+/**
+ * Resolves when the receiver has accepted the report.
+ * @throws UNAVAILABLE_SERVER; USAGE_FILE, MALFORMED_NOTE for the file
+ */
 export async function postReport(webhook: URL, path: string): Promise<void> {
   const note = readNote(path);
   const report = reportIn(note);

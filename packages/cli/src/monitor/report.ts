@@ -34,7 +34,7 @@ export interface MonitorReport extends Readonly<Observed> {
   readonly version: string;
   /** Verifier key of the monitor. */
   readonly signer: string;
-  /** SHA-256 of the report before it, so that none can be left out. */
+  /** SHA-256 of the previous report, so that no report can be left out unnoticed. */
   readonly previous?: string | undefined;
   readonly lastAlarm?: string | undefined;
 }
@@ -58,7 +58,7 @@ export function readNote(path: string): Note {
   return parseNote(`${readText(path).replace(/\r\n?/g, "\n").trim()}\n`);
 }
 
-/** Checks no signature. Undefined for a note that is not a report. */
+/** Parses the report in a note, without checking its signature. Undefined if the note is not a report. */
 export function reportIn({ text }: Note): MonitorReport | undefined {
   try {
     const report = JSON.parse(text);

@@ -43,7 +43,11 @@ function checksumOf(saved: Saved): string {
   return encodeHex(sha256(encodeUtf8(JSON.stringify(saved))));
 }
 
-/** An SQLite lock, which ends with the process however that ends. Keep the result until it is closed. @throws CONFLICT_LOCKED */
+/**
+ * Takes an SQLite lock, which is released when the process ends for any reason. Hold a reference to the result until
+ * you close it.
+ * @throws CONFLICT_LOCKED
+ */
 export function lockState(path: string): { close(): void } {
   try {
     const lock = new DatabaseSync(`${path}.lock`);

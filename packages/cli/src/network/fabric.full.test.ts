@@ -1,5 +1,5 @@
 /**
- * A Fabric network from its start on, each member with a folder of its own. Orderers and peers are stand-ins, unless
+ * The life cycle of a Fabric network, with a separate folder for each member. Orderers and peers are stand-ins, unless
  * $ATTESTRY_FABRIC_HOME names Fabric's distribution; the chaincode is the real one.
  */
 import assert from "node:assert/strict";

@@ -9,7 +9,9 @@ import { planNetworks } from "../serve/planning.ts";
 
 const skip = spawnSync("script", ["--version"]).status !== 0 && "no script of util-linux to make a terminal";
 
-test("on a terminal, new asks for what the options leave open, and again after a wrong answer", { skip }, async (t) => {
+test("on a terminal, new prompts for missing options, and prompts again after an invalid answer", {
+  skip,
+}, async (t) => {
   const home = temporaryHome(t);
   const command = '"$PROGRAM" network new n --domain ledger.invalid --may-join Health';
   const env = { ...process.env, PROGRAM: join(import.meta.dirname, "../../bin/attestry") };

@@ -1,4 +1,4 @@
-/** What the commands of `attestry network` share. */
+/** Shared by the commands of `attestry network`. */
 import type { Command } from "commander";
 
 export const load = (): Promise<typeof import("@attestry/network")> => import("@attestry/network");

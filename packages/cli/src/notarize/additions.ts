@@ -1,4 +1,4 @@
-/** What `seal` adds to a PDF before it is registered: the agency's signature, and a printed address. */
+/** The additions that `seal` makes to a PDF before it is registered: the agency's signature, and a printed address. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { PdfCertificate } from "@attestry/server/pades";
 import { serverUrl } from "../settings/settings.ts";

@@ -13,7 +13,7 @@ import type { Identity } from "../settings/identity.ts";
 import { checkForm, checkText } from "../settings/settings.ts";
 import type { VaultConnection } from "./store.ts";
 
-/** What the user states about the files. */
+/** The user's claims about the files. */
 interface Claims {
   readonly subject?: string | undefined;
   readonly type?: string | undefined;

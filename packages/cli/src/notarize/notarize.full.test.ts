@@ -268,7 +268,7 @@ describe("notarize", () => {
       if (bodies.length > 1) return forward();
       const headers = { "content-type": "application/cbor" };
       await fetch(`${notary.url}/v1/entries`, { method: "POST", headers, body: new Uint8Array(body) });
-      drop(); // it was registered, but the answer is lost
+      drop(); // the statement was registered, but the answer is lost
     });
     const { code, values } = await runJson(
       ["notarize", "a.pdf", "b.pdf", "--server", server.url, "--data", notary.data],

@@ -37,7 +37,10 @@ export interface NotarizeOptions extends StatementOptions {
 
 /** The result for a file. */
 export type Outcome =
-  /** Its proof was written; an earlier one of that name was kept as `kept` unless it was empty. `wasDamaged`: that one was not a valid proof file. */
+  /**
+   * The file's proof was written. An earlier proof of that name was saved as `kept` unless it was empty. `wasDamaged`:
+   * the earlier proof was not a valid proof file.
+   */
   | {
       status: "notarized";
       proofPath: string;
@@ -47,13 +50,13 @@ export type Outcome =
       wasDamaged?: true;
       object?: string;
     }
-  /** It already had a proof of this content. `object`: its id in the vault. */
+  /** The file already had a proof of this content. `object`: its id in the vault. */
   | { status: "already"; proofPath: string; digest: Uint8Array; object?: string }
-  /** Its proof is of other content, or differs from the options; nothing was changed. */
+  /** The file's proof is of other content, or differs from the options; nothing was changed. */
   | { status: "changed" | "differs"; proofPath: string; error: AttestryError }
-  /** It has no proof because of its own error. */
+  /** The file has no proof because of its own error. */
   | { status: "failed"; error: AttestryError }
-  /** It has no proof because the run was stopped by another error. */
+  /** The file has no proof because another error stopped the run. */
   | { status: "left"; error: AttestryError };
 
 export interface NotarizeEvents {

@@ -1,4 +1,6 @@
-/** What a file's existing proof says: a file that has one is not registered again, unless requested. */
+/**
+ * The status of a file's existing proof. A file that has a proof is not registered again unless the user asks for that.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import {
@@ -20,12 +22,12 @@ export interface Wanted {
 }
 
 /**
- * `proven`: it has a proof of this content with the requested claims. `differs`: with other claims. `changed`: its
- * proof is of other content. `open`: there is no proof.
+ * `proven`: the file has a proof of this content with the requested claims. `differs`: its proof has other claims.
+ * `changed`: its proof is of other content. `open`: there is no proof.
  */
 export type ProofStatus = "proven" | "differs" | "changed" | "open";
 
-/** According to the proof's content; its signatures are checked by `verify`. */
+/** Reads the status from the proof's content alone; `verify` checks its signatures. */
 export function proofStatus(proofPath: string, digest: Uint8Array, wanted: Wanted): ProofStatus {
   const statement = statementAt(proofPath);
   if (statement === undefined) return "open";

@@ -60,7 +60,7 @@ export async function registerPatiently(
     const answers = await notary.register(open.map((position) => statements[position] as Uint8Array));
     for (const [at, answer] of answers.entries()) results[open[at] as number] = answer;
     open = open.filter((position) => isPutOff(results[position]));
-    if (open.length > 0 && !isLast) throw new AttestryError("PUSHBACK"); // so that the rest is sent again
+    if (open.length > 0 && !isLast) throw new AttestryError("PUSHBACK"); // so that the remaining statements are sent again
     return results;
   };
   return retry(registerOpen, (error, failures) =>

@@ -131,7 +131,7 @@ test("a key on a token signs", { skip: missingHsm ?? skip }, async () => {
   assert.equal(signerOf("title.sealed.pdf"), "Deeds");
 });
 
-test("the notary signs its extracts and certificates, and an extract's proof file fits it", { skip }, async () => {
+test("the notary signs its extracts and certificates, and an extract matches its proof file", { skip }, async () => {
   writeFileSync(at("land.csv"), "number,holder,share,parcel,area\n4711,A. Moreau,1,P1,660\n");
   await online("register", "import", "land", "land.csv");
   await online("register", "extract", "land", "4711", "--out", "extract.pdf");

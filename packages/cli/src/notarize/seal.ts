@@ -77,7 +77,7 @@ interface Input {
   readonly mode: number;
 }
 
-/** A PDF that is sealed already is checked, and copied as it is if the user named where it should go. */
+/** Checks a PDF that is already sealed, and copies it unchanged if the user named an output path. */
 async function passOnSealed(
   { path, pdf, mode }: Input,
   { original, proof }: { readonly original: Uint8Array; readonly proof: Uint8Array },

@@ -19,7 +19,7 @@ export interface StoreSegmentsOptions {
 
 const contentType = "application/cose";
 
-/** Does nothing for a proof of anything else, or one that is stored already. @throws as storing any file */
+/** Does nothing if the proof is not of a recording, or is stored already. @throws the errors of storing a file */
 export async function storeSegments(
   proofPath: string,
   connection: StatementContext & { readonly vault: VaultClient },

@@ -11,7 +11,7 @@ import { writeFileWhole } from "../files/write-file.ts";
 /** An upload, with the file's state at that time. */
 export interface JournalEntry {
   readonly server: string;
-  /** Absolute. */
+  /** The file's absolute path. */
   readonly path: string;
   readonly size: number;
   /** Nanoseconds of Unix time. */

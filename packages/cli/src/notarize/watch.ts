@@ -43,7 +43,7 @@ const rescanEvery = 5000;
 const gatherFor = 200;
 const longestWait = 60_000;
 
-/** Runs until it is stopped, or with `once` until nothing is left to do. @throws errors that waiting does not cure */
+/** Runs until it is stopped, or with `once` until nothing is left to do. @throws errors that are not temporary */
 export async function watchAndNotarize(options: WatchOptions, events: WatchEvents): Promise<void> {
   const bell = createBell(options.folder, options.stop);
   const scanner = createScanner(options, events.walk);
@@ -123,7 +123,7 @@ function createScanner({ folder, out, quiet, exclude }: WatchOptions, walkEvents
       onBytes,
       onOutcome(file, outcome) {
         const error = "error" in outcome ? outcome.error : undefined;
-        if (error?.code === "CONFLICT_FILE_CHANGED") return; // it is still being written
+        if (error?.code === "CONFLICT_FILE_CHANGED") return; // the file is still being written
         if (error?.facts.retry) {
           if (outcome.status === "failed") trouble = error;
           return;

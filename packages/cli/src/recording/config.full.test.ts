@@ -28,7 +28,7 @@ function configured(name: string, sources: readonly unknown[], more = {}): strin
   return path;
 }
 
-/** Starts the recorder; returns its page's address once it is there. */
+/** Starts the recorder; returns the address of its status page once that is up. */
 async function startRecorder(path: string) {
   const child = start(["record", "--config", path], { home });
   suite.after(() => void child.kill("SIGKILL"));

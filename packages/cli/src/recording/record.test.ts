@@ -178,7 +178,7 @@ test("a file that is copied into the folder is timed by its own timestamps, not 
   mkdirSync(camera);
   const child = start(["record", camera, "--name", "drone", "--out", out, ...notaryArgs], { home });
   t.after(() => child.kill("SIGKILL"));
-  await once(child.stderr as Readable, "data"); // it has started watching
+  await once(child.stderr as Readable, "data"); // the recorder has started watching
   const log = join(camera, "flight.tlog");
   writeFileSync(log, flightLog(60));
   await once(child.stdout as Readable, "data");
@@ -285,7 +285,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   assert.deepEqual(segments.altered, [{ from: 2, to: 3 }]);
 });
 
-test("it records while offline, and the next run registers it", async (t) => {
+test("the recorder works while offline, and the next run registers the recording", async (t) => {
   const cut = createServer((line) => line.destroy());
   await once(cut.listen(0, "127.0.0.1"), "listening");
   t.after(() => cut.close());

@@ -13,7 +13,7 @@ import { bytesFrom, millisecondsFrom, segmentSize } from "./size.ts";
 /** One source, from the options or the file's `sources`. */
 export interface SourceSettings {
   readonly name: string;
-  /** Undefined: only what earlier runs left is registered. */
+  /** If undefined, nothing is recorded, and only the backlog of earlier runs is registered. */
   readonly source: string | undefined;
   readonly segment: SegmentSize;
   readonly store: boolean;
@@ -24,7 +24,7 @@ export interface SourceSettings {
   readonly headers: Readonly<Record<string, string>> | undefined;
   /** Milliseconds until the next recording starts; undefined: as long as one proof can hold. */
   readonly longest: number | undefined;
-  /** Bytes of its uploaded recordings to keep on disk. */
+  /** How many bytes of this source's uploaded recordings to keep on disk. */
   readonly keep: number | undefined;
 }
 

@@ -20,7 +20,7 @@ test("an interrupted upload resumes where it stopped when the recorder restarts"
   const entries = () =>
     existsSync(journal) ? readdirSync(journal).filter((name) => /^[0-9a-f]{32}\.json$/.test(name)) : [];
   while (entries().length === 0) await sleep(50);
-  await sleep(700); // some of it is sent by now
+  await sleep(700); // part of the recording is sent by now
   first.kill("SIGKILL");
   await once(first, "exit");
   const begun = JSON.parse(readFileSync(join(journal, entries()[0] ?? ""), "utf8"));

@@ -46,7 +46,7 @@ export interface ChangeOptions {
   readonly holds?: readonly string[];
 }
 
-/** The record that a change applies to. Version 0: it does not exist yet. */
+/** The record that a change applies to. Version 0 means that the record does not exist yet. */
 export type RecordNow = Pick<RegisterRecord, "number" | "version" | "holders" | "entries" | "parcels">;
 
 export interface Asked {

@@ -33,7 +33,7 @@ const mapping = {
   fields: { place: "Lage", outline: "outline" },
 };
 
-test("a register that was exported imports again to the same records, and no spreadsheet runs what is in it", async (t) => {
+test("an exported register imports again to the same records, and no spreadsheet runs its cells as formulas", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "titles.csv"), titles);
   writeFileSync(join(home, "mapping.json"), JSON.stringify(mapping));
@@ -85,7 +85,7 @@ test("a citizen shows that they were born before 2008, without revealing the dat
   assert.deepEqual([wrong.code, wrong.values[0].verdict], [1, "altered"]);
 });
 
-test("a person is erased on an order; extract and audit still hold, and say so", async (t) => {
+test("a person is erased on an order; the extract and the audit still pass, and mention the erasure", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n9101,Eve Erased,1/2\n9101,B. Diaz,1/2\n");
   writeFileSync(join(home, "order.txt"), "the court orders");

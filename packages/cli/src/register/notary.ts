@@ -1,4 +1,4 @@
-/** How the commands of `attestry register` reach the notary, and the options that they share. */
+/** Connects the commands of `attestry register` to the notary, and defines their shared options. */
 
 import { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "@attestry/core/client";
 import type { Command } from "commander";

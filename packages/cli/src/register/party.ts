@@ -1,4 +1,4 @@
-/** Parties as the command line names them. */
+/** Parses parties from command-line arguments. */
 import { existsSync } from "node:fs";
 import { AttestryError, encodeHex, parseThumbprintUri } from "@attestry/core";
 import { type Party, partyOf } from "@attestry/core/register";

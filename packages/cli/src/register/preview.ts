@@ -1,4 +1,4 @@
-/** The records that an import would make, for a person to check. */
+/** Prints the records that an import would create, for a person to check. */
 import type { OldRecord } from "@attestry/core/client";
 import { type GatheredRecord, sampleOf } from "@attestry/intake";
 import { type Output, plain } from "../terminal/output.ts";

@@ -91,7 +91,7 @@ test("without a token a record is shown without names, and nothing is imported",
   assert.equal(refused.values[0].error.code, "POLICY_UNAUTHORISED");
 });
 
-test("another table is mapped by what the dry run proposes", async (t) => {
+test("another table is imported with the column mapping that the dry run proposes", async (t) => {
   const home = temporaryHome(t);
   writeFileSync(join(home, "gb.csv"), "Blatt;Eigentümer;Anteil;Lage\n8201;Ä. Müller;1/1;Am Bach 3\n");
   writeFileSync(join(home, "more.csv"), "number,holder,share,remark,parcel,area\n8202,C,1/1,Am Bach 4,P82,660\n");
@@ -230,7 +230,7 @@ test("a frozen title cannot be sold; the waiting sale is registered once the fre
   assert.equal(values.at(-1)?.verdict, "verified", JSON.stringify(values.at(-1)));
 });
 
-test("the rules and who is in office change only with the approval of those in office", async (t) => {
+test("the rules and the office holders change only with the approval of the current office holders", async (t) => {
   const home = temporaryHome(t);
   const [officer, senior] = await officers();
   const added = await key("added");

@@ -1,4 +1,4 @@
-/** `attestry register steps`, `rules`, `appoint`: what a register's rules say, and who may change them. */
+/** `attestry register steps`, `rules`, `appoint`: shows and changes a register's rules and office holders. */
 import { existsSync } from "node:fs";
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RulesChange, RulesProposal } from "@attestry/core/client";

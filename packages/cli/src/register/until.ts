@@ -4,12 +4,18 @@
  */
 import { parseTime } from "../settings/time.ts";
 
-/** When an entry ends, in seconds of Unix time: as the day begins (UTC), or at the time. @throws USAGE */
+/**
+ * When an entry ends, in seconds of Unix time: at the start of the given day (UTC), or at the given time.
+ * @throws USAGE
+ */
 export function endOfEntry(text: string): number {
   return Math.floor(parseTime(text, "--until").getTime() / 1000);
 }
 
-/** When an order ends, in seconds of Unix time: with the day's last second (UTC), or at the time. @throws USAGE */
+/**
+ * When an order ends, in seconds of Unix time: at the last second of the given day (UTC), or at the given time.
+ * @throws USAGE
+ */
 export function endOfOrder(text: string): number {
   return Math.floor(parseTime(text, "--until", 86_399).getTime() / 1000);
 }

@@ -1,4 +1,4 @@
-/** What a proof's renewals say, unchecked, for `attestry inspect`. */
+/** Describes a proof's renewals for `attestry inspect`, without checking them. */
 import { isAttestryError, maxRenewals, parseProofFile } from "@attestry/core";
 import { parseRenewal, parseSeal, renewalKeyName } from "@attestry/core/renewal";
 

@@ -88,7 +88,8 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
   const anchoring = [timeStampAuthority({ url: tsa, roots: [certificates.root], everyMs: 1000 })];
   const options = { database, anchoring, noticeTimes, publicUrl: url };
 
-  // The first notary makes the keys. The one that joins by `up` is a process of its own, and leads since it is oldest.
+  // The first notary creates the keys. The notary that joins by `up` runs in a separate process, and leads because it
+  // is the oldest.
   await (await startCopy(t, { data, database })).close();
   const env = { ATTESTRY_PASSPHRASE: passphrase, ATTESTRY_DATABASE: database };
   const file = join(home, "notary.join");
@@ -155,7 +156,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     await server.sql(database, "DELETE FROM attestry.access_session WHERE provider IS NULL");
   });
 
-  await t.test("a device enrolls once, and registers, reports and uploads anywhere", async () => {
+  await t.test("a device enrolls once, and then registers, reports and uploads at any notary", async () => {
     const [devices, camera] = [createDeviceClient(contact), createIssuer()];
     const { signer } = camera;
     const statement = (claims = {}) => camera.statement({ ...claims, issuer: "camera" });
@@ -175,7 +176,7 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
     await vault.commit(id, await statement({ digest: sha256(content) }), "filing");
   });
 
-  await t.test("a guard's reports and alarms are the same on all", async () => {
+  await t.test("a guard's reports and alarms are the same on all notaries", async () => {
     const scan = inventGuard("county", one.issuer);
     for (const found of [{}, { alarms: [changedOwner] }, {}]) {
       const report = await scan(one, found);
@@ -191,28 +192,31 @@ test("three notaries behind a balancer act as one", { skip }, async (t) => {
   const isStampedEverywhere = async (): Promise<boolean> =>
     (await everywhere(statusAt)).every(({ treeSize, anchoring }) => anchoring?.places[0]?.finalSize === treeSize);
 
-  await t.test("one notary leads and anchors; when it freezes another does, and nobody signs in again", async (t) => {
-    await until(isStampedEverywhere);
-    const leaders = await everywhere(async (at) => (await statusAt(at)).leader);
-    assert.equal(new Set(leaders.map((who) => who?.name)).size, 1);
-    assert.match((await run(["status", "--server", url], { home })).stdout, /notaries +✓ 3 running; .* leads/);
-    const before = stamps;
-    await one.batch([await one.issuer.statement()]);
-    await until(async () => stamps > before && (await isStampedEverywhere()));
-    assert.equal(stamps, before + 1);
-    t.after(() => void leader.process.kill("SIGCONT"));
-    leader.process.kill("SIGSTOP");
-    urls.shift();
-    const { checkpoints } = await other.batch([await other.issuer.statement()]);
-    assert.equal(checkpoints.length, 1);
-    await until(async () => stamps > before + 1 && (await isStampedEverywhere()));
-    await until(async () => (await everywhere(statusAt)).some((status) => status.leader?.isThisNotary));
-    assert.deepEqual(await thrice(isSignedIn), [true, true, true]);
-    leader.process.kill("SIGCONT");
-    await until(async () => (await statusAt(one)).notaries === 3);
-    assert.equal((await statusAt(leader)).leader?.isThisNotary, false);
-    await leader.kill();
-  });
+  await t.test(
+    "one notary leads and anchors; when it freezes another takes over, and nobody has to sign in again",
+    async (t) => {
+      await until(isStampedEverywhere);
+      const leaders = await everywhere(async (at) => (await statusAt(at)).leader);
+      assert.equal(new Set(leaders.map((who) => who?.name)).size, 1);
+      assert.match((await run(["status", "--server", url], { home })).stdout, /notaries +✓ 3 running; .* leads/);
+      const before = stamps;
+      await one.batch([await one.issuer.statement()]);
+      await until(async () => stamps > before && (await isStampedEverywhere()));
+      assert.equal(stamps, before + 1);
+      t.after(() => void leader.process.kill("SIGCONT"));
+      leader.process.kill("SIGSTOP");
+      urls.shift();
+      const { checkpoints } = await other.batch([await other.issuer.statement()]);
+      assert.equal(checkpoints.length, 1);
+      await until(async () => stamps > before + 1 && (await isStampedEverywhere()));
+      await until(async () => (await everywhere(statusAt)).some((status) => status.leader?.isThisNotary));
+      assert.deepEqual(await thrice(isSignedIn), [true, true, true]);
+      leader.process.kill("SIGCONT");
+      await until(async () => (await statusAt(one)).notaries === 3);
+      assert.equal((await statusAt(leader)).leader?.isThisNotary, false);
+      await leader.kill();
+    },
+  );
 
   await t.test("an alarm shows on all notaries, is sent even if its notary stops, and any audit ends it", async () => {
     smtp.isDown = true;

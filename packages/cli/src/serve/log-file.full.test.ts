@@ -20,7 +20,7 @@ test("a log file that cannot be written loses lines, stops nothing, and later sa
   });
   const logger = pino({}, file);
   logger.warn("first");
-  room = 5; // the next is cut short
+  room = 5; // the next line is truncated
   for (const message of ["second", "third", "fourth"]) logger.warn(message);
   room = 1_000_000;
   logger.warn("fifth");

@@ -34,7 +34,7 @@ test("a plan is made, and each obstacle to running it is reported with its remed
   assert.deepEqual([alone.code, /--network/.test(alone.stderr)], [2, true]);
 });
 
-/** All that is in a folder, as text. */
+/** The contents of all files in a folder, as text. */
 function contentOf(folder: string): string {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
   return names.filter((name) => statSync(name).isFile()).map((name) => readFileSync(name, "latin1")).join("\n"); // biome-ignore format: one line

@@ -1,4 +1,4 @@
-/** What a device got when it was enrolled by a code: its token, in the data folder. */
+/** The token that a device received when it was enrolled with a code, stored in the data folder. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readText } from "./settings.ts";

@@ -22,9 +22,9 @@ import { isVbsKey, openWindowsKey } from "./vbs-key.ts";
 
 export interface Identity {
   readonly signer: Signer;
-  /** CWT `iss` of its statements. */
+  /** CWT `iss` of the signer's statements. */
   readonly issuer: string;
-  /** DER, its own certificate first. */
+  /** The certificates in DER, starting with the signer's. */
   readonly chain?: readonly Uint8Array[] | undefined;
 }
 
@@ -108,7 +108,7 @@ export async function identityOf(
   return { signer, issuer: issuer ?? (await enrolledName(signer, notary)) };
 }
 
-/** How an administrator enrolls this key. */
+/** The instructions for an administrator to enroll this key. */
 export function enrolmentHint(identity: Identity): string {
   const then = "then run the same command again. To enroll it";
   if (identity.chain !== undefined)

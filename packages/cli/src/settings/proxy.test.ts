@@ -20,9 +20,9 @@ function nameOf(command: Command): string {
 
 /** Commands and groups that never contact a notary. Every other command, a new one too, must take both options. */
 const withoutNotary = [
-  ...["demo", "up", "witness"], // they are servers
-  ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // they open a folder
-  ...["inspect", "proof check", "proof export", "register disclose", "renew files", "renew key"], // they read files
+  ...["demo", "up", "witness"], // these commands are servers
+  ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // these commands open a data folder
+  ...["inspect", "proof check", "proof export", "register disclose", "renew files", "renew key"], // these commands only read files
   ...["trust export", "trust show", "install", "network"],
   ...["account", "approve", "chaincode", "cordapp", "resign", "rotate-log-key", "status", "trust"].map(
     (name) => `ledger ${name}`,

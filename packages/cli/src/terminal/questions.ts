@@ -1,4 +1,4 @@
-/** Asks on the terminal for what the options have left open. */
+/** Prompts on the terminal for values that the options do not give. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { plain } from "./output.ts";
 

@@ -1,4 +1,4 @@
-/** `trust new --from`: what a new trust file keeps of the one before it. */
+/** `trust new --from`: carries the earlier trust file's contents over into the new one. */
 import { isDeepStrictEqual } from "node:util";
 import { readText } from "../settings/settings.ts";
 import { readTrust } from "./read.ts";

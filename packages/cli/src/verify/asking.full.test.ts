@@ -1,4 +1,4 @@
-/** What the notary is asked during verification. Neither an edited proof file nor a proxy may steer the questions. */
+/** The queries to the notary during verification. Neither an edited proof file nor a proxy may change them. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";

@@ -80,7 +80,8 @@ async function dossier(t: TestContext): Promise<{ home: string; proof: Buffer; b
   const again = await refresh("deed.pdf.proof");
   assert.match(again.stdout, /^= deed\.pdf\.proof: nothing new \(1 ledger anchor, 1 time stamp\)\n$/);
 
-  // What the expert is given on paper: the keys of log and witness, the block's hash or the validators, the authority's root.
+  // The expert gets these on paper: the keys of log and witness, the block's hash or the validators, the authority's
+  // root.
   const { receiptKey } = await readStatus(notary.url);
   const [listed, inspected] = await Promise.all([
     runJson(["anchors", "--server", notary.url], { home }),

@@ -1,4 +1,7 @@
-/** Credentials are verified by the part that their issuer signed; the rest is what their holder chose to show. */
+/**
+ * Credentials are verified by the part that their issuer signed; the rest consists of the claims that their holder
+ * chose to disclose.
+ */
 import { readFileSync } from "node:fs";
 import { decodeHex, decodeSavedText, equalBytes, isAttestryError, sha256 } from "@attestry/core";
 import type { ShownCredential } from "@attestry/core/credential";

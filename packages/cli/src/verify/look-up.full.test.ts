@@ -54,7 +54,7 @@ describe("looking up a file without its proof", () => {
     assert.equal((await verify("superseded")).entry.index, again.index);
   });
 
-  test("what was registered twice and revoked once is verified, with a warning that says so", async () => {
+  test("a file that was registered twice and revoked once is verified, with a warning that says so", async () => {
     await clerk.enter("twice");
     const again = await clerk.enter("twice", { subject: "again" });
     await clerk.enter("twice", about(again, "revokes"));

@@ -53,7 +53,7 @@ function isRecord(path: string, contents: Set<string>): boolean {
   try {
     proof = readProof(path);
   } catch {
-    return true; // damaged: its name says that it was a proof
+    return true; // a damaged file counts as a proof because of its name
   }
   const { digest, relation } = proof.statement;
   const hash = encodeHex(digest);

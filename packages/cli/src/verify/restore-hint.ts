@@ -1,4 +1,4 @@
-/** What to do about a proof file that cannot be read. */
+/** Advice for restoring a proof file that cannot be read. */
 import { commandToRestore } from "../files/proof.ts";
 import type { FileReport } from "./verification.ts";
 

@@ -120,7 +120,7 @@ export function describeExtent(report: SegmentsReport, name: string, contentType
   return [...from, ...(gaps.length === 0 ? [] : [`Nothing was recorded ${silent.join(", ")}${rest}.`])].join(" ");
 }
 
-/** Which channels and seconds of a redacted file are the recording's, and which its signer changed. */
+/** Describes which channels and seconds of a redacted file are original, and which its signer changed. */
 export function describeRedacted(report: SegmentsReport, name: string, signer: string, reason?: string): string {
   const { parts = [], altered, added } = report;
   const list = (spans: readonly Span[]): string => spans.map((span) => spanText(span, report)).join(", ");

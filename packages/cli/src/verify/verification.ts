@@ -62,7 +62,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly revisionLength?: number | undefined;
   /** The parts of a recording in the file. */
   readonly segments?: SegmentsReport | undefined;
-  /** What a credential shows of a register's record. */
+  /** The claims that a register's credential discloses. */
   readonly credential?: Pick<ShownCredential, "register" | "record" | "version" | "hidden"> & {
     readonly shown: ShownCredential["claims"];
   };
@@ -70,7 +70,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly row?: ReadRowProof["row"];
   /** If the file is a manifest: how its folder differs from it. */
   readonly manifest?: ManifestReport | undefined;
-  /** What a camera itself signed in a video. */
+  /** The camera's own signature in a video. */
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, when the expected path has another file's. */
   readonly ownProof?: string | undefined;

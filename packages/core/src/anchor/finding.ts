@@ -1,6 +1,6 @@
 /** The result of checking an anchor, whatever its kind. */
 
-/** What a good anchor shows. */
+/** The facts that a valid anchor proves. */
 export interface Finding<Ledger> {
   /**
    * The block's time, whole seconds since 1970: the checkpoint existed by then, provided that the block is on the chain
@@ -11,12 +11,12 @@ export interface Finding<Ledger> {
   /** As the chain's own nodes give it: 32 bytes. */
   readonly blockHash: Uint8Array;
   /**
-   * What shows that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash; or
-   * nothing. `unproven` means only that the proof is self-consistent: anyone can make up such a block.
+   * The evidence that the block is on the chain: the `ledger`'s validators sealed it; or the `ledger` names its hash;
+   * or there is none. `unproven` means only that the proof is self-consistent: anyone can make up such a block.
    */
   readonly finality: "sealed" | "pinned" | "unproven";
   /** The trusted ledger that the anchor passed for. */
   readonly ledger: Ledger;
-  /** The organizations that signed, by what they did, where the ledger names them: `{ orderers: ["County", "Court"] }`. */
+  /** The organizations that signed, by role, if the ledger names them: `{ orderers: ["County", "Court"] }`. */
   readonly signers?: Readonly<Record<string, readonly string[]>> | undefined;
 }

@@ -15,16 +15,19 @@ export interface LedgerKind<Anchor extends AnchoredCheckpoint, Ledger> {
   check(anchor: Anchor, checkpoint: AnchoredCheckpoint, ledgers: readonly Ledger[]): Promise<Finding<Ledger>>;
   /** The ledger that the anchor claims to be on; not trusted. */
   ownLedger(anchor: Anchor): Ledger;
-  /** What identifies the ledger, for programs. */
+  /** The ledger's identifiers as data. */
   facts(ledger: Ledger): Readonly<Record<string, string | number>>;
-  /** The same for people: "chain 31337, contract 0x…". */
+  /** The ledger's identifiers as text: "chain 31337, contract 0x…". */
   describe(ledger: Ledger): string;
-  /** Where on the ledger, for programs: `{ block: 12 }`. */
+  /** The anchor's position on the ledger, as data: `{ block: 12 }`. */
   positionFacts(finding: Finding<Ledger>): Readonly<Record<string, string | number>>;
-  /** The same for people: "block 12". */
+  /** The anchor's position on the ledger, as text: "block 12". */
   describePosition(finding: Finding<Ledger>): string;
-  /** Who attests that it is there, for people: "the validators of the county's ledger". */
+  /** Who attests that the anchor is on the ledger, as text: "the validators of the county's ledger". */
   describeProof(finding: Finding<Ledger>): string;
-  /** What a trust file must name, so that an anchor is known to be on the ledger. @param isNamed whether it names the ledger */
+  /**
+   * What a trust file must name, so that an anchor is known to be on the ledger.
+   * @param isNamed whether the trust file already names the ledger
+   */
   neededTrust(isNamed: boolean): string;
 }

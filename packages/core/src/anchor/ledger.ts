@@ -7,5 +7,5 @@ import type { Finding } from "./finding.ts";
 /** A ledger that may vouch for checkpoints. */
 export type TrustedLedger = CordaLedger | EvmLedger | FabricLedger;
 
-/** What a good anchor shows, on a ledger of any kind. */
+/** The facts that a valid anchor proves, on a ledger of any kind. */
 export type AnchorFinding = Finding<TrustedLedger>;

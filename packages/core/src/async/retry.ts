@@ -1,4 +1,4 @@
-/** `@attestry/core/retry`: repeats what failed, and waits in between. All times are in milliseconds. */
+/** `@attestry/core/retry`: retries failed calls, with waits in between. All times are in milliseconds. */
 
 export interface PauseOptions {
   /** Ends the wait early. */

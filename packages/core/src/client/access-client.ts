@@ -1,7 +1,4 @@
-/**
- * A notary's tokens, client certificates, sessions, administrative actions and audits, for those who may manage or read
- * them.
- */
+/** A client for a notary's tokens, client certificates, sessions, administrative actions and audits. */
 
 import type { AccessToken, AdministrativeAction, AuditState, PortalSession } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
@@ -21,7 +18,7 @@ export interface AccessClient {
   addToken(token: NewAccessToken): Promise<AccessToken & { readonly token?: string }>;
   /** @throws NOT_FOUND when there is none or it is revoked already */
   revokeToken(id: string): Promise<AccessToken>;
-  /** Who is signed in at the portal. */
+  /** The users who are signed in at the portal. */
   listSessions(): Promise<readonly PortalSession[]>;
   /** Signs somebody out. @throws NOT_FOUND */
   endSession(id: string): Promise<void>;

@@ -1,6 +1,6 @@
 /**
- * A notary's answer to a batch of statements: read strictly, checked, and made into proof files. What the receipts of
- * one tree have in common, its signatures above all, is checked and encoded once; each entry's inclusion proof is
+ * A notary's answer to a batch of statements: read strictly, checked, and made into proof files. The parts that the
+ * receipts of one tree share, above all its signatures, are checked and encoded once; each entry's inclusion proof is
  * checked separately.
  */
 import { equalBytes } from "../bytes.ts";

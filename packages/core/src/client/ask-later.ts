@@ -25,7 +25,7 @@ export interface Verified {
 export type News =
   /** The entry's current proof, and later statements. `gap`: why the list may be incomplete. */
   | { readonly kind: "told"; readonly proof: Uint8Array; readonly later: Uint8Array[]; readonly gap?: AttestryError }
-  /** The notary has no such entry. `proven`: its index, where it is proven that the log had it. */
+  /** The notary has no such entry. `proven`: the entry's index, if the log is proven to have had it. */
   | { readonly kind: "absent"; readonly proven?: number }
   | { readonly kind: "another_log" | "other_keys" }
   | { readonly kind: "failed"; readonly error: AttestryError };

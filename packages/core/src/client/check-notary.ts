@@ -43,7 +43,7 @@ export interface ReachedNotary {
   isUnchanged?(entry: { readonly index: number; readonly leafHash: Uint8Array }): Promise<boolean>;
 }
 
-/** A notary as it was found: reached, or why not. */
+/** The result of contacting a notary: a connection, or the reason why there is none. */
 export type Reached = ReachedNotary | { readonly url: string; readonly error: AttestryError };
 
 /** Does not throw on a bad address or a bad answer. */
@@ -63,7 +63,7 @@ export async function reachWatched(options: NotaryClientOptions, answers: Watche
     let issuers: Promise<readonly EnrolledIssuer[]> | undefined;
     const listIssuers = (): Promise<readonly EnrolledIssuer[]> =>
       notary.listIssuers().catch((error: unknown) => {
-        issuers = undefined; // a failure is not remembered
+        issuers = undefined; // a failure is not cached
         throw error;
       });
     return {
@@ -91,7 +91,7 @@ export async function openIfMirror(
   return (await import("./mirror-client.ts")).openMirror(status, options);
 }
 
-/** Shown to the user whatever the verdict. */
+/** A warning that is shown to the user whatever the verdict. */
 export type Warning =
   /** The notary, or a proof, shows other keys for a log than the pinned ones: somebody may be impersonating it. */
   | { readonly kind: "keys_changed"; readonly pin: Pin; readonly shownBy: "notary" | "proof" }

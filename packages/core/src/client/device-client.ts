@@ -9,7 +9,7 @@ import { getJson, postJson } from "./notary-client.ts";
 export interface DeviceClient {
   /** Makes a code for a new device (role administrator). @throws CONFLICT_EXISTS when the name is in use */
   invite(name: string): Promise<DeviceCode>;
-  /** Enrolls this device's key. It takes no token. @throws POLICY_UNAUTHORISED when the code was used or has run out */
+  /** Enrolls this device's key. It needs no token. @throws POLICY_UNAUTHORISED when the code was used or has expired */
   enrol(code: string, key: PublicKey): Promise<EnrolledDevice>;
   /** Reports the device's health. It needs the device's own token. */
   report(report: DeviceReport): Promise<void>;

@@ -1,9 +1,9 @@
-/** Goes through the pages of a search. */
+/** Reads the pages of a search. */
 
 import type { EntrySummary } from "./api-types.ts";
 import type { EntryQuery, NotaryClient } from "./notary-client.ts";
 
-/** As many as a page may have. */
+/** The maximum page length. */
 const pageLength = 500;
 
 /** The newest entries, at most `limit`; `more` if there are others. @throws as `NotaryClient.find` */

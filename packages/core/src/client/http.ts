@@ -6,7 +6,7 @@ export interface HttpOptions {
   readonly url: string;
   /** Administrator's token, for the calls that need one. */
   readonly token?: string;
-  /** Milliseconds until an exchange is given up. Default 30,000. */
+  /** The time-out of an exchange in milliseconds. Default 30,000. */
   readonly timeout?: number;
   /** Instead of the runtime's own `fetch`. */
   readonly fetch?: typeof fetch;
@@ -20,7 +20,7 @@ export interface Exchange {
   readonly body?: Uint8Array | string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Bytes of answer that are read at most. Default 64 MiB. */
+  /** The most bytes of an answer that are read. Default 64 MiB. */
   readonly limit?: number;
 }
 

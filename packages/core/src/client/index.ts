@@ -1,4 +1,4 @@
-/** `@attestry/core/client`: talks to a notary. The one part of core that does I/O. */
+/** `@attestry/core/client`: HTTP clients for a notary. This is the only part of core that does I/O. */
 export { type AccessClient, createAccessClient, type NewAccessToken } from "./access-client.ts";
 export type { Registration } from "./answer.ts";
 export type * from "./api-types.ts";

@@ -10,7 +10,7 @@ import { type Answer, type JudgeContext, judge as judgeContent, type Question } 
 
 /**
  * Reads the whole file and applies the function to it, so that the bytes are not kept while a notary is asked.
- * Undefined when the file is no PDF, or longer than `maxSealedPdfLength`.
+ * Undefined if the file is not a PDF, or longer than `maxSealedPdfLength`.
  */
 export type ReadPdf = <T>(use: (pdf: Uint8Array) => T) => Promise<T | undefined>;
 

@@ -47,7 +47,7 @@ export interface Question {
 }
 
 export interface JudgeContext {
-  /** What a trust file says; without it logs are trusted by their pins. */
+  /** A trust file's content; without it logs are trusted by their pins. */
   readonly trust?: Trust | undefined;
   readonly pins: Pins;
   /** Connects to the notary. If it is omitted, no notary is asked. */

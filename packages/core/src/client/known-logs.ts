@@ -32,7 +32,7 @@ export interface Pins {
   add(keys: LogKeys, source: string): void;
 }
 
-/** `Pin.source` of keys that nobody but a proof has named. */
+/** `Pin.source` of keys that are known only from a proof. */
 export const proofItself = "the proof file itself";
 
 export { followPin, keysToPin, sameKeys, showsPin } from "../log-keys/pins.ts";

@@ -44,14 +44,14 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
       find: (query) => enqueue(() => notary.find(query)),
     },
     async isUnchanged({ index, leafHash }) {
-      if (reached.mirror !== undefined) return false; // it has no such route
+      if (reached.mirror !== undefined) return false; // a mirror has no such route
       const state = await stateOf(index);
       return state?.hasLater === false && state.leafHash === encodeHex(leafHash);
     },
   };
 }
 
-/** One request is under way at a time, and the next takes the questions that came meanwhile. */
+/** Sends one request at a time; the next one batches the questions that arrived meanwhile. */
 function gatherStates(send: Send): (index: number) => Promise<EntryState | undefined> {
   let open: number[] | undefined;
   const lock = createLock();

@@ -1,6 +1,6 @@
 /**
- * A mirror as a `NotaryClient`, so that verifiers and monitors need no second way of asking. Whatever is wrong with a
- * mirror's files is an UNAVAILABLE_* error, never "not found".
+ * A mirror as a `NotaryClient`, so that verifiers and monitors query it like a notary. Any defect in a mirror's files
+ * is an UNAVAILABLE_* error, never "not found".
  */
 import { decodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import type { PublicKey } from "../crypto/index.ts";
@@ -20,8 +20,8 @@ export interface OpenedMirror {
 }
 
 /**
- * Checks that the keys in the status signed the mirror's checkpoint and its map. Whether those keys are trusted is the
- * caller's question, as with a notary.
+ * Checks that the keys in the status signed the mirror's checkpoint and its map. The caller decides whether those keys
+ * are trusted, as with a notary.
  * @throws UNAVAILABLE_SERVER
  */
 export async function openMirror(shown: NotaryStatus, options: HttpOptions): Promise<OpenedMirror> {

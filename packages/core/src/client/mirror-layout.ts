@@ -1,4 +1,4 @@
-/** What the writer and the readers of a mirror share: its files' names, its keys and values (docs/format/mirror.md). */
+/** Shared by the writer and the readers of a mirror: its file names, keys and values (docs/format/mirror.md). */
 import { concatBytes, decodeUtf8, encodeUtf8, equalBytes } from "../bytes.ts";
 import { keyThumbprint, thumbprintUri } from "../cose/key.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -52,7 +52,7 @@ export function pageLoader(
 
 const cacheSize = 64;
 
-/** Remembers the results that were used last. A failure is not remembered. */
+/** An LRU cache of results. A failure is not cached. */
 export function createCache<Value>(): (name: string, load: () => Promise<Value>) => Promise<Value> {
   const cache = new Map<string, Promise<Value>>();
   return (name, load) => {

@@ -1,4 +1,4 @@
-/** What `judge()` answers, and how a report becomes an outcome. */
+/** The result types of `judge()`, and the conversion of a report into an outcome. */
 import type { Check, Report, Verdict } from "../verify/report.ts";
 import { isOpen } from "../verify/verify.ts";
 import type { Warning } from "./check-notary.ts";

@@ -11,7 +11,7 @@ interface RuleFile {
   entries: Record<string, object>;
 }
 
-/** Why this change to the land register's rules is refused. */
+/** Applies the change to the land register's rules, and returns the message with which it is refused. */
 function refusal(isOnLedger: boolean, change: (file: RuleFile) => void): string {
   const text = appoint(landRules, {}, undefined, isOnLedger ? ledger : undefined);
   const file = JSON.parse(text) as RuleFile;

@@ -12,15 +12,15 @@ import { refuseRules } from "./rules-json.ts";
 import { readApproval, type WrittenApproval } from "./written-approval.ts";
 
 /**
- * Whose approval is still missing before `next` may follow `before`. The notary's own settings need none: its key, its
- * address, and its first ledger.
+ * The approvals that are still missing before `next` may follow `before`. The notary's own settings need none: its key,
+ * its address, and its first ledger.
  * @param signed the parties with valid approvals of `next.draft`
  */
 export function missingForAmendment(before: Rules | undefined, next: Rules, signed: readonly Party[]): Missing[] {
   if (before === undefined || isOwnAffair(before, next)) return [];
   const { amend, officials } = before;
   const inOffice = (offices: readonly string[]): Party[] => offices.flatMap((office) => officials[office] ?? []);
-  if (amend.some((offices) => inOffice(offices).length === 0)) return []; // nobody could approve yet
+  if (amend.some((offices) => inOffice(offices).length === 0)) return []; // an office is still empty, so nobody could approve
   const seats = amend.map((offices) => inOffice(offices).filter((party) => signed.includes(party)));
   const filled = new Set(fill(seats).values());
   return amend.flatMap((offices, at) => (filled.has(at) ? [] : offices.map((as) => ({ as }))));
@@ -74,7 +74,7 @@ function checkPositions(before: Rules, next: Rules): void {
     refuseRules(`entries.${turned}`, "on a ledger it cannot change whether it only blocks steps");
 }
 
-/** The rule file with the approvals of those in office, who signed its `draft`. @throws MALFORMED_RULES */
+/** Adds the officials' approvals of its `draft` hash to the rule file. @throws MALFORMED_RULES */
 export function withApprovals(text: string, approvals: readonly WrittenApproval[]): string {
   const approved = `${JSON.stringify({ ...(JSON.parse(text) as object), approvals }, undefined, 2)}\n`;
   parseRules(approved);
@@ -90,7 +90,7 @@ export function rulesFor(named: Rules, inForce: Rules): Rules | undefined {
   return named.terms === inForce.terms ? { ...inForce, hash: named.hash } : undefined;
 }
 
-/** One thing that the next version changes. */
+/** One difference between two versions of the rules. */
 export type RulesDifference =
   | { readonly about: "office"; readonly name: string; readonly party: Party; readonly how: "joins" | "leaves" }
   /** `name` is empty if the official no longer has one. */

@@ -17,7 +17,7 @@ export interface Answer {
   readonly kind: AnswerKind;
   /** The hash of the step (`stepHash`) or the order (`orderHash`) that it is about. */
   readonly about: Hash;
-  /** 1 to 512 characters for those concerned. */
+  /** The reason given to the application's parties: 1 to 512 characters. */
   readonly reason: string;
 }
 

@@ -61,7 +61,7 @@ export function partyOf(key: PublicKey): Party {
 }
 
 /**
- * Who has approved, in the order given and once each.
+ * Checks the signatures, and returns the parties that made them, in the given order and without duplicates.
  * @param page the web page on which passkeys sign (`Rules.page`); without it no passkey's approval is accepted
  * @throws VERIFY_SIGNATURE when an approval is not of this hash
  */

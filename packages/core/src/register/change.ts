@@ -27,7 +27,7 @@ export interface StepContext {
 
 type Draft = { -readonly [K in keyof RecordState]: RecordState[K] };
 
-/** What the verbs work on. */
+/** The state that the step's changes are applied to. */
 interface ChangeContext extends StepContext {
   readonly own: Draft;
   isOpen: boolean;

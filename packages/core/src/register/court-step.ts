@@ -8,7 +8,7 @@ import type { Order } from "./order.ts";
 import type { Entry, Hash, Link, RecordState } from "./record.ts";
 import { type Change, changeHash, recordSubject, type Step } from "./step.ts";
 
-/** Where a court keeps its own orders. */
+/** The name of a court's own register of orders. */
 export const courtRegister = "court-orders";
 
 /**
@@ -21,7 +21,7 @@ const endings = ["set-aside", "satisfy", "expire"];
 
 /** The ordered change to a record of another register. */
 export interface OrderedStep {
-  /** As that register's rules name it. */
+  /** The step's name in that register's rules. */
   readonly name: "freeze" | "unfreeze";
   readonly change: readonly Change[];
   /** The order that the court's signatures on its own step represent. */
@@ -36,7 +36,7 @@ export function frozenBy(links: readonly Link[]): { register: string; number: st
   });
 }
 
-/** The freezes on the record that come from this order alone. */
+/** The record's freeze entries that this order created. */
 export function freezesBy(order: Pick<RecordState, "register" | "number">, record: RecordState): readonly Entry[] {
   const mark = markOf(order.register, order.number);
   return record.entries.filter(({ kind, digest }) => kind === freeze && digest === mark);

@@ -4,8 +4,8 @@ import type { Party } from "./record.ts";
 import type { Need, Rules } from "./rules.ts";
 
 /**
- * The needs of a step that the present officials cannot meet: nobody holds the office, or only the applicant does, or
- * only somebody who has to approve in another office.
+ * The approvals of a step that the present officials cannot give: the office is empty, or is held only by the applicant
+ * or by somebody who must also approve for another office.
  */
 export function findVacancies(
   { officials, apart }: Pick<Rules, "officials" | "apart">,

@@ -119,7 +119,7 @@ test("a mortgage gets the last rank, and only its holder can release it", () => 
   assert.deepEqual(registered(apply(charged, "discharge", discharge, [bank, officer])).entries, []);
 });
 
-/** The reason and the sentence of a refusal. */
+/** The reason code and the message of a refusal. */
 function refused(decision: Decision): string {
   assert.equal(decision.decision, "refuse", JSON.stringify(decision));
   return decision.decision === "refuse" ? `${decision.reason}: ${decision.message}` : "";

@@ -1,6 +1,6 @@
 /**
- * The rules engine: whether a step is allowed, from the rules, the record and the approvals alone. It reads no clock and asks nobody, so
- * admission, audit and a court's expert come to the same answer.
+ * The rules engine: decides whether a step is allowed, from the rules, the record and the approvals alone. It uses no
+ * clock and no network, so the notary, the audit and a court's expert reach the same decision.
  */
 import { carryOut } from "./change.ts";
 import { deadline } from "./days.ts";
@@ -19,11 +19,11 @@ import { changeHash, type Step } from "./step.ts";
 export interface Question {
   /** The rules in force; the step must name them. */
   readonly rules: Rules;
-  /** The record with the step's number. */
+  /** The record that the step is for; undefined if it does not exist yet. */
   readonly record: RecordState | undefined;
   /**
-   * Other records of the register: those that the step closes, those that have a number it would give, and those that have a parcel which
-   * it would open a title for.
+   * Other records that the step involves: records that it closes, records that already have a number that it would
+   * assign, and records that contain a parcel for which it would open a title.
    */
   readonly others?: readonly RecordState[] | undefined;
   readonly step: Step;
@@ -50,7 +50,7 @@ export type Decision =
   | {
       readonly decision: "wait";
       readonly reason: WaitReason;
-      /** What it waits for, and what to do. */
+      /** What the application waits for, and what to do about it. */
       readonly message: string;
       /** All missing approvals, even if the application is also waiting for something else. */
       readonly missing: readonly Missing[];
@@ -69,11 +69,11 @@ export function decide(question: Question): Decision {
 /** What a step would do, for its approvers. */
 export interface Preview {
   readonly decision: "possible";
-  /** As the step would leave it. */
+  /** The record as the step would leave it. */
   readonly record: RecordState;
   /** Other records that it would close or open. */
   readonly others: readonly RecordState[];
-  /** Whose approvals are still missing. */
+  /** The approvals that are still missing. */
   readonly missing: readonly Missing[];
 }
 
@@ -96,7 +96,7 @@ export function orRefusal<T>(work: () => T): T | Refusal {
   }
 }
 
-/** Carries the step out on a copy, and finds out who must approve it. @throws Refused */
+/** Applies the step to a copy of the record, and finds out who must approve it. @throws Refused */
 export function examine({ rules, record, others = [], step, approvals, lifts, now, orders = [] }: Question): Signing {
   const rule = findRule(rules, step);
   checkVersion(rule, record, step);

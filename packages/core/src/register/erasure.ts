@@ -9,7 +9,7 @@ import type { Hash } from "./record.ts";
 export interface Erasure {
   readonly register: string;
   readonly record: string;
-  /** The hashes whose values are gone: of fields, and of names. */
+  /** The hashes of the erased field values and names. */
   readonly digests: readonly Hash[];
   /** SHA-256 of the order that requires it. */
   readonly order: Hash;

@@ -8,13 +8,13 @@ const types = ["text", "date", "number", "choice"] as const;
 
 export interface FieldRule {
   readonly type: (typeof types)[number];
-  /** The values of a choice. */
+  /** The allowed values of a field of type `choice`. */
   readonly of: readonly string[];
   /** The states that a record cannot enter without this field. */
   readonly required: readonly string[];
   /** Whether a date must not be in the future. */
   readonly past: boolean;
-  /** Days after the date, beyond which an application that sets it is flagged as late. */
+  /** An application is flagged as late if it arrives more than this many days after the date in the field. */
   readonly late: number | undefined;
 }
 
@@ -51,7 +51,7 @@ function isChoice(of: readonly string[], value: string): boolean {
 /** Seconds by which the earliest time zone is ahead of UTC. */
 const earliestZone = 14 * 3600;
 
-/** What is wrong with a value; undefined if nothing is. @param now seconds of Unix time */
+/** Returns the problem with a value; undefined if it is valid. @param now seconds of Unix time */
 export function findFieldProblem({ type, of, past }: FieldRule, value: string, now: number): FieldProblem | undefined {
   if (type === "choice") return isChoice(of, value) ? undefined : "choice";
   if (type === "number") return /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? undefined : "number";

@@ -8,7 +8,7 @@ import { isShare, type Share } from "./share.ts";
 export const code = "MALFORMED_STEP";
 
 export interface Form<T> {
-  /** Undefined is left out of the map. */
+  /** A member for which this returns undefined is left out of the map. */
   write(value: T): CborValue | undefined;
   /** @throws MALFORMED_STEP */
   read(value: CborValue | undefined, what: string): T;
@@ -130,7 +130,7 @@ export function choice<T extends object, K extends string & keyof T>(
   };
 }
 
-/** A text that is always the same. */
+/** A text with one fixed value. */
 export function constant<T extends string>(value: T): Form<T> {
   return {
     write: () => value,

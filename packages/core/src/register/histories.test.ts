@@ -1,4 +1,4 @@
-/** The conformance suite: every engine answers the histories alike, with the same reasons. */
+/** The conformance suite: every engine must reach the same decisions on the histories, with the same reasons. */
 import { test } from "node:test";
 import { histories } from "../../test-kit/register-histories.ts";
 import { createTwin, ledgerEngine } from "../../test-kit/register-ledger.ts";

@@ -1,6 +1,6 @@
 /**
  * The history that an extract includes: the rule files, and every step back to the first registration, each with the
- * proof that it is in the log. Whoever checks the extract can replay the steps without asking anybody.
+ * proof that it is in the log. A verifier can replay the steps offline.
  */
 
 import { decodeHex, encodeHex, encodeUtf8 } from "../bytes.ts";
@@ -70,7 +70,7 @@ export function parseHistory(encoded: Uint8Array): History {
   return form.read(decodeCbor(encoded, { code }), "The history");
 }
 
-/** An entry of the log that the extract is in. */
+/** A proven entry of the log that also contains the extract. */
 export interface ProvenEntry {
   readonly index: number;
   readonly issuer: string;
@@ -78,13 +78,13 @@ export interface ProvenEntry {
   readonly contentType?: string | undefined;
 }
 
-/** Verifies a proof file against its content. @throws an AttestryError when it does not prove that */
+/** Verifies a proof file against its content. @throws an AttestryError if the proof does not verify */
 export type ProveEntry = (proof: Uint8Array, digest: Uint8Array) => Promise<ProvenEntry>;
 
 export interface CheckedHistory {
   readonly record: RecordState;
   readonly steps: number;
-  /** What was erased on lawful orders, the earliest first. */
+  /** The erasures by lawful order, oldest first. */
   readonly erasures: readonly Erasure[];
   /** Undefined if the history has no name for the party. */
   nameOf(party: Party): string | undefined;
@@ -135,7 +135,7 @@ export async function checkHistory(
   const replay = createReplay(files);
   const known = new Map(values.map(({ salt, field, value }) => [hashOfValue(salt, field, value), value]));
   const replaced = new Map<Party, Party>();
-  let before = -1; // the entry of the step before
+  let before = -1; // the log index of the previous step
   let last: Hash | undefined; // the last step that changed the record
   for (const { step: bytes, proof } of steps) {
     const old = replay.records.get(number);

@@ -1,4 +1,7 @@
-/** `@attestry/core/register`: rule files, the rules engine, and what registers of land, births and orders keep and prove. */
+/**
+ * `@attestry/core/register`: rule files, the rules engine, and the records and proofs of registers of land, births and
+ * court orders.
+ */
 
 export { entryNumber } from "./abi/entry-number.ts";
 export { liftingHash } from "./abi/lifting.ts";

@@ -2,7 +2,7 @@
 
 /** The contract that accepts a register's steps. */
 export interface LedgerAddress {
-  /** EIP-155; other families of ledgers count their networks in the same way. */
+  /** The chain id (EIP-155). Other kinds of ledgers number their networks in the same way. */
   readonly chainId: number;
   /** 40 lower-case hexadecimal digits. */
   readonly contract: string;

@@ -1,6 +1,6 @@
 /**
- * Who is worse off after a change, and who gains by it. Most approval rules of registers are one rule: whoever loses must agree, or a
- * court must order it.
+ * Finds who loses and who gains by a change. Most approval rules come down to this: each party that loses must agree,
+ * or a court must order the change.
  */
 
 import { held } from "./holders.ts";
@@ -77,7 +77,7 @@ function hasMoreAhead(entry: Entry, before: RecordState, after: RecordState): bo
   if (isNoNewOne) return false;
   // An amount that is not public cannot be shown to be smaller.
   if ([...old, ...now].some(({ amount }) => amount === undefined)) return true;
-  // Nor can amounts in different currencies.
+  // Amounts in different currencies cannot be compared either.
   if (new Set([...old, ...now].map(({ currency }) => currency)).size > 1) return true;
   return total(now) > total(old);
 }

@@ -14,7 +14,7 @@ export interface MoneyWithCurrency extends Money {
 /** Why a text is not a valid amount. */
 export type MoneyProblem = "unreadable" | "currency" | "unclear" | "decimals" | "large";
 
-/** The most digits that every program handles exactly. */
+/** The most decimal digits that a double holds exactly. */
 const mostDigits = 15;
 
 /**

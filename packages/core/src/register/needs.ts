@@ -1,4 +1,4 @@
-/** Who has to approve a step, and who has not done so yet. */
+/** Finds who must approve a step, and which of these approvals are missing. */
 
 import { findLosers, findTakers } from "./losers.ts";
 import { findOrder, isOfCourt, type SealedOrder } from "./order.ts";
@@ -9,11 +9,11 @@ import type { Step } from "./step.ts";
 
 /** A missing approval. If a rule allows alternatives, each is listed. */
 export interface Missing {
-  /** As the rule file has it: "losers", "taker", "officer", or the kind of an entry that stops the step. */
+  /** The word from the rule file: "losers", "taker", "officer", or the kind of an entry that blocks the step. */
   readonly as: string;
-  /** Undefined: anybody in that office. */
+  /** The party that must approve; undefined if anybody in that office may. */
   readonly party?: Party | undefined;
-  /** The entry that stops the step. */
+  /** The entry that blocks the step. */
   readonly entry?: string | undefined;
 }
 
@@ -78,7 +78,7 @@ const plainNeeds = new Map([
   ["order", "a court"],
 ]);
 
-/** "losers, clerk or officer": where a rule leaves a choice, one is enough. */
+/** Lists the missing approvals for a message, such as "losers, clerk or officer". Alternatives are joined by "or". */
 export function listMissing(missing: readonly Missing[], { needs }: StepRule): string {
   const asked = new Set(missing.map(({ as }) => as));
   const words = [...asked].map((as) => {

@@ -5,10 +5,10 @@
 import { refuseRules } from "./rules-json.ts";
 import type { Change, Step } from "./step.ts";
 
-/** What a draft has in place of a number that the office is to assign. */
+/** The placeholder in a draft for a record number that the office will assign. */
 export const newNumber = "new";
 
-/** The form of numbers in a rule file without the member `numbers`. */
+/** The number format for a rule file without the member `numbers`. */
 export const usualNumbers = "{year}-{application}";
 
 /** @throws MALFORMED_RULES */
@@ -48,7 +48,7 @@ export function withNumbers(step: Step, numbers: ReadonlyMap<string, string>): S
   return { ...step, record: (step.version === 0 && numbers.get(step.record)) || step.record, change };
 }
 
-/** The numbers that the lodged step has where its draft had placeholders. */
+/** Maps each placeholder of the draft to the number that the lodged step has for it. */
 export function numbersGiven(draft: Step, lodged: Step): Map<string, string> {
   const opened = ({ record, change }: Step): string[] => [
     record,

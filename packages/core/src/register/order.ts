@@ -58,7 +58,7 @@ export function orderHash(order: Order): Hash {
   return encodeHex(sha256(encodeOrder(order)));
 }
 
-/** Whether one of them signs for the court: the rules name its keys under the office "court". */
+/** Whether one of the signers holds the office "court" in the rules. */
 export function isOfCourt(approvals: readonly Party[], { officials }: Rules): boolean {
   return approvals.some((party) => officials["court"]?.includes(party));
 }

@@ -4,12 +4,12 @@ import type { Entry, RecordState } from "./record.ts";
 export interface Outcome {
   /** The changed records before the step; the step's own comes first, if it exists. */
   readonly before: readonly RecordState[];
-  /** The step's own record after it. */
+  /** The step's own record after the step. */
   readonly record: RecordState;
-  /** Others that it closes. */
+  /** Other records that the step closes. */
   readonly closed: readonly RecordState[];
-  /** Others that it opens. */
+  /** Other records that the step opens. */
   readonly opened: readonly RecordState[];
-  /** Entries that it ends. */
+  /** Entries that the step ends. */
   readonly ended: readonly Entry[];
 }

@@ -37,9 +37,9 @@ export interface PaperFacts {
 }
 
 export interface SignedPaper {
-  /** What follows the "#". */
+  /** The part of the QR code's URL after the "#". */
   readonly fragment: string;
-  /** SHA-256 of the signed facts. They contain a salt, so it tells nothing about them. */
+  /** SHA-256 of the signed facts. They contain a salt, so the hash reveals nothing about them. */
   readonly digest: Uint8Array;
 }
 
@@ -54,7 +54,7 @@ const prefix = "facts=";
 const contentType = "application/vnd.attestry.paper";
 const sections = ["holders", "entries", "parcels", "fields"] as const;
 const saltLength = 16;
-/** No QR code holds more. */
+/** The upper limit of a QR code's capacity. */
 const maxFragmentLength = 3000;
 /** Texts are shortened to this many bytes of UTF-8, at most and at least, before rows are left out. */
 const [longestText, shortestText] = [480, 80];
@@ -131,7 +131,7 @@ function encodeFacts(facts: PaperFacts, salt: Uint8Array): Uint8Array {
 
 function fit(whole: PaperFacts, fits: (facts: PaperFacts) => boolean): PaperFacts {
   if (fits(whole)) return whole;
-  let facts = withRows(whole, (rows) => rows.slice(0, 100)); // no more can fit, and each round below reads them all
+  let facts = withRows(whole, (rows) => rows.slice(0, 100)); // more rows cannot fit, and dropping them now keeps the loop below fast
   for (let limit = longestText; limit >= shortestText && !fits(facts); limit -= 20)
     facts = withRows(facts, (rows) => rows.map((row) => row.map((text) => shorten(text, limit))));
   while (!fits(facts)) {

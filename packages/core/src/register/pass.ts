@@ -1,6 +1,6 @@
 /**
  * A pass: how a party, who has a key and no account, is recognized when reading a register (docs/format/register.md).
- * It is signed like an approval, over a hash that no step has. It shows what its key may see, and can change nothing.
+ * It is signed like an approval, over a hash that no step has. It grants read access only.
  */
 import { decodeBase64Url, decodeUtf8, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { type CborValue, encodeCbor } from "../cose/cbor.ts";
@@ -10,7 +10,7 @@ import { type Approval, checkApprovals } from "./approval.ts";
 import type { Hash, Party } from "./record.ts";
 import { readApproval, type WrittenApproval, writeApproval } from "./written-approval.ts";
 
-/** Seconds for which a new pass is made. */
+/** The lifetime of a new pass, in seconds. */
 export const passSeconds: number = 30 * 60;
 /**
  * The longest remaining validity that a notary accepts, in seconds. It exceeds `passSeconds` to allow for wrong clocks.
@@ -22,7 +22,7 @@ const longestPass = 2 * 3600;
 const maxSigners = 2;
 
 /**
- * What is signed.
+ * The hash that the pass's holder signs.
  * @param origin the origin of the notary's log, so that no other notary accepts the pass
  * @param until seconds of Unix time
  */

@@ -15,14 +15,14 @@ export interface PasskeyApproval {
   readonly kind: "passkey";
   /** ES256 or EdDSA. */
   readonly key: PublicKey;
-  /** Authenticator data and client data (JSON) as they came: both are signed. */
+  /** Authenticator data and client data (JSON), unchanged, since the signature covers both. */
   readonly authenticator: Uint8Array;
   readonly client: Uint8Array;
   /** Raw: r ‖ s for ECDSA. */
   readonly signature: Uint8Array;
 }
 
-/** What `navigator.credentials.get` gives as `response`, as bytes. */
+/** The `response` from `navigator.credentials.get`, as bytes. */
 export interface Assertion {
   readonly authenticatorData: Uint8Array;
   readonly clientDataJSON: Uint8Array;

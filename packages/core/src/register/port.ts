@@ -1,6 +1,6 @@
 /**
- * The port for deciding a register's steps: this package's engine, a ledger's contract, chaincode. All pass one suite
- * (`test-kit/register-histories.ts`) with the same answers and the same reasons.
+ * The interface for deciding a register's steps. This package's engine, the EVM contract and the chaincode implement
+ * it, and all pass the same suite (`test-kit/register-histories.ts`).
  */
 import { type Approval, checkApprovals, liftsOf } from "./approval.ts";
 import { type Decision, decide, type Question } from "./engine.ts";

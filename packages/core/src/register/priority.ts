@@ -1,4 +1,4 @@
-/** What delays an otherwise valid step: earlier applications, reservations, and blocking entries. */
+/** Finds what delays an otherwise valid step: earlier applications, reservations, and blocking entries. */
 
 import { arrivalOf } from "./current.ts";
 import type { Missing, Signing } from "./needs.ts";
@@ -32,7 +32,7 @@ export function findReservation(signing: Signing): Entry | undefined {
   return reservations(signing).find((entry) => !isFor(signing, entry));
 }
 
-/** Whether the reservation is for those who gain by this step. */
+/** Whether the reservation benefits the parties who gain by this step. */
 function isFor({ step, takers }: Signing, { party }: Entry): boolean {
   if (party === undefined) return false;
   const isLender = step.change.some((change) => change.verb === "add" && change.party === party);

@@ -1,4 +1,6 @@
-/** Why an application waits or is refused. Codes are for programs and never change; each comes with a sentence for people. */
+/**
+ * Why an application waits or is refused. Codes are for programs and never change; each comes with a readable message.
+ */
 
 /** The application is closed and must be made again. Maps each code to its meaning. */
 export const refusals = {

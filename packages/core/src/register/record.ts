@@ -55,7 +55,7 @@ export interface Entry {
   readonly kind: string;
   /** The entry's holder. */
   readonly party?: Party | undefined;
-  /** For charges: 1 is paid first. No two charges of a record have the same. */
+  /** A charge's rank, unique within its record: rank 1 is paid first. */
   readonly rank?: number | undefined;
   /** For charges whose sums are public: in the smallest unit of the currency. */
   readonly amount?: number | undefined;
@@ -107,7 +107,7 @@ export interface Arrival {
 export interface RecordState {
   readonly register: string;
   readonly number: string;
-  /** 1 for the first, one more with each step. */
+  /** Starts at 1, and increases by one with each step. */
   readonly version: number;
   /** The last version that changed what an extract shows. Extracts of this and later versions are current. */
   readonly since: number;

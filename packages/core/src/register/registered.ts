@@ -14,7 +14,7 @@ import type { Hash, Party, RecordState } from "./record.ts";
 import { maxStepLength, parseStep, type Step } from "./step.ts";
 
 export interface RegisteredStep {
-  /** As it was signed (`encodeStep`). */
+  /** The step's signed bytes (`encodeStep`). */
   readonly step: Uint8Array;
   readonly approvals: readonly Approval[];
   readonly orders: readonly RegisteredOrder[];
@@ -63,8 +63,8 @@ export interface CheckedStep {
 /**
  * Reads the step and checks every signature on it and on its orders.
  * @param page where passkeys approve (`Rules.page`)
- * @param parsed the step, where it was read before
- * @param record as it was before the step
+ * @param parsed the step, if the caller has already parsed it
+ * @param record the record as it was before the step
  * @throws MALFORMED_STEP, VERIFY_SIGNATURE, VERIFY_REGISTER
  */
 export async function checkRegisteredStep(
@@ -88,7 +88,7 @@ export async function checkRegisteredStep(
   };
 }
 
-/** What the court has signed: the order, or the step of its own register that asks for it. */
+/** The hash that the court signed: of the order, or of the step in the court's own register that implies the order. */
 function signedFor({ order, by }: RegisteredOrder, record: RecordState | undefined): Hash {
   if (by === undefined) return orderHash(order);
   const asked = record && orderedBy(parseStep(by), record)?.order;

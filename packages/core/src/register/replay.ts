@@ -16,9 +16,10 @@ export interface Replay {
   /** All records as they are now, by their numbers. */
   readonly records: ReadonlyMap<string, RecordState>;
   /**
-   * The next step, in the order of the log's entries: what arrived first may have had to wait.
-   * @param registered as `encodeRegisteredStep` gives it
-   * @param inForce the rule file that was in force when the step was registered; left out, the one that it names
+   * Replays the next step. Steps come in log order, not in order of arrival, since an earlier application may have had
+   * to wait.
+   * @param registered the result of `encodeRegisteredStep`
+   * @param inForce the rule file that was in force when the step was registered; default: the one that the step names
    * @throws VERIFY_REGISTER when the rules do not allow it, VERIFY_SIGNATURE, MALFORMED_STEP, MALFORMED_KEY
    */
   add(registered: Uint8Array, inForce?: Rules): Promise<Step>;
@@ -26,10 +27,7 @@ export interface Replay {
   addParsed(registered: RegisteredStep, step: Step, inForce?: Rules): Promise<void>;
 }
 
-/**
- * @param rules every rule file that the steps name
- * @param known records as they are before the first step; left out, there are none
- */
+/** @param rules every rule file that the steps name @param known the records before the first step; default: none */
 export function createReplay(rules: readonly Rules[], known: Iterable<RecordState> = []): Replay {
   const records = new Map<string, RecordState>();
   const titles = new Map<string, string>(); // by parcel: the last record that contained it

@@ -144,8 +144,8 @@ function asApproval(value: unknown, at: number): WrittenApproval {
 }
 
 /**
- * The rule file with other people in office, and perhaps another page for passkeys or another ledger: a new version of the rules, since who
- * was in office on a day is part of what was allowed.
+ * Returns the rule file with new officials and, optionally, another passkey page or ledger. This is a new version of
+ * the rules, because the validity of a step depends on who was in office at the time.
  * @throws MALFORMED_RULES
  */
 export function appoint(

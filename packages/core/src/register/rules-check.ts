@@ -101,7 +101,7 @@ function checkEntry(kind: string, { stops, unless }: EntryRule, rules: Rules): v
   if (silent !== undefined) refuseRules(`steps.${silent}`, `it ends "${kind}", so it needs "${unless}"`);
 }
 
-/** Every state must be reachable; otherwise the file does not mean what it says. */
+/** Every state must be reachable; an unreachable one indicates a mistake in the file. */
 function checkReach({ states, steps }: Rules): void {
   const reached = new Set(["none"]);
   for (let size = 0; size < reached.size; ) {

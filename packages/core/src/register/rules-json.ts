@@ -40,7 +40,7 @@ export function asTable<T>(
   jsonPath: string,
   parse: (value: unknown, jsonPath: string) => T,
 ): Readonly<Record<string, T>> {
-  // Without a prototype, so that a step called "constructor" is one only when the file has it.
+  // No prototype, so that looking up a name such as "constructor" finds only what the file defines.
   const table: Record<string, T> = Object.create(null);
   for (const [name, item] of Object.entries(asAnyObject(value ?? {}, jsonPath)))
     table[asName(name, jsonPath)] = parse(item, `${jsonPath}.${name}`);

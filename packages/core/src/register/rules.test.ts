@@ -17,7 +17,7 @@ interface RuleFile {
   holidays?: string[];
 }
 
-/** The refusal of the land register's rules with this change to them. */
+/** Applies the change to the land register's rules, and returns the message with which they are refused. */
 function refusal(change: (file: RuleFile) => void): string {
   const file = JSON.parse(land) as RuleFile;
   change(file);

@@ -1,4 +1,6 @@
-/** What a register's rules say, as data: its states, its offices, what its entries do, and what each step needs. */
+/**
+ * A register's parsed rules: its states, its offices, the effects of its entries, and the requirements of each step.
+ */
 
 import type { FieldRule } from "./field-rules.ts";
 import type { LedgerAddress } from "./ledger-address.ts";
@@ -8,9 +10,9 @@ import type { Visibility } from "./visibility.ts";
 import type { WrittenApproval } from "./written-approval.ts";
 
 export interface Rules {
-  /** SHA-256 of the file's text, which steps name. */
+  /** SHA-256 of the file's text. Steps refer to the rules by this hash. */
   readonly hash: Hash;
-  /** The hash that officials approve: of everything except `approvals`. */
+  /** The hash that officials approve. It covers everything except `approvals`. */
   readonly draft: Hash;
   /** A hash of everything except who is in office, so that applications survive a change of staff. */
   readonly terms: Hash;
@@ -27,7 +29,7 @@ export interface Rules {
   readonly states: readonly string[];
   /** States in which a record has holders, whose shares add up to one. */
   readonly held: readonly string[];
-  /** States whose extracts read "revoked", whatever version they are of. */
+  /** States in which every extract of the record has the status "revoked", whatever its version. */
   readonly revoked: readonly string[];
   /** Working days to collect the approvals, unless a step sets its own. */
   readonly days: number;
@@ -42,7 +44,7 @@ export interface Rules {
    * applied for.
    */
   readonly apart: readonly string[];
-  /** Offices whose people must approve the next version of the file, one of each; empty: the administrator decides alone. */
+  /** The offices that must each approve the next version of the file. If empty, the administrator decides alone. */
   readonly amend: readonly Need[];
   /** Approvals of this version, by officials of the previous version. */
   readonly approvals: readonly WrittenApproval[];
@@ -56,9 +58,9 @@ export interface Rules {
   readonly visibility: Visibility;
 }
 
-/** What an entry of that kind does. */
+/** The effects of one kind of entry. */
 export interface EntryRule {
-  /** It has a rank, and is paid in that order. */
+  /** Whether entries of this kind have a rank, and are paid in order of rank. */
   readonly ranked: boolean;
   /** The entry imposes a duty on the holders, so they must approve a new entry of this kind. */
   readonly burdens: boolean;
@@ -93,11 +95,11 @@ export interface StepRule {
   /** The state of records that the step opens beside its own. */
   readonly opens: string | undefined;
   readonly needs: readonly Need[];
-  /** What it may do: a verb ("move"), or a verb and what it is about ("add mortgage"). */
+  /** The changes that the step may make: a verb ("move"), or a verb and its object ("add mortgage"). */
   readonly change: readonly string[];
   /** Working days to collect the approvals. */
   readonly days: number;
-  /** Working days in which anybody may object before it is entered. */
+  /** Working days in which anybody may object before the step is registered. */
   readonly notice: number;
   /** The ground on which somebody may lose a right without approving: "death". */
   readonly ground: string | undefined;
@@ -113,8 +115,8 @@ export interface StepRule {
 }
 
 /**
- * Whether the step may do this: by the verb alone, or by the verb and what it is about. "set name" covers each party's name. The charges'
- * ranks are set only where the rules say "set ranks".
+ * Whether the step's rule allows this change, by listing the verb alone or the verb with its object. "set name" covers
+ * each party's name. Setting the charges' ranks must be listed explicitly, as "set ranks".
  */
 export function allows({ change }: StepRule, verb: Verb, about = ""): boolean {
   const [family = ""] = about.split(" ");

@@ -28,7 +28,7 @@ export function subtract(a: Fraction, [c, d]: Fraction): Fraction {
   return add(a, [-c, d]);
 }
 
-/** Below 0 when `a` is the smaller, 0 when they are equal. */
+/** Negative if the first fraction is the smaller, 0 if they are equal. */
 export function compare([a, b]: Fraction, [c, d]: Fraction): number {
   const difference = a * d - c * b;
   return difference < 0n ? -1 : difference > 0n ? 1 : 0;

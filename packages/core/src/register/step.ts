@@ -1,6 +1,6 @@
 /**
- * A step: what somebody applies for, made for one version of one record (docs/format/register.md). Everybody whose approval is needed
- * signs the SHA-256 of these bytes, so what they agree to is this change and no other.
+ * A step: one requested change to one version of one record (docs/format/register.md). Every approver signs the SHA-256
+ * of the step's bytes, so an approval is valid for exactly this change.
  */
 import { decodeHex, encodeHex } from "../bytes.ts";
 import { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
@@ -43,7 +43,7 @@ export type Change =
   | { readonly verb: "move"; readonly from: Holding; readonly to: Holding; readonly share: Share }
   | {
       readonly verb: "add";
-      /** As the rule file names it. A charge gets the last rank. */
+      /** The kind of entry, as the rule file names it. A charge gets the last rank. */
       readonly kind: string;
       readonly party?: Party | undefined;
       readonly amount?: number | undefined;
@@ -66,7 +66,7 @@ export type Change =
 export type Verb = Change["verb"];
 
 export interface Step {
-  /** "land" */
+  /** The register's name, such as "land". */
   readonly register: string;
   /** SHA-256 of the rule file that the step follows. */
   readonly rules: Hash;
@@ -74,7 +74,7 @@ export interface Step {
   readonly record: string;
   /** The version that the step builds on; 0 opens a new record. */
   readonly version: number;
-  /** As the rule file names it: "transfer". */
+  /** The step's name in the rule file, such as "transfer". */
   readonly name: string;
   readonly change: readonly Change[];
   /** SHA-256 of the supporting documents. */
@@ -86,9 +86,9 @@ export interface Step {
   readonly ledger?: LedgerCommitment | undefined;
 }
 
-/** Binds the approvals of a step to one ledger, and to what becomes of the record there. */
+/** Binds the approvals of a step to one ledger, and to the step's effect on that ledger. */
 export interface LedgerCommitment extends LedgerAddress {
-  /** `ledgerChangeHash` */
+  /** The result of `ledgerChangeHash`. */
   readonly change: Hash;
 }
 
@@ -180,21 +180,21 @@ const step: Form<Step> = {
   },
 };
 
-/** Deterministic CBOR. What `parseStep` would refuse is refused here. @throws MALFORMED_STEP */
+/** Deterministic CBOR. Refuses any step that `parseStep` would refuse. @throws MALFORMED_STEP */
 export function encodeStep(value: Step): Uint8Array {
   const bytes = encodeCbor(step.write(value) as CborValue);
   parseStep(bytes);
   return bytes;
 }
 
-/** Reads a step strictly: every member that it must have, and no other. @throws MALFORMED_STEP */
+/** Parses a step strictly: missing and unknown members are refused. @throws MALFORMED_STEP */
 export function parseStep(bytes: Uint8Array): Step {
   if (bytes.length > maxStepLength)
     throw new AttestryError(code, `A step has at most ${maxStepLength} bytes; divide it into several.`);
   return step.read(decodeCbor(bytes, { code }), "The step");
 }
 
-/** What everybody approves: SHA-256 of the step's bytes. @throws MALFORMED_STEP */
+/** The hash that approvers sign: SHA-256 of the step's bytes. @throws MALFORMED_STEP */
 export function stepHash(value: Step): Hash {
   return encodeHex(sha256(encodeStep(value)));
 }

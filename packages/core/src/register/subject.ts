@@ -1,18 +1,18 @@
-/** Which subject the public log has for a record's steps and erasures. */
+/** The subjects under which a record's steps and erasures appear in the public log. */
 import { isPublicRegister, type Visibility } from "./visibility.ts";
 
 /** The content type of the log's statements about registered steps. */
 export const stepContentType = "application/vnd.attestry.register-step+cbor";
 
-/** The log's subject for all that happens to a record. */
+/** The subject of all log entries about a record. */
 export function recordSubject(register: string, record: string): string {
   return `register:${register}/${record}`;
 }
 
-/** The one subject of all registers that are not public. No register has that name. */
+/** The subject shared by all registers that are not public. No register can have the name "*". */
 export const closedSubject = "register:*";
 
-/** The log names a record only if everybody may know that it exists, and what happens to it. */
+/** The subject names the record only if its existence and its steps are public. */
 export function logSubjectOf(
   rules: { readonly register: string; readonly visibility: Visibility },
   record: string,

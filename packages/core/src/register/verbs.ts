@@ -109,7 +109,7 @@ const verbs: { readonly [V in Verb]: VerbRow<V> } = {
 
 export const verbNames: readonly string[] = Object.keys(verbs);
 
-/** What a rule file's check needs to know of a verb; undefined for another word. */
+/** The properties of a verb that are needed to check a rule file; undefined if the word is not a verb. */
 export function findVerb(word: string): Pick<VerbRow<Verb>, "object" | "takesRight" | "keepsApprovals"> | undefined {
   return Object.hasOwn(verbs, word) ? verbs[word as Verb] : undefined;
 }

@@ -127,5 +127,5 @@ export function checkVisibility(
   }
 }
 
-/** What the signed bytes of a step contain. */
+/** The parts that the signed bytes of a step contain. */
 const inSteps: readonly Part[] = ["record", "holders", "entries", "parcels", "links", "field names"];

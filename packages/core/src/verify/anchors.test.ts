@@ -89,7 +89,7 @@ const ownClock = {
 };
 
 for (const consensus of ["qbft", "ibft"] as const) {
-  test(`an anchor under the seals of a trusted ${consensus.toUpperCase()} ledger proves the block's time`, async () => {
+  test(`an anchor in a block signed by the validators of a trusted ${consensus.toUpperCase()} ledger proves the block's time`, async () => {
     const { trusted, anchor } = testLedger(consensus);
     const report = await judge(withAnchors(await anchor(checkpoint, time + 60)), { ledgers: [trusted] });
     assert.deepEqual(outcome(report, "anchors"), ["verified", "pass", undefined]);

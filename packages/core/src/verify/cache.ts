@@ -1,7 +1,7 @@
 /**
- * The work that verifications can share. Files that were notarized together have the same head, whose three signatures
- * are most of the cost of checking a proof. Only calculations on identical bytes are remembered, never a decision about
- * trust, so a cache changes no report.
+ * A cache of work that verifications can share. Files that were notarized together have the same signed tree head,
+ * whose three signatures are most of the cost of checking a proof. Only calculations on identical bytes are remembered,
+ * never a decision about trust, so a cache changes no report.
  */
 import { equalBytes } from "../bytes.ts";
 import { type PublicKey, verifySignature } from "../crypto/index.ts";
@@ -10,7 +10,7 @@ import { checkNote, checkNoteSignature, checkNoteWith, type Note, type NoteCheck
 import type { VerifierKey } from "../note/vkey.ts";
 import { type ProofFile, parseProofFile } from "../statement/proof-file.ts";
 
-/** Get one from `createVerifyCache`. Each method does what the function of the same purpose does, and throws as it does. */
+/** Create one with `createVerifyCache`. Each method returns and throws the same as the uncached function. */
 export interface VerifyCache {
   parseProofFile(bytes: Uint8Array): ProofFile;
   parseNote(bytes: Uint8Array): Note;
@@ -38,7 +38,7 @@ export function createVerifyCache(): VerifyCache {
   const checkpoints = new WeakMap<Note, Checkpoint>();
   const notes = createRecent<Note>();
   const heads = new WeakMap<PublicKey, Recent<Promise<boolean>>>();
-  /** By the signature's bytes, an object that belongs to one parsed note; then by the key's text. */
+  /** Keyed by the signature's byte array, which belongs to one parsed note, and then by the key's text. */
   const noteSignatures = new WeakMap<Uint8Array, Map<string, Promise<number>>>();
 
   const checkOnce: typeof checkNoteSignature = (text, key, signature) => {
@@ -67,7 +67,7 @@ function remembered<K, V>(map: { get(key: K): V | undefined; set(key: K, value: 
   return value;
 }
 
-/** Returns the value of an earlier call with the same bytes, or makes it. */
+/** Returns the result of an earlier call with the same bytes, or computes it. */
 type Recent<T> = (parts: readonly Uint8Array[], make: () => T) => T;
 
 const maxRecent = 64;

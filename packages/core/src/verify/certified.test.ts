@@ -108,7 +108,7 @@ test("a verdict says who vouches for signer and time, and is independent only if
   assert.deepEqual(alone.vouchedBy, { signer: "nobody", time: "nobody", independent: false });
 });
 
-test("a certificate vouches for its own names, and under a trusted root only", async () => {
+test("a certificate vouches only for its own names, and only under a trusted root", async () => {
   const other = await judge({ issuer: "https://court.kent.gov" });
   assert.deepEqual([other.verdict, codeOf(other, "issuer")], ["untrusted", "VERIFY_ISSUER"]);
   const elsewhere = await issue({ subject: "CN=Deeds", by: stranger, names: [{ type: "url", value: name }] });

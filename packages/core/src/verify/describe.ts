@@ -1,4 +1,4 @@
-/** The parts of a report that only repeat what was found. Nothing here affects the verdict. */
+/** Builds the descriptive parts of a report. Nothing here affects the verdict. */
 import { leafHash } from "../merkle/hash.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
 import type { Check, Report, TimeBound } from "./report.ts";
@@ -8,7 +8,7 @@ import type { TreeFinding } from "./tree.ts";
 export interface Examined {
   readonly checks: readonly Check[];
   readonly tree: TreeFinding | undefined;
-  /** By the log's own clock. */
+  /** The time of registration, by the log's own clock. */
   readonly registered: TimeBound | undefined;
   readonly notAfter: TimeBound | undefined;
   readonly notBefore: TimeBound | undefined;

@@ -128,7 +128,7 @@ test("under an unknown root the measurement is only a claim; optional evidence l
     }
 });
 
-test("a TDX machine that its host can disturb or move is never accepted", async () => {
+test("evidence from a TDX machine that its host can interfere with or migrate is never accepted", async () => {
   const platform = await testPlatform("tdx", now - 86_400);
   const registers = { rtmr1: "00".repeat(48) };
   const agent = {

@@ -17,8 +17,8 @@ import { missing } from "./tree.ts";
 const notExcluded = "A physical attack on the machine is not excluded.";
 
 /**
- * Checks a recording's hardware evidence. If the trust file has no `evidence`, nobody asked for it: the check then
- * never fails, and `facts.wanted` is 0. It still says what is wrong with the evidence.
+ * Checks a recording's hardware evidence. If the trust file has no `evidence` member, evidence is not required: the
+ * check still reports problems, but never fails, and `facts.wanted` is 0.
  * @param at the proven time
  * @param key the key that signed the statement
  */

@@ -14,7 +14,7 @@ import type { Trust } from "../trust.ts";
 import type { Check, LaterStatement, Report } from "./report.ts";
 import { mathematics } from "./step.ts";
 
-/** Who was asked for later statements; undefined if nobody was. */
+/** Describes the source that was asked for later statements; undefined if none was asked. */
 export type AskedForLater = string | undefined;
 
 /**
@@ -33,7 +33,9 @@ export interface LaterStatus {
   readonly index: number;
 }
 
-/** The statement being verified, which later statements may refer to, and the trust that says who may revoke it. */
+/**
+ * The statement being verified, which later statements may refer to, and the trust settings that say who may revoke it.
+ */
 export interface Earlier {
   readonly statement: Statement;
   /** The log that the verdict is about. */
@@ -98,8 +100,8 @@ export async function examineLater(
 }
 
 /**
- * Updates the report on a proof without later statements after `asked` has answered that it knows none either. No other
- * check depends on that answer, so none is repeated.
+ * Updates the report on a proof that contains no later statements, after the source `asked` has answered that it has
+ * none either. No other check depends on that answer, so none is repeated.
  */
 export function withNothingLater(report: Report, asked: AskedForLater): Report {
   if (asked === undefined) return report;

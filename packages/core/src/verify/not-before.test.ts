@@ -181,7 +181,7 @@ test("clocks that differ by a few minutes are not a contradiction", async () => 
   assert.equal(report.notBefore?.time, time); // never past the proven time
 });
 
-test("a quoted checkpoint dated after an independent time discredits its log's clock, not the statement", async () => {
+test("a quoted checkpoint dated after an independent time casts doubt on its log's clock, not on the statement", async () => {
   for (const origin of ["log.example.gov/1", "log.example.gov/2"]) {
     const report = await quotingAhead(3600, origin, [testWitness("w1.example", time + 5)]);
     assert.deepEqual(outcome(report), ["verified", "unknown", undefined], report.summary);

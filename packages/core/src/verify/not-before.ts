@@ -26,7 +26,7 @@ import { knownSigners, missing, signatureAs } from "./tree.ts";
 export const clocksDiffer = 300;
 
 export interface NotBeforeFinding {
-  /** None when the statement quotes no checkpoint. */
+  /** Empty if the statement quotes no checkpoint. */
   readonly checks: readonly Check[];
   readonly notBefore: TimeBound | undefined;
   /** The time by which the entry existed, unless the quoted checkpoint's time contradicts it. */

@@ -8,7 +8,9 @@ import type { RecordQuestion } from "./status.ts";
 export interface VerifyOptions {
   /** The proof file's bytes. */
   readonly proof: Uint8Array;
-  /** SHA-256 of the file: 32 bytes. Left out when there is no file to compare; the verdict is then at best `incomplete`. */
+  /**
+   * SHA-256 of the file: 32 bytes. Omit it if there is no file to compare; the verdict is then at best `incomplete`.
+   */
   readonly digest?: Uint8Array | undefined;
   /**
    * For a part of a recording, whose own hash was never signed, and for a redacted file: the result of
@@ -25,7 +27,10 @@ export interface VerifyOptions {
    * `incomplete`.
    */
   readonly laterElsewhere?: readonly Uint8Array[] | undefined;
-  /** Who was asked for later statements: "the notary at https://… , at tree size 12". Left out when nobody was. */
+  /**
+   * The source that was asked for later statements, such as "the notary at https://… , at tree size 12". Omit it if
+   * none was asked.
+   */
   readonly askedForLater?: string | undefined;
   /** A status proof of the entry, in addition to one in the proof. */
   readonly status?: Uint8Array | undefined;

@@ -1,7 +1,7 @@
 /**
- * Which version of a proof can still be trusted? If the trust file says that an algorithm or key has become weak, only
- * a version that a renewal covered before that date. Each renewal must itself be renewed before its own algorithms and
- * keys became weak (RFC 4998 §5.3).
+ * Finds the versions of a proof that can still be trusted. If the trust file says that an algorithm or key became weak
+ * on some date, a version counts only if a renewal covered it before that date. Each renewal must itself be renewed
+ * before its own algorithms and keys became weak (RFC 4998 §5.3).
  */
 import { equalBytes } from "../bytes.ts";
 import { encodeCbor } from "../cose/cbor.ts";

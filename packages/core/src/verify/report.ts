@@ -6,10 +6,10 @@ import type { Relation } from "../statement/claims.ts";
 
 /**
  * - `verified`: every check that the verdict needs passed
- * - `altered`: the proof is good, and the file is not the content that it was made for
- * - `not_found`: the notary has no entry of this content (never from `verify()`, which asks nobody)
+ * - `altered`: the proof is valid, but the file differs from the signed content
+ * - `not_found`: the notary has no entry of this content (never from `verify()`, which works offline)
  * - `incomplete`: nothing is wrong, but something is missing; the checks say what
- * - `superseded`, `revoked`: proven, and then replaced or taken back by a later statement
+ * - `superseded`, `revoked`: proven, and then replaced or withdrawn by a later statement
  * - `untrusted`: the proof is consistent, but the log or the issuer is not trusted
  * - `invalid`: the proof is damaged, forged, or not a proof file
  */
@@ -49,7 +49,7 @@ export type CheckName =
 export interface Check {
   readonly name: CheckName;
   readonly status: "pass" | "fail" | "unknown";
-  /** What was found, in a sentence for people. */
+  /** The finding, as a readable sentence. */
   readonly detail: string;
   /** What the result relies on: "mathematics", "the trust file", "the log's own clock". */
   readonly trust: string;
@@ -64,7 +64,7 @@ export interface Check {
 export interface TimeBound {
   /** Whole seconds since 1970. */
   readonly time: number;
-  /** Who says so: "witness example.org/w1", "the log's own clock". */
+  /** The source of this time, such as "witness example.org/w1" or "the log's own clock". */
   readonly basis: string;
   /** The kind of clock. With `names`, this is the machine-readable form of `basis`. */
   readonly source: "log" | "witnesses" | "ledger" | "authority";
@@ -78,7 +78,7 @@ export interface LaterStatement {
   readonly kind: Relation["kind"];
   readonly issuer: string;
   readonly reason: string;
-  /** By its issuer's clock, whole seconds since 1970. */
+  /** The time of issue by the issuer's clock, in whole seconds since 1970. */
   readonly issuedAt: number;
   readonly index: number;
 }
@@ -100,7 +100,7 @@ export interface VouchedBy {
 
 export interface Report {
   readonly verdict: Verdict;
-  /** One sentence for people. */
+  /** The verdict as one readable sentence. */
   readonly summary: string;
   /** Who confirms the signer and the time; absent when the proof cannot be read. */
   readonly vouchedBy?: VouchedBy;
@@ -108,7 +108,7 @@ export interface Report {
   readonly statement?: {
     readonly issuer: string;
     readonly subject: string;
-    /** By the issuer's clock: a claim, not a proven time. */
+    /** The time of signing by the issuer's clock: a claim, not a proven time. */
     readonly issuedAt: number | undefined;
     readonly digest: Uint8Array;
     readonly contentType?: string;

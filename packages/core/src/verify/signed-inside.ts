@@ -1,4 +1,4 @@
-/** What hardware evidence shows, in a sentence. */
+/** Describes hardware evidence in a sentence. */
 import type { Level, Platform } from "../evidence/appraisal.ts";
 import type { Check } from "./report.ts";
 

@@ -29,9 +29,9 @@ import { type Finding, isoTime, mathematics, step } from "./step.ts";
 import { examineTree, missing } from "./tree.ts";
 
 export interface StatusProofs {
-  /** From inside the proof file. If it is invalid, the whole file is invalid. */
+  /** The status proof inside the proof file. If it is invalid, the whole file is invalid. */
   readonly carried: Uint8Array | undefined;
-  /** From the notary. */
+  /** The status proof from the notary. */
   readonly given: Uint8Array | undefined;
 }
 
@@ -97,7 +97,7 @@ export async function examineRecord(
   return check.status === "pass" ? checkAge(check, trust, now) : check;
 }
 
-/** The time up to which a `status` check proves currency, in whole seconds since 1970. */
+/** The time up to which a `status` check proves that the entry was current, in whole seconds since 1970. */
 export function asOf({ facts }: Check): number | undefined {
   return facts?.["asOf"] as number | undefined;
 }

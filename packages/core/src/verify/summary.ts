@@ -1,4 +1,4 @@
-/** A verdict in a sentence or two, for people. */
+/** Summarises a verdict in one or two readable sentences. */
 import type { AttestryError } from "../errors.ts";
 import { isWhole } from "../recording/recording.ts";
 import type { ProofFile } from "../statement/proof-file.ts";

@@ -109,7 +109,7 @@ test("changing any byte of a time stamp never lets the proof pass as if the stam
   assert.deepEqual(passed, []);
 });
 
-test("garbage, and a proof that is cut short anywhere, is invalid with a code", async () => {
+test("garbage, and a proof truncated at any byte, are invalid and have an error code", async () => {
   const { proof, trust } = await notarised();
   await fc.assert(
     fc.asyncProperty(

@@ -1,4 +1,4 @@
-/** The check `time`: by when the entry existed, and whether the signer's own claim fits that. */
+/** The `time` check: by when the entry existed, and whether the time that the signer claims is consistent with that. */
 import { clocksDiffer } from "./not-before.ts";
 import type { Check, TimeBound } from "./report.ts";
 import { isoTime, step } from "./step.ts";

@@ -72,7 +72,7 @@ export async function examineTree(
     sound: checks.every(passed),
     anchorChecks: anchors.checks,
     times: included ? times : [],
-    // Whoever stole the keys can sign a genuine tree again with another time, so the log's clock does not count.
+    // A thief with the log's keys can sign a genuine tree again with another time, so the log's clock does not count.
     ownClock: included && log?.stolenSince === undefined ? ownClock(receipt, origin) : undefined,
   };
 }

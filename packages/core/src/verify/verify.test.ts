@@ -93,7 +93,7 @@ test("different content gives altered, and a proof without its file gives incomp
   assert.equal((await verify({ proof, trust: log.trust })).verdict, "incomplete");
 });
 
-test("a log that nothing vouches for is untrusted, even when all its signatures are good", async () => {
+test("a log that is not in the trust file is untrusted, even if all its signatures are valid", async () => {
   const { log, index } = await notarised();
   const other = testLog("log.example.gov/1", time); // the same name, other keys
   const proof = await log.proof(index);
@@ -209,7 +209,7 @@ test("a later statement counts only when it is proven itself and about this entr
   }
 });
 
-test("the report says if nobody was asked for later statements, and the proof still verifies", async () => {
+test("the report says if no source was asked for later statements, and the proof still verifies", async () => {
   const { log, index } = await notarised();
   const report = await verify({ proof: await log.proof(index), digest, trust: log.trust });
   assert.equal(report.verdict, "verified");
@@ -262,7 +262,7 @@ test("one invalid receipt makes the proof invalid even beside a valid one", asyn
   }
 });
 
-test("a statement under one algorithm and a key of another is refused", async () => {
+test("a statement is refused if its algorithm does not match its key's", async () => {
   const { log, issuer } = await notarised();
   const signed = parseSign1(await signStatement(claimsOf(issuer), issuer));
   const confused = encodeSign1({

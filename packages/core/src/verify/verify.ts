@@ -1,7 +1,7 @@
 /**
- * `verify()`: the only place that turns checks into a verdict. First comes what the results of checks mean
- * (`verdictOf`), then which checks run, in their order (`conclude`, `examineProof`). Unknown never becomes a pass, and
- * an unreachable server never looks like a forgery.
+ * `verify()`: the only place that turns checks into a verdict. `verdictOf` maps the results of checks to a verdict;
+ * `conclude` and `examineProof` run the checks in order. An unknown result never counts as a pass, and an unreachable
+ * server is never reported as a forgery.
  */
 
 import { type AttestryError, isAttestryError } from "../errors.ts";
@@ -27,8 +27,8 @@ import { examineTree, missing } from "./tree.ts";
 import { gradeOf } from "./vouched.ts";
 
 /**
- * Verifies a proof file, and the file's content where its digest is given, with no network. Bad input is a verdict, never an
- * exception.
+ * Verifies a proof file, and the file's content if its digest is given. Works offline. Bad input gives a verdict, never
+ * an exception.
  *
  * @example
  * const report = await verify({ proof, digest, trust: parseTrustFile(text) });
@@ -53,8 +53,8 @@ export async function verify(options: VerifyOptions): Promise<Report> {
 }
 
 /**
- * Verifies that a register has no such record, or no step of it after `lastEntry`, with no network. Bad input is a
- * verdict, never an exception.
+ * Verifies offline that a register has no such record, or no step of it after `lastEntry`. Bad input gives a verdict,
+ * never an exception.
  */
 export async function verifyRecordStatus(options: RecordStatusOptions): Promise<RecordStatusReport> {
   const { asOf, examineRecord } = await import("./status.ts");
@@ -234,7 +234,7 @@ async function conclude(
   };
 }
 
-/** A redacted file is no more current than the recording that it was made from. */
+/** A redacted file is current only up to the time at which its original recording is known to be current. */
 function currencyOf([status]: readonly Check[], source: Source | undefined): Pick<Report, "currentAsOf"> {
   const times = [status?.facts?.["asOf"], ...(source ? [source.report.currentAsOf] : [])];
   return times.every((time) => typeof time === "number") ? { currentAsOf: Math.min(...times) } : {};

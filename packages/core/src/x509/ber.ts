@@ -14,11 +14,11 @@ interface Part {
   readonly der: Uint8Array;
   /** Contents octets. */
   readonly contents: Uint8Array;
-  /** Offset of what follows it. */
+  /** The offset of the first byte after the element. */
   readonly end: number;
 }
 
-/** One element, with nothing after it. @throws MALFORMED_CERTIFICATE */
+/** Converts one BER element to DER. Trailing bytes are refused. @throws MALFORMED_CERTIFICATE */
 export function toDer(ber: Uint8Array): Uint8Array {
   const { der, end } = convert(ber, 0, 0);
   if (end !== ber.length) throw malformed("Something follows where the data should end.");

@@ -10,8 +10,7 @@ import { parsePemCertificates } from "./pem.ts";
 const signedData = "1.2.840.113549.1.7.2";
 
 /**
- * The certificates in the file, as DER. PEM order is preserved; in PKCS #7 they are a set, so their order means
- * nothing.
+ * The certificates in the file, as DER. PEM order is preserved; in PKCS #7 they are a set, so they have no order.
  * @throws MALFORMED_CERTIFICATE
  */
 export function parseCertificateFile(bytes: Uint8Array): Uint8Array[] {
@@ -24,7 +23,7 @@ export function parseCertificateFile(bytes: Uint8Array): Uint8Array[] {
   return parsePemCertificates(text);
 }
 
-/** The same certificates as PEM. */
+/** Encodes DER certificates as PEM. */
 export function encodePemCertificates(certificates: readonly Uint8Array[]): string {
   return certificates
     .map((der) => {

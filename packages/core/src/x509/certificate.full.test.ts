@@ -68,7 +68,7 @@ function refused(der: Uint8Array, what: string): void {
   assert.throws(() => parseCertificate(der), { code: "MALFORMED_CERTIFICATE" }, what);
 }
 
-/** What node:crypto reads from the same bytes. */
+/** Asserts that node:crypto reads the same values from the certificate. */
 function agreesWithNode(certificate: Certificate): void {
   const node = new X509Certificate(certificate.der);
   assert.equal(certificate.serialNumber.replace(/^0(?=.)/, ""), node.serialNumber.toLowerCase().replace(/^0(?=.)/, ""));
@@ -80,7 +80,7 @@ function agreesWithNode(certificate: Certificate): void {
   assert.deepEqual(certificate.subjectKey.spki, Uint8Array.from(spki));
 }
 
-/** OpenSSL wants parts of a name to be strings, which X.501 does not. */
+/** OpenSSL requires the parts of a name to be strings; X.501 does not. */
 function nodeReads(der: Uint8Array): boolean {
   try {
     return new X509Certificate(der).publicKey !== undefined;
@@ -91,7 +91,7 @@ function nodeReads(der: Uint8Array): boolean {
 
 const kinds: readonly KeyKind[] = ["P-256", "P-384", "P-521", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"];
 for (const kind of kinds) {
-  test(`a certificate of ${kind} says what it was issued with`, async () => {
+  test(`a certificate of ${kind} parses to the values that it was issued with`, async () => {
     const root = await issue({ subject: "CN=Root, O=Kent County", kind, ca: { pathLength: 3 } });
     const { der } = await issue({
       subject: "C=US, O=Kent County, OU=Deeds, CN=Registrar",
@@ -247,7 +247,7 @@ test("times must be valid dates in one of the two forms of RFC 5280", () => {
   refused(notBefore(utf8("260101000000Z")), "a time of another type");
 });
 
-test("names are written as RFC 4514 has it", () => {
+test("names are formatted according to RFC 4514", () => {
   const subject = (...sets: readonly Uint8Array[]) => parseCertificate(build({ subject: sequence(...sets) })).subject;
   const one = (value: Uint8Array) => parseCertificate(build({ subject: commonName(value) }));
   assert.equal(subject(), "");
@@ -285,7 +285,7 @@ test("openssl writes the same names", (t) => {
   );
 });
 
-test("bytes of any kind, and certificates cut, stretched and changed, give a certificate or MALFORMED_CERTIFICATE", async () => {
+test("random bytes and truncated, extended or changed certificates give a certificate or MALFORMED_CERTIFICATE", async () => {
   const names = [{ type: "url", value: "https://kent.gov" }] as const;
   const samples = await Promise.all(
     kinds.map((kind) => issue({ subject: "CN=Sample", kind, ca: { pathLength: 1 }, names })),

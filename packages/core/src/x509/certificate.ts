@@ -1,4 +1,4 @@
-/** X.509 certificates (RFC 5280 §4), parsed strictly: every part that decides something has exactly one encoding. */
+/** X.509 certificates (RFC 5280 §4), parsed strictly: every part that affects a check has exactly one encoding. */
 import { equalBytes } from "../bytes.ts";
 import type { PublicKey } from "../crypto/index.ts";
 import { checkDer, type DerElement, DerReader, malformed, tag } from "./der.ts";
@@ -40,7 +40,10 @@ export function parseCertificate(der: Uint8Array): Certificate {
   return { der, ...fields };
 }
 
-/** What certificates and revocation lists have around them: the signed part, the algorithm, the signature (§4.1.1, §5.1.1). */
+/**
+ * Parses the outer structure that certificates and revocation lists share: signed part, algorithm and signature
+ * (§4.1.1, §5.1.1).
+ */
 export function parseEnvelope(der: Uint8Array): {
   readonly signed: DerElement;
   readonly signatureAlgorithm: Uint8Array;
@@ -74,7 +77,7 @@ function parseSigned(
   const subject = reader.element(tag.sequence);
   const subjectKey = parseSubjectKey(reader.element(tag.sequence));
   const extensions = version === 3 ? parseExtensionList(reader) : parseExtensions(undefined);
-  reader.end(); // so unique identifiers are refused: §4.1.2.8 forbids CAs to issue them
+  reader.end(); // this refuses unique identifiers, which §4.1.2.8 forbids CAs to issue
   const { text, commonName } = parseDistinguishedName(subject);
   const fields = {
     subject: text,
@@ -109,7 +112,7 @@ function parseExtensionList(reader: DerReader): Extensions {
   return parseExtensions(list);
 }
 
-/** §4.1.2.5: YYMMDDHHMMSSZ, in which 50 to 99 are of the last century, or YYYYMMDDHHMMSSZ. Seconds since the epoch. */
+/** §4.1.2.5: YYMMDDHHMMSSZ, in which 50 to 99 mean 1950 to 1999, or YYYYMMDDHHMMSSZ. Seconds since the epoch. */
 export function parseTime(element: DerElement): number {
   const text = decodeAscii(element.value);
   const isShort = element.tag === tag.utcTime;

@@ -116,7 +116,7 @@ const cas: readonly KeyKind[] = [
 ];
 
 for (const kind of cas) {
-  test(`leafs of every kind are valid under a CA with ${kind}`, async () => {
+  test(`leaves of every key type are valid under a CA with ${kind}`, async () => {
     const ca = await issue({ subject: "CN=CA", kind, ca: {} });
     for (const [leafKind, algorithm] of [
       ["P-256", "ES256"],
@@ -159,7 +159,7 @@ test("validity counts at the proven time, for each certificate, ends included", 
   ] as const) {
     await accepts(chain, roots, at);
     await accepts(chain, roots, start);
-    await accepts(chain, roots, end, { askOpenssl: false }); // openssl counts the last second as past (§4.1.2.5 does not)
+    await accepts(chain, roots, end, { askOpenssl: false }); // openssl treats the last second as expired, unlike §4.1.2.5
     await refuses(chain, roots, "not_yet_valid", { subject, time: start - 1 });
     await refuses(chain, roots, "expired", { subject, time: end + 1 });
   }
@@ -202,7 +202,7 @@ test("a chain that is shuffled, has gaps or contains unrelated certificates is r
     [leaf, leaf, intermediate],
     [leaf, intermediate, intermediate],
   ]) {
-    await refuses(chain, [root], "unrelated", { askOpenssl: false }); // openssl sorts, and drops what it has no use for
+    await refuses(chain, [root], "unrelated", { askOpenssl: false }); // openssl sorts the chain and ignores unrelated certificates
   }
   await refuses([intermediate, leaf, root], [root], "unrelated", { askOpenssl: false });
 });
@@ -277,7 +277,7 @@ test("a leaf must be allowed to sign data, if its use is restricted at all", asy
   await refuses([intermediate], [root], "key_usage", { subject: "CN=Intermediate", askOpenssl: false });
 });
 
-test("a leaf that names its purposes must name one of signing data", async () => {
+test("a leaf that lists key purposes must include one for signing data", async () => {
   const leafFor = (...purposes: string[]) =>
     issue({ subject: "CN=Leaf", by: root, extensions: [extendedKeyUsage(...purposes)] });
   const [serverAuth, documentSigning, any] = ["1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.36", "2.5.29.37.0"] as const;
@@ -374,7 +374,7 @@ const named = (type: "dns" | "email" | "url" | "ip") => (value: string) => ({
 });
 const [dns, email, uri, ip] = [named("dns"), named("email"), named("url"), named("ip")];
 
-test("broken hashes and short RSA keys are refused wherever a signature rests on them", async () => {
+test("broken hashes and short RSA keys are refused wherever a signature depends on them", async () => {
   for (const kind of ["RSA with SHA-1", "P-256 with SHA-1", "RSA 1024"] as const) {
     const ca = await issue({ subject: "CN=Weak", kind, ca: {} });
     await refuses([await issue({ subject: "CN=Leaf", by: ca })], [ca], "weak_algorithm");
@@ -407,7 +407,7 @@ test("a leaf whose key type is not supported for statements is refused", async (
   }
 });
 
-test("no chain, and garbage in chain or roots, are malformed", async () => {
+test("an empty chain, and garbage in the chain or the roots, are refused as malformed", async () => {
   const garbage = Uint8Array.of(0x30, 0x03, 1, 2, 3);
   const good = { chain: der([leaf, intermediate]), roots: der([root]), at };
   await checkChain(good);

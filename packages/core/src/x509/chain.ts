@@ -44,9 +44,10 @@ export interface CheckedChain {
 }
 
 /**
- * Checks a chain whose leaf signs statements. It says nothing about revocation, nor about whom the leaf may speak for
- * (`checkCertificateNames`).
- * @throws MALFORMED_CERTIFICATE if a certificate does not parse or there is none, VERIFY_CERTIFICATE with a `ChainFault`
+ * Checks a chain whose leaf signs statements. It checks neither revocation nor the leaf's names (see
+ * `checkCertificateNames`).
+ * @throws MALFORMED_CERTIFICATE if a certificate does not parse or there is none, VERIFY_CERTIFICATE with a
+ * `ChainFault`
  */
 export async function checkChain({ chain, roots, at, signs = "statements" }: CheckChainOptions): Promise<CheckedChain> {
   const [leafDer] = chain;
@@ -141,7 +142,7 @@ const furtherPurposes: Readonly<Partial<Record<Signs, string>>> = {
   transactions: "1.3.6.1.5.5.7.3.1", // the default key purpose in Go's x509 package
 };
 
-// §4.2.1.12: a certificate that names purposes is good for these only.
+// §4.2.1.12: a certificate that lists key purposes is valid only for those.
 const signingPurposes = new Set([
   "2.5.29.37.0", // any
   "1.3.6.1.5.5.7.3.36", // document signing, RFC 9336

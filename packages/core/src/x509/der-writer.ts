@@ -1,4 +1,4 @@
-/** Writes DER (X.690 §8 to §11), as far as time stamps and the certificates of an authority need it. */
+/** Writes the subset of DER (X.690 §8 to §11) that time stamps and certificates need. */
 import { concatBytes, decodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 
@@ -20,7 +20,7 @@ export function derSequence(...parts: readonly Uint8Array[]): Uint8Array {
   return derElement(0x30, ...parts);
 }
 
-/** SET OF; the elements are put in their order (X.690 §11.6). */
+/** SET OF; the elements are sorted (X.690 §11.6). */
 export function derSet(...parts: readonly Uint8Array[]): Uint8Array {
   return derElement(0x31, ...parts.toSorted(compareElements));
 }
@@ -34,7 +34,7 @@ export function compareElements(a: Uint8Array, b: Uint8Array): number {
   return 0;
 }
 
-/** `[n]` around whole elements: explicit tagging, or implicit of something constructed. */
+/** Wraps whole elements in the tag `[n]`: explicit tagging, or implicit tagging of a constructed value. */
 export function derContext(n: number, ...parts: readonly Uint8Array[]): Uint8Array {
   return derElement(0xa0 | n, ...parts);
 }
@@ -93,7 +93,10 @@ export function derTime(seconds: number): Uint8Array {
   return derElement(0x18, encodeUtf8(timeDigits(seconds)));
 }
 
-/** What certificates take (RFC 5280 §4.1.2.5): UTCTime until 2049, GeneralizedTime from 2050. @throws USAGE as `derTime` */
+/**
+ * The time format of certificates (RFC 5280 §4.1.2.5): UTCTime until 2049, GeneralizedTime from 2050.
+ * @throws USAGE as `derTime`
+ */
 export function derCertificateTime(seconds: number): Uint8Array {
   const text = timeDigits(seconds);
   if (text < "1950" || text >= "2050") return derTime(seconds);

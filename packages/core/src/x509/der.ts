@@ -1,6 +1,6 @@
 /**
- * Reads DER (X.690 §10), as far as certificates use it. Every value has one encoding, and every longer form is refused.
- * (asn1js accepts BER and writes it back unchanged.)
+ * Reads the subset of DER (X.690 §10) that certificates use. Every value has one encoding, and every longer form is
+ * refused. (asn1js accepts BER and writes it back unchanged.)
  */
 import { encodeHex } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
@@ -71,7 +71,7 @@ export class DerReader {
     return new DerReader(this.element(expected).value);
   }
 
-  /** Refuses what follows the last element. */
+  /** Throws if any bytes are left. */
   end(): void {
     if (!this.atEnd) throw malformed("Something follows where the data should end.");
   }
@@ -86,7 +86,7 @@ export class DerReader {
     return value[0] === 0xff;
   }
 
-  /** A BOOLEAN DEFAULT FALSE. DER leaves false out (X.690 §11.5); some issuers write it all the same. */
+  /** A BOOLEAN DEFAULT FALSE. DER leaves false out (X.690 §11.5); some issuers write it anyway. */
   booleanOrFalse(): boolean {
     return this.peek() === tag.boolean && this.boolean();
   }
@@ -102,8 +102,8 @@ export class DerReader {
   }
 
   /**
-   * Lower-case hexadecimal, without leading zeros. RFC 5280 §4.1.2.2 has programs accept serial numbers below zero, which authorities
-   * made by mistake: they get a minus sign, as in OpenSSL.
+   * Lower-case hexadecimal, without leading zeros. RFC 5280 §4.1.2.2 asks programs to accept the negative serial
+   * numbers that some authorities issued by mistake. These get a minus sign, as in OpenSSL.
    */
   serialNumber(): string {
     const { value, whole } = this.element(tag.integer);

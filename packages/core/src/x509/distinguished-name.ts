@@ -79,7 +79,7 @@ export function decodeAscii(bytes: Uint8Array): string {
   return decodeUtf8(bytes, "MALFORMED_CERTIFICATE");
 }
 
-// RFC 4514 §2.4. Characters that one cannot see are escaped too, so that no two names look alike by them.
+// RFC 4514 §2.4. Invisible characters are escaped too, so that they cannot make two different names look alike.
 function escapeText(text: string): string {
   return text
     .replace(/["+,;<>\\]|^[ #]| $/g, "\\$&")

@@ -32,7 +32,7 @@ export interface Extensions {
   /** How many further CAs may follow below this one. */
   readonly pathLength: number | undefined;
   readonly subjectAltNames: SubjectAltNames;
-  /** Whether it limits the names of certificates below it: see `checkNameConstraints`. */
+  /** Whether the certificate restricts the names in certificates below it: see `checkNameConstraints`. */
   readonly hasNameConstraints: boolean;
   /** Critical extensions that Attestry does not know. A certificate that has one must be refused. */
   readonly unknownCritical: readonly string[];
@@ -149,7 +149,9 @@ export interface RawExtension {
   readonly value: Uint8Array;
 }
 
-/** An extension that a certificate or a revocation list has, by its object identifier. `signed`: the part that was signed, DER. */
+/**
+ * Finds an extension of a certificate or revocation list by its object identifier. `signed` is the signed part, in DER.
+ */
 export function findExtension(signed: Uint8Array, wanted: string, explicitTag = 0xa3): RawExtension | undefined {
   const fields = new DerReader(signed).inside();
   while (!fields.atEnd && fields.peek() !== explicitTag) fields.element();

@@ -1,4 +1,4 @@
-/** What the issuer writes is read by two other implementations: OpenSSL in Node, and `@peculiar/x509`. */
+/** Two other implementations read the issued certificates: OpenSSL in Node, and `@peculiar/x509`. */
 import "reflect-metadata";
 import assert from "node:assert/strict";
 import { generateKeyPairSync, sign, X509Certificate } from "node:crypto";

@@ -1,6 +1,6 @@
 /**
  * `@attestry/core/certificates`: writes certificates and revocation lists (RFC 5280) for authorities with P-256 keys.
- * The caller signs, since a key may be in a hardware module, or its signatures may have to be of a certain form.
+ * The caller signs, since a key may be in a hardware module, or its signatures may need a particular form.
  */
 import { encodeBase64, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -55,7 +55,7 @@ export interface CertificateFields {
   readonly purposes?: readonly ("serverAuth" | "clientAuth" | "timeStamping")[];
   /** Host names as text, IP addresses as bytes. */
   readonly hosts?: readonly (string | Uint8Array)[];
-  /** Whether it has the key identifiers of RFC 5280 §4.2.1.1 and §4.2.1.2. Default: it has. */
+  /** Whether to include the key identifiers of RFC 5280 §4.2.1.1 and §4.2.1.2. Default: true. */
   readonly keyIds?: boolean;
   /** Other extensions, none of them critical: DER by object identifier. */
   readonly extensions?: Readonly<Record<string, Uint8Array>>;
@@ -137,7 +137,7 @@ function extensionsOf(fields: CertificateFields): Uint8Array[] {
   }
   if (purposes !== undefined) {
     const ids = purposes.map((one) => derOid(purposeIds[one]));
-    // extendedKeyUsage. RFC 3161 §2.3 has it critical for time stamps.
+    // extendedKeyUsage. RFC 3161 §2.3 requires it to be critical for time stamps.
     all.push(extension("2.5.29.37", derSequence(...ids), purposes.includes("timeStamping")));
   }
   if (hosts !== undefined) {

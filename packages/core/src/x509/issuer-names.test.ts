@@ -21,7 +21,7 @@ test("a certificate is valid for its URIs, its DNS names with and without https,
   for (const iss of certificateNames(registrar)) checkCertificateNames(registrar, iss);
 });
 
-test("it is valid for no other issuer name: names are compared whole and exactly", () => {
+test("a certificate is valid for no other issuer name: names are compared whole and exactly", () => {
   const others = [
     "",
     "kent.gov",
@@ -36,7 +36,7 @@ test("it is valid for no other issuer name: names are compared whole and exactly
   }
 });
 
-test("a common name that reads like a URI or a subject does not pass for one", () => {
+test("a common name that looks like a URI or a subject is not accepted as one", () => {
   const subjectAltNames = { uri: [], dns: [], email: [] };
   for (const commonName of ["https://kent.gov/", "urn:kent:deeds", "CN=Registrar,O=Kent County"]) {
     const subject = `CN=${commonName.replace(/,/g, "\\,")},O=Elsewhere`;

@@ -1,4 +1,4 @@
-/** Whom a certificate may speak for: which `iss` claims (RFC 8392 §3.1.1) go with its names. */
+/** The issuer names (`iss` claims, RFC 8392 §3.1.1) that a certificate is valid for. */
 import { AttestryError } from "../errors.ts";
 import type { Certificate } from "./certificate.ts";
 

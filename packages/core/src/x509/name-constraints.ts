@@ -140,7 +140,9 @@ function isBelow(name: readonly string[], limit: readonly string[]): boolean {
   return limit.every((part, i) => part === name[i]);
 }
 
-/** The parts of a Name from the least specific on, in a form that compares as §7.1 has it: without case and repeated spaces. */
+/**
+ * The parts of a Name, least specific first, normalised for comparison (§7.1): case and repeated spaces are ignored.
+ */
 function partsOf(name: Uint8Array): string[] {
   const reader = new DerReader(name).inside();
   const parts: string[] = [];

@@ -13,7 +13,7 @@ function refused(text: string): void {
   assert.throws(() => parsePemCertificates(text), { code: "MALFORMED_CERTIFICATE" }, text);
 }
 
-test("every certificate of a file is given, in order", () => {
+test("all certificates of a file are returned, in order", () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 4 }), (certificates) => {
       assert.deepEqual(parsePemCertificates(pem(...certificates)), certificates);
@@ -29,7 +29,7 @@ test("text around the certificates, blank lines, Windows line ends and lines of 
   assert.deepEqual(parsePemCertificates(`-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`), [two]);
 });
 
-test("what is not a file of whole certificates is refused", () => {
+test("a file that does not consist of whole certificates is refused", () => {
   const text = pem(one, two);
   for (const bad of [
     "",

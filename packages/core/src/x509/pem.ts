@@ -1,9 +1,9 @@
-/** Certificates as files hold them: PEM (RFC 7468 §5), and the hash that COSE names them by (RFC 9360 §2, x5t). */
+/** Certificates in PEM files (RFC 7468 §5), and the hash by which COSE refers to a certificate (RFC 9360 §2, x5t). */
 import { decodeBase64 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 
-/** SHA-256 of the DER. In COSE, x5t is the array of −16 (SHA-256, RFC 9054 §2.1) and this. */
+/** SHA-256 of the DER. In COSE, x5t is the array of −16 (SHA-256, RFC 9054 §2.1) and this hash. */
 export function certificateThumbprint(der: Uint8Array): Uint8Array {
   return sha256(der);
 }
@@ -17,7 +17,7 @@ export function parsePemCertificates(text: string): Uint8Array[] {
   return parsePemBlocks(text, "CERTIFICATE");
 }
 
-/** The same for another kind of block: "PUBLIC KEY" (RFC 7468 §13). */
+/** As `parsePemCertificates`, for another kind of block, such as "PUBLIC KEY" (RFC 7468 §13). */
 export function parsePemBlocks(text: string, kind: string): Uint8Array[] {
   const [begin, end] = [`-----BEGIN ${kind}-----`, `-----END ${kind}-----`];
   const certificates: Uint8Array[] = [];

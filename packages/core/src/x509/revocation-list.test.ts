@@ -9,7 +9,7 @@ import { checkRevocationList, parseRevocationList } from "./revocation-list.ts";
 
 const from = Date.parse("2026-06-01") / 1000;
 
-test("a revocation list counts while it is valid, when its issuer signed it and may do so", async () => {
+test("a revocation list is accepted only while it is valid, and only if an issuer that may sign lists signed it", async () => {
   const ca = await issue({ subject: "CN=CA", ca: {}, usage: 0x60 });
   const leaf = await issue({ subject: "CN=Leaf", by: ca });
   const der = await revocationList(ca, from, [leaf]);

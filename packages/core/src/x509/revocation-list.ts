@@ -50,7 +50,7 @@ export function parseRevocationList(der: Uint8Array, covers?: Covers): Revocatio
   };
 }
 
-/** §5.2: with an unknown critical extension, a certificate that is not on the list may be revoked all the same. */
+/** §5.2: with an unknown critical extension, a certificate that is not on the list may be revoked anyway. */
 function checkExtensions(list: DerReader, covers: Covers | undefined): void {
   while (!list.atEnd) {
     const reader = list.inside();
@@ -94,7 +94,7 @@ export async function checkRevocationList(list: RevocationList, issuer: Certific
   );
 }
 
-/** Seconds by which a log's clock may be behind that of whoever signed a list. */
+/** Seconds by which a log's clock may be behind the clock of a list's issuer. */
 const clocksDiffer = 300;
 
 /** Whether a periodically reissued document, such as a revocation list, was valid at that time. */

@@ -1,4 +1,4 @@
-/** `@attestry/core/revocation`: what it takes to check revocation lists and the answers of OCSP responders. */
+/** `@attestry/core/revocation`: the parts needed to check revocation lists and OCSP responses. */
 export { parseTime } from "./certificate.ts";
 export { findExtension } from "./extensions.ts";
 export { parsePemBlocks } from "./pem.ts";

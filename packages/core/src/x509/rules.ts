@@ -61,7 +61,7 @@ export function checkKeyLength(certificate: Certificate): void {
   if (rsa === undefined) return;
   const { modulus: bits, exponent } = rsa;
   if (bits < rsaBits.least) throw certificateFault("weak_algorithm", certificate, `Its RSA key has only ${bits} bits.`);
-  // the time that a signature takes to check grows with the square of its key, and with the length of the exponent
+  // the time to check a signature grows with the square of the key's length, and with the exponent's length
   if (bits > rsaBits.most)
     throw certificateFault("unsupported_algorithm", certificate, `Its RSA key has ${bits} bits.`);
   if (exponent > mostExponentBits)

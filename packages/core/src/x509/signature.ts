@@ -10,7 +10,7 @@ import type { SubjectKey } from "./subject-key.ts";
 
 type Hash = "SHA-256" | "SHA-384" | "SHA-512";
 
-/** How a certificate is signed, in the words of WebCrypto. */
+/** A certificate's signature algorithm, in WebCrypto's terms. */
 export type SignatureScheme =
   | { readonly name: "ECDSA"; readonly hash: Hash }
   | { readonly name: "RSASSA-PKCS1-v1_5"; readonly hash: Hash }
@@ -44,7 +44,7 @@ export function parseSignatureScheme(algorithm: Uint8Array): SignatureScheme | "
   if (id === "1.2.840.113549.1.1.10") return parsePss(reader);
   const scheme = schemes.get(id) ?? "unsupported";
   if (scheme === "weak" || scheme === "unsupported") return scheme;
-  if (scheme.name === "RSASSA-PKCS1-v1_5") reader.optional(tag.null); // RFC 4055 §5: take it present or absent
+  if (scheme.name === "RSASSA-PKCS1-v1_5") reader.optional(tag.null); // RFC 4055 §5: the NULL parameter is optional
   return reader.atEnd ? scheme : "unsupported";
 }
 
@@ -71,7 +71,7 @@ function parseHash(reader: DerReader): Hash | undefined {
   return algorithm.atEnd && reader.atEnd ? hash : undefined;
 }
 
-/** Bytes, and what is said to be their signature as X.509 has it: DER for ECDSA. */
+/** Bytes and their claimed signature in X.509's encoding, which is DER for ECDSA. */
 export interface Signed {
   readonly signed: Uint8Array;
   readonly signature: Uint8Array;
@@ -115,7 +115,9 @@ export async function isSignedWith(
 const coordinateSize = { "P-256": 32, "P-384": 48, "P-521": 66 } as const;
 const ownHash = { "P-256": "SHA-256", "P-384": "SHA-384", "P-521": "SHA-512" } as const;
 
-/** From the SEQUENCE of r and s (RFC 3279 §2.2.3) to r ‖ s; `undefined` if it is not that, or does not fit. */
+/**
+ * Converts the SEQUENCE of r and s (RFC 3279 §2.2.3) to r ‖ s; `undefined` if it is malformed or a number is too long.
+ */
 export function rawEcdsaSignature(der: Uint8Array, size: number): Uint8Array | undefined {
   try {
     const outer = new DerReader(der);

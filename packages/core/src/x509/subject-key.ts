@@ -1,4 +1,4 @@
-/** The key that a certificate is about: SubjectPublicKeyInfo (RFC 5280 §4.1.2.7, RFC 5480, RFC 8410, RFC 8017 §A.1.1). */
+/** A certificate's public key: SubjectPublicKeyInfo (RFC 5280 §4.1.2.7, RFC 5480, RFC 8410, RFC 8017 §A.1.1). */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { type PublicKey, publicKey } from "../crypto/index.ts";
 import { isRsaModulus, rsaExponent } from "../crypto/port.ts";
@@ -13,7 +13,7 @@ export interface SubjectKey {
    * SubjectPublicKeyInfo, DER; an `RSA-PSS` key is rewritten as a plain RSA key, the only form that runtimes import.
    */
   readonly spki: Uint8Array;
-  /** For the kinds that sign statements: P-256, P-384, Ed25519, and `RSA` as `rsaPublicKey` takes it. */
+  /** Set for the kinds that can sign statements: P-256, P-384, Ed25519, and RSA keys that `rsaPublicKey` accepts. */
   readonly publicKey: PublicKey | undefined;
   /** Lengths in bits of an RSA key; `undefined` for other kinds. */
   readonly rsa: { readonly modulus: number; readonly exponent: number } | undefined;

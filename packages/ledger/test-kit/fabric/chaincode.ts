@@ -1,6 +1,6 @@
 /**
- * For tests: the real chaincode in a process of its own, and the peer's side of their conversation (`protos.ChaincodeMessage`).
- * A peer is the client of a chaincode that runs as a service.
+ * For tests: the real chaincode in a process of its own, and the peer's side of the protocol
+ * (`protos.ChaincodeMessage`). A peer is the client of a chaincode that runs as a service.
  */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";

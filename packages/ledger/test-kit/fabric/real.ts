@@ -1,6 +1,6 @@
 /**
- * For tests: runs the port's contract on an existing channel. Its orderers cannot be paused, so the transactions sent
- * to them are held back instead.
+ * For tests: runs the `Ledger` contract tests on an existing channel. Its orderers cannot be paused, so the
+ * transactions sent to them are held back instead.
  */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";

@@ -1,6 +1,6 @@
 /**
- * A channel that takes updates by the rules of Fabric's `common/configtx`. It reads all with Fabric's own message
- * classes, and shares no code with what it tests. It enforces only the rules that this file names.
+ * A simulated channel that accepts updates by the rules of Fabric's `common/configtx`. It parses everything with
+ * Fabric's own message classes, and shares no code with what it tests. It enforces only the rules that this file names.
  */
 import assert from "node:assert/strict";
 import { createHash, verify, X509Certificate } from "node:crypto";

@@ -22,7 +22,7 @@ interface World {
 }
 
 interface Node extends Signer {
-  /** The folder in which it records its state as files. */
+  /** The folder in which the node stores its state. */
   readonly disk: string;
 }
 
@@ -245,7 +245,10 @@ function discover({ channel, peers }: World, signed: Message): Message {
   return new discovery.Response().setResultsList([new discovery.QueryResult().setMembers(members)]);
 }
 
-/** The peer's own chaincodes. Of an anchor's call only the way is checked here; the driver's tests run its chaincode. */
+/**
+ * Runs a call to the peer's system chaincodes. For an anchor call, only the route to the chaincode is checked here; the
+ * driver's tests run the chaincode itself.
+ */
 function execute(channel: Channel, node: Node, signed: Message, endorsers: readonly string[]): Uint8Array {
   const { peer, common } = protos();
   const { lifecycle } = peer;

@@ -7,8 +7,8 @@ import { createSHA256 } from "hash-wasm";
 const pieceLength = 1024 * 1024;
 
 /**
- * Active readers, referenced here because Chromium 156 collects a file's reader that is only awaited, and then the
- * promise never settles: with gigabytes this happens sooner or later.
+ * Keeps active readers reachable. Chromium 156 garbage-collects a file's reader that is only awaited, and its promise
+ * then never settles. This happens sooner or later with files of gigabytes.
  */
 const atWork = new Set<ReadableStreamBYOBReader>();
 

@@ -6,7 +6,10 @@ export type HashMessage = { readonly bytes: number } | { readonly hash: string }
 /** Milliseconds between two progress messages: more would only keep the page busy. */
 const patience = 200;
 
-/** Web Crypto is faster and needs no download, but wants the whole file in memory. Pages over plain HTTP lack it. */
+/**
+ * The size limit for hashing with Web Crypto, which is faster and needs no download, but needs the whole file in
+ * memory. Pages over plain HTTP have no Web Crypto.
+ */
 const longestAtOnce = isSecureContext ? 16 * 1024 * 1024 : -1;
 
 const loadHashInPieces = async (): Promise<typeof hashBlob> => (await import("./hash-blob.ts")).hashBlob;

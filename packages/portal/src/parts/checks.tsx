@@ -59,7 +59,7 @@ function Item({ words, check, basis }: ItemProps): VNode {
   );
 }
 
-/** What only the notary itself confirms does not count as passed; nor does a quorum of zero witnesses. */
+/** A check that only the notary itself confirms is not shown as passed; nor is a quorum of zero witnesses. */
 function lookOf(check: Check): Look {
   const { name, status, facts } = check;
   if (name === "witnesses" && status === "pass" && facts?.["quorum"] === 0) return "unasked";

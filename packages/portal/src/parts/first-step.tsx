@@ -1,9 +1,9 @@
-/** What a page shows while it has nothing to list: what will be here, and how to begin. */
+/** A placeholder for an empty list: what will appear here, and how to begin. */
 import type { ComponentChildren, VNode } from "preact";
 
 export interface FirstStepProps {
   readonly words: { readonly heading: string; readonly text: string; readonly action: string };
-  /** Where the first step is taken. */
+  /** The page on which the user can begin. */
   readonly href: string;
   readonly children?: ComponentChildren;
 }

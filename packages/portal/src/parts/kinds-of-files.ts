@@ -1,17 +1,20 @@
 /** Distinguishes records from other files in users' folders: proofs, and the files of systems and programs. */
 import { decodeSavedText, whyLitter } from "@attestry/core";
 
-/** What Finder, Explorer and office programs create beside users' files. */
+/** Whether this is a file that Finder, Explorer or an office program creates beside users' files. */
 export function isLitter({ name }: File): boolean {
   return whyLitter(name, false) !== undefined;
 }
 
-/** The name of the file that a proof of this name is about; undefined for other names. */
+/** The name of the file that a proof with this name belongs to; undefined if this is not a proof's name. */
 export function provenName({ name }: File): string | undefined {
   return /^(.*)\.proof(\.\d+)?$/is.exec(name.normalize("NFC"))?.[1];
 }
 
-/** Whether it starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as base64 or exported as text. */
+/**
+ * Whether the file starts like a COSE_Sign1 (RFC 9052 §4.2: tag 18, an array of four), or like one that was mailed as
+ * base64 or exported as text.
+ */
 export async function beginsLikeProof(file: File): Promise<boolean> {
   try {
     const start = new Uint8Array(await file.slice(0, 1024).arrayBuffer());

@@ -124,7 +124,7 @@ function line(values: readonly (number | null)[], x: (at: number) => number, y: 
     .join("");
 }
 
-/** Round numbers from the smallest to above the largest value. */
+/** Round values for the axis, from the smallest value to above the largest. */
 function scale(least: number, highest: number): number[] {
   const range = Math.max(highest - least, 1e-9);
   const power = 10 ** Math.floor(Math.log10(range / 4));

@@ -1,4 +1,4 @@
-/** Shows the file that was judged, from the user's own device, where the browser can do that without running it. */
+/** Shows the verified file from the user's own device, if the browser can display it without running scripts in it. */
 import { decodeSavedText } from "@attestry/core";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";

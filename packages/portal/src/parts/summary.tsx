@@ -1,4 +1,4 @@
-/** What a citizen needs beside the verdict: signer, record and date, the file that was judged, and the downloads. */
+/** The summary beside the verdict: signer, record and date, the verified file, and the downloads. */
 
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";

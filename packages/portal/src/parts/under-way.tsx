@@ -10,7 +10,7 @@ export function UnderWay(): VNode {
   return (
     <div class="under-way">
       {isShown && <a href="/notarize">{words.underWay.count(count)}</a>}
-      {/* Not each file: a screen reader would announce nothing else. */}
+      {/* Files are not announced one by one, since a screen reader would then read nothing else. */}
       <p class="usa-sr-only" role="status">
         {isShown && words.underWay.continues}
       </p>

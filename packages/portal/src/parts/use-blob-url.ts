@@ -1,4 +1,4 @@
-/** An address for content in the browser, valid while the component shows it. */
+/** A blob URL for the content, valid while the component is mounted. */
 import { useEffect, useMemo } from "preact/hooks";
 
 /** @param content A blob, or the bytes of a proof file. */

@@ -7,7 +7,7 @@ import type { Sighting } from "./position.ts";
 
 interface Field {
   readonly number: number;
-  /** Where it begins. */
+  /** The field's offset. */
   readonly at: number;
   /** The content of a length-delimited field. */
   readonly bytes: DataView | undefined;

@@ -13,13 +13,13 @@ export function readMavlink(content: Uint8Array): Iterable<Sighting> {
   for (let at = 0; at + 20 <= content.length; ) {
     const packet = packetAt(content, at + 8);
     if (packet === undefined) {
-      at += 1; // something was lost: the next packet may begin anywhere
+      at += 1; // bytes were lost, so the next packet may begin anywhere
       continue;
     }
     const { kind, system, payload } = packet;
     const position = told.get(kind);
     if (position !== undefined && isWhole(content.subarray(at + 9, packet.end - 2), position.extra, packet.sum)) {
-      const full = new Uint8Array(position.latitude + 8); // MAVLink 2 leaves zeros at the end out
+      const full = new Uint8Array(position.latitude + 8); // MAVLink 2 omits trailing zeros
       full.set(payload.subarray(0, full.length));
       const degrees = (field: number): number => new DataView(full.buffer).getInt32(field, true) / 1e7;
       const time = Number(view.getBigUint64(at) / 1000n);
@@ -35,10 +35,10 @@ interface Packet {
   readonly kind: number;
   readonly system: number;
   readonly payload: Uint8Array;
-  /** After the checksum. */
+  /** The offset after the checksum. */
   readonly end: number;
   readonly sum: number;
-  /** After the signature. */
+  /** The offset after the signature. */
   readonly next: number;
 }
 

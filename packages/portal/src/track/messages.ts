@@ -1,6 +1,6 @@
 /**
- * Messages of MQTT topics as `attestry record` keeps them: a line of JSON each, with its time, topic, and payload as
- * text. Payloads that are JSON with a latitude and a longitude give a position, whatever else is in them.
+ * Reads MQTT messages as `attestry record` stores them: a line of JSON each, with its time, topic, and payload as text.
+ * Payloads that are JSON with a latitude and a longitude give a position, whatever else is in them.
  */
 import type { Sighting } from "./position.ts";
 

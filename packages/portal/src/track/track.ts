@@ -75,7 +75,7 @@ function tracksOf(sightings: Iterable<Sighting>): Track[] {
   return [...tracks].map(([name, positions]) => ({ name, positions }));
 }
 
-/** A receiver without a fix says 0, 0, which is in the sea. */
+/** A receiver without a fix reports 0, 0, which is in the sea. */
 function isOnEarth({ latitude, longitude }: Position): boolean {
   return Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180 && (latitude !== 0 || longitude !== 0);
 }

@@ -1,4 +1,4 @@
-/** A register's credential is judged by the part that the notary signed, whatever its holder shows of the rest. */
+/** A register's credential is verified by the part that the notary signed, whichever claims its holder discloses. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";

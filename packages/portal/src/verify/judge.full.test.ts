@@ -21,7 +21,7 @@ function question({ url }: TestServer, more: Partial<Question>): Question {
 const hashOf = (bytes: Uint8Array): string => sha256(bytes).toHex();
 const away: typeof fetch = () => Promise.reject(new TypeError("no network"));
 
-/** The notary's answers, but for one path. */
+/** A `fetch` that passes requests to the notary, except for one path. */
 function except(path: RegExp, answer: () => Response): typeof fetch {
   return async (input, init) => (path.test(String(input)) ? answer() : fetch(input, init));
 }
@@ -44,7 +44,7 @@ test("at first contact the notary's keys are returned for pinning, and the verdi
   assert.equal(again.notedOn, "2026-11-22T10:00:00.000Z");
 });
 
-test("a notary with other than the pinned keys is not asked, and its keys verify nothing", async (t) => {
+test("a notary whose keys differ from the pinned ones is not queried, and its keys verify nothing", async (t) => {
   const { server, record, hash } = await setUp(t);
   const other = await startTestServer(t);
   const pins = [pinOf(server, { verifierKeys: other.notary.verifierKeys, receiptKey: other.notary.receiptKeyUri })];
@@ -101,7 +101,7 @@ test("a proven entry that the notary no longer has is reported as a rewritten lo
   }
 });
 
-test("a proof from another log is not trusted because of this notary", async (t) => {
+test("a proof from another log is not trusted merely because this notary is", async (t) => {
   const { server } = await setUp(t);
   const other = await setUp(t);
   const { file, proof } = other.record;

@@ -50,9 +50,9 @@ export interface Answer extends Omit<PdfAnswer, "warnings"> {
   readonly notedOn?: string | undefined;
   /** The issuer's own name for the record; absent if it is only the file's hash. */
   readonly record?: string | undefined;
-  /** What the file holds of a recording, where the proof lists its segments. */
+  /** Which parts of a recording the file contains, if the proof lists its segments. */
   readonly recording?: RecordingFound | undefined;
-  /** What a register's credential shows of a record. */
+  /** The claims that a register's credential discloses. */
   readonly credential?: ShownCredential | undefined;
   /** Set if the file is the proof of a guarded row: the row's values if they are verified, and null otherwise. */
   readonly row?: ReadRowProof["row"] | null | undefined;

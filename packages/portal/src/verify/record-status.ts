@@ -1,4 +1,4 @@
-/** Has the notary prove that a record's last step is the one that a page shows. */
+/** Asks the notary for a proof that the step that a page shows is the record's last. */
 import { parseTrustFile, verifyRecordStatus } from "@attestry/core";
 import { checkNotary, reachNotary } from "@attestry/core/client/judge";
 import type { RecordQuestion } from "./question.ts";

@@ -26,7 +26,7 @@ export interface RecordingFound extends SegmentsReport {
   readonly name: string;
   /** When the device began to sign it, by its own clock: milliseconds of Unix time. */
   readonly began: number;
-  /** Whether it is a video that was signed as bytes, as a damaged one is. */
+  /** Whether the recording is a video that was signed as bytes instead of frames, as happens to a damaged video. */
   readonly lacksFrames?: boolean | undefined;
   /** The recording's span, in its unit. For a part of a recording: from that part's first position to its last. */
   readonly extent: Span;

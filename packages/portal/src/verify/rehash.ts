@@ -1,4 +1,4 @@
-/** Hashes a file again, where a trust file asks for a renewal of its content. */
+/** Hashes a file again, if the trust file requires a renewal that covers the content. */
 import { AttestryError } from "@attestry/core";
 import type { RenewalHash } from "@attestry/core/renewal";
 

@@ -42,7 +42,7 @@ export function loadTrustFile(): TrustFile | undefined {
   return load<TrustFile>(fileKey, isTrustFile);
 }
 
-/** False when this browser stores nothing. */
+/** Returns false if the browser's storage is unavailable. */
 export function installTrustFile(file: TrustFile): boolean {
   return save(fileKey, file);
 }

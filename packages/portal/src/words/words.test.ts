@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { en } from "../../../server/src/documents/words/en.ts";
 import { es } from "../../../server/src/documents/words/es.ts";
 
-/** Every text by its key. Of a function: the literal parts of its source. */
+/** Every text by its key. For a function, the string literals in its source. */
 function textsOf(value: unknown, key: string): [key: string, text: string][] {
   if (typeof value === "string") return [[key, value]];
   if (typeof value !== "function")

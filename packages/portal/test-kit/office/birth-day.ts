@@ -1,4 +1,4 @@
-/** The day of a register of births: a parent's declaration on a phone, up to the certificate. */
+/** A day at a register of births: from a parent's declaration on a phone to the certificate. */
 import assert from "node:assert/strict";
 import { countyAt, opening } from "../../../server/test-kit/registers/county.ts";
 import { words as en } from "../../src/words/en/register-application.ts";
@@ -19,7 +19,7 @@ import {
 } from "./day.ts";
 import { applicationOn } from "./device.ts";
 
-/** @param language the parent's; the staff work in English */
+/** @param language the parent's language; the staff work in English */
 export async function declareBirth(day: Day, language: "en" | "es"): Promise<void> {
   const { phone, people, look } = day;
   const { page } = phone;
@@ -34,7 +34,7 @@ export async function declareBirth(day: Day, language: "en" | "es"): Promise<voi
   await follow(page, words.mine.declare);
   await page.getByLabel(births.fields.name).fill("Lucía Díaz Núñez");
   const born = new Date(Date.now() - 3 * 86_400_000).toISOString().slice(0, 10);
-  // On a ledger, the parent completes the hospital's report. Off it, the parent opens the record.
+  // On a ledger, the parent completes the hospital's report. Without a ledger, the parent opens the record.
   const report = {
     about: ["births", "new", "notify"],
     change: [opening],

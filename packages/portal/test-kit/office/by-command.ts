@@ -1,4 +1,4 @@
-/** The moves of a walk as command lines. Each person has only their own key. */
+/** Performs the moves of a walk (see `walks.ts`) with the command line. Each person has only their own key. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

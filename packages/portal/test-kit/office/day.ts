@@ -1,4 +1,4 @@
-/** What the chapters of the office's day share. */
+/** Shared by the scenarios of the office's day. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
@@ -9,11 +9,11 @@ import type { Device } from "./device.ts";
 import type { Office } from "./office.ts";
 
 export interface Day extends Office {
-  /** Has no account. */
+  /** A citizen's device, with no account. */
   readonly phone: Device;
-  /** Has the session of the officer, whose only role is registrar. */
+  /** The officer's device. Her session has only the role registrar. */
   readonly desk: Device;
-  /** Whether to do also what is the same in every office, such as verifying documents. */
+  /** Whether to also run the steps that are the same in every office, such as verifying documents. */
   readonly isThorough: boolean;
   /** Checks a page's accessibility and width. */
   look(page: Page, name: string): Promise<void>;
@@ -61,13 +61,13 @@ export async function approveAtDesk(
   await approve(desk.page, becomes);
 }
 
-/** What a link or button downloads. */
+/** Clicks a link or button, and returns the downloaded file. */
 export async function save(control: Locator): Promise<TestFile> {
   const [download] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
   return testFile(download.suggestedFilename(), readFileSync(await download.path()));
 }
 
-/** The first address in a mail that has this text in it. */
+/** The first URL in a mail that contains this text. */
 export function linkIn({ body }: Mail, part: string): string {
   const link = body.split("\n").find((line) => line.startsWith("http") && line.includes(part));
   assert.ok(link, body);
@@ -85,7 +85,7 @@ export async function verify({ phone, isThorough }: Day, files: readonly TestFil
   await phone.page.locator(`.verdict[data-outcome="${outcome}"]`).waitFor();
 }
 
-/** Types into a field, or chooses in it. */
+/** Types into a field, or selects an option in it. */
 export async function fill(page: Page, id: string, value: string): Promise<void> {
   const field = page.locator(`[id="${id}"]`);
   await ((await field.evaluate(({ tagName }) => tagName)) === "SELECT" ? field.selectOption(value) : field.fill(value));

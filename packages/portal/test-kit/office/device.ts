@@ -9,18 +9,18 @@ import { addAuthenticator, type PasskeyHolder, passkeyHolder } from "../passkeys
 export interface Device {
   readonly page: Page;
   /**
-   * Opens an address as if on that person's own device: it has their passkey, and nothing of anybody else's.
+   * Opens an address as if on that person's own device: it has their passkey, and no data of anybody else.
    * @param who undefined: somebody without a passkey
    * @param pass a pass that they have shown in this tab
    */
   open(who: PasskeyHolder | undefined, address: string, pass?: string): Promise<void>;
-  /** The page stays as it is, and another person's passkey answers its next request. */
+  /** Lets another person's passkey answer the page's next request, without reloading the page. */
   lend(who: PasskeyHolder): Promise<void>;
   /** The person whose passkey was just created on the page. */
   created(): Promise<PasskeyHolder>;
 }
 
-/** A page that asks the notary nothing. Passing through it discards the state of the page before. */
+/** A page that sends no request to the notary. Navigating through it discards the previous page's state. */
 const blank = "/registers/alerts";
 
 export async function openDevice(t: TestContext, site: string, options: OpenOptions = {}): Promise<Device> {

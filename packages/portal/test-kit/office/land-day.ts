@@ -54,7 +54,10 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
   assert.deepEqual([entries.map(({ name }) => name), outline !== undefined], [["Old Savings Bank"], true]);
 }
 
-/** Somebody from the older register comes to the desk once. @param known their passkey, if they have one elsewhere */
+/**
+ * A person from the older register is identified at the desk.
+ * @param known their passkey, if they have one elsewhere
+ */
 async function identify(day: Day, name: string, known?: PasskeyHolder): Promise<PasskeyHolder> {
   const { desk, phone, people } = day;
   const { page } = phone;
@@ -228,7 +231,7 @@ export async function inherit(day: Day): Promise<void> {
   );
 }
 
-/** A court freezes the title that was sold, and whoever has the old extract learns that it is outdated. */
+/** A court freezes the title that was sold, and the holder of the old extract learns that it is outdated. */
 async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   const { phone, people, look } = day;
   const { page } = phone;
@@ -254,7 +257,7 @@ async function freeze(day: Day, extract: readonly TestFile[]): Promise<void> {
   assert.match(await page.locator(".summary").innerText(), /4711 of the register “land”, version 4/);
 }
 
-/** An heir loses his phone. The result goes on once the period of notice is over. */
+/** An heir loses his phone. The returned function continues the scenario once the notice period is over. */
 export async function losePhone(day: Day): Promise<() => Promise<void>> {
   const { phone, people } = day;
   const { page } = phone;

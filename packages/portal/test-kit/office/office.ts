@@ -23,17 +23,17 @@ export interface Office {
   /** The address at which passkeys work. */
   readonly site: string;
   readonly smtp: MailServer;
-  /** Has each person's key as `NAME.pem`, and the registrar's token as `registrar.token`. */
+  /** The folder with each person's key as `NAME.pem`, and the registrar's token as `registrar.token`. */
   readonly home: string;
   readonly people: Readonly<Record<Who, PasskeyHolder>>;
   readonly anybody: RegisterClient;
   readonly registrar: RegisterClient;
   readonly administrator: RegisterClient;
-  /** The application, once it is not on its way to the ledger. */
+  /** Returns the application once it no longer waits for the ledger. */
   settled(register: string, application: number): Promise<ApplicationState>;
   /** Moves the clocks of the notary and its ledger past every period of notice. Sessions expire. */
   passNotices(): Promise<void>;
-  /** Has the notary decide again now, as it does by itself every quarter of an hour. */
+  /** Makes the notary decide the application again now, as it does every quarter of an hour. */
   reconsider(register: string, application: number, signer: PasskeyHolder): Promise<ApplicationState>;
 }
 

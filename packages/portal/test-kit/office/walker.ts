@@ -1,33 +1,36 @@
-/** Takes the moves of `walks.ts` in one way, and checks after each that the register has it. */
+/** Performs the moves of `walks.ts` by command or in the browser, and checks after each that the register shows it. */
 import assert from "node:assert/strict";
 import type { RegisterRecord } from "@attestry/core/client";
 import { type Party, parseRules, type StepRule, shippedRules } from "@attestry/core/register";
 import type { Office } from "./office.ts";
 import { type Move, walks } from "./walks.ts";
 
-/** A move, with what it refers to looked up. */
+/** A move with its references resolved. */
 export interface Task extends Move {
   readonly register: string;
   readonly rule: StepRule;
   /** Puts the walk's prefix before a record's number. */
   numbered(number: string): string;
-  /** Undefined if the move opens it. */
+  /** Undefined if the move opens the record. */
   readonly record: RegisterRecord | undefined;
   readonly giver: Party | undefined;
 }
 
-/** By command, or in the browser. */
+/** A way to perform moves: by command, or in the browser. */
 export interface Way {
-  /** Begins the numbers of its records. */
+  /** The prefix of the walk's record numbers. */
   readonly prefix: string;
   importTable(register: string, csv: string): Promise<void>;
-  /** Applies, and has everybody approve. Resolves to the application's number. */
+  /** Submits the application, and has everybody approve it. Resolves to its number. */
   take(task: Task): Promise<number>;
   /** Called after a series of moves. */
   rest?(): Promise<void>;
 }
 
-/** Goes as far as it can before periods of notice end. The result does the rest, and checks that no step was left out. */
+/**
+ * Performs the moves that need no notice period to end. The returned function performs the rest, and checks that every
+ * step of the rules was taken.
+ */
 export async function walk(office: Office, way: Way): Promise<() => Promise<void>> {
   const { registrar, people } = office;
   const numbered = (number: string): string => way.prefix + number;

@@ -1,12 +1,13 @@
 /**
- * Ways through the shipped rule files that begin with imported records and together take every step. They say what people
- * want, and `by-command.ts` and `in-browser.ts` how it is typed. A new step of a rule file needs a move here.
+ * Walks: sequences of moves that start from imported records and together take every step of the shipped rule files. A
+ * move says what people want; `by-command.ts` and `in-browser.ts` say how it is entered. A new step of a rule file
+ * needs a move here.
  */
 import type { Who } from "./office.ts";
 
 export interface Move {
   readonly step: string;
-  /** The first applies; all approve, in this order. */
+  /** The first person applies; all approve, in this order. */
   readonly by: readonly [Who, ...Who[]];
   /** The record's number, without the walk's prefix. */
   readonly on: string;
@@ -14,12 +15,12 @@ export interface Move {
   readonly from?: string;
   /** Who receives the share or the new record. */
   readonly to?: Who;
-  /** The kind of a new entry, and whose it is. */
+  /** The kind of a new entry, and its holder. */
   readonly add?: readonly [kind: string, whose?: Who];
   /** The kind of the entry that ends; the first, if there are several. */
   readonly end?: string;
   readonly set?: Readonly<Record<string, string>>;
-  /** The two mortgages change places. */
+  /** The two mortgages swap ranks. */
   readonly swapsRanks?: true;
   /** The new records of a split or merge, with the area of each. */
   readonly into?: Readonly<Record<string, number>>;
@@ -34,7 +35,7 @@ export interface Walk {
   /** The older register as CSV. The walk's prefix replaces "#". */
   readonly table: string;
   readonly moves: readonly Move[];
-  /** Those that follow a step with a period of notice. */
+  /** The moves that follow a step with a notice period. */
   readonly later: readonly Move[];
 }
 

@@ -26,7 +26,7 @@ export interface ActParts {
 export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "erase" | "reclassify"> {
   const { recorder, lookUp, objects, recordClasses, now } = parts;
 
-  /** Records an action on a whole object; does nothing when there is nothing to do. */
+  /** Records an action on an object. Does nothing if `decide` returns no action. */
   async function act(
     ref: string,
     actor: Actor,
@@ -76,7 +76,7 @@ export function createActs(parts: ActParts): Pick<Vault, "hold" | "release" | "e
         checkErasable(before, now());
         return { action: "erased", order };
       });
-      // If the storage retains the ciphertext, it is unreadable, since its key is destroyed.
+      // If the storage retains the ciphertext, that is unreadable anyway, since its key is destroyed.
       const isGone = await discard(objects, (await lookUp.latest(object.id)).storageId);
       // The erasure has happened, and the label's key is destroyed with it. If removing the label fails, erasing again
       // removes it.

@@ -22,14 +22,16 @@ export interface Pkcs11Config {
   readonly binding?: string;
 }
 
-/** Where key-encryption keys are kept. */
+/** The key store that holds the key-encryption keys. */
 export type KeysConfig = { readonly kind: "keyring" } | KeyVaultConfig | Pkcs11Config;
 
 export interface VaultConfig {
   readonly recordClasses: RecordClasses;
   /** The current key-encryption keys. */
   readonly keys: KeysConfig;
-  /** Earlier ones, for objects stored with them. The keyring in the data folder need not be listed. */
+  /**
+   * Earlier key stores, for the objects that were stored with them. The keyring in the data folder need not be listed.
+   */
   readonly earlierKeys: readonly KeysConfig[];
   /** Where the ciphertext is stored, if not in the data folder or the database. */
   readonly objects?: ObjectsConfig | undefined;
@@ -65,7 +67,7 @@ const days = Type.Union([Type.Number({ minimum: 0, maximum: maxRetentionDays }),
   description: `a number of days up to ${maxRetentionDays}, or "forever"`,
 });
 
-/** The file's own members. Those with several forms are validated one by one. */
+/** The file's top-level members. Those with several forms are validated separately. */
 const fileForm: TObject = Type.Object(
   {
     recordClasses: Type.Optional(Type.Unknown()),
@@ -91,7 +93,7 @@ export function readVaultConfig(path: string): VaultConfig {
   return parseVaultConfig(content, path);
 }
 
-/** The file has retention in days. @throws USAGE, with what is wrong */
+/** Parses the file, which gives retention in days. @throws USAGE, with a description of the problem */
 export function parseVaultConfig(content: string, path: string): VaultConfig {
   const file = check(parseJson(content, path), path);
   const { recordClasses = {}, keys = { kind: "keyring" }, earlierKeys = [], objects } = file;

@@ -90,7 +90,7 @@ function free({ buffer }: Memory): void {
 }
 
 interface HashThread {
-  /** Takes over the chunk's memory. */
+  /** Takes ownership of the chunk's memory. */
   update(content: number, piece: Memory): void;
   takeMemory(): Promise<Memory>;
   digest(content: number): Promise<Uint8Array>;

@@ -1,5 +1,5 @@
-// After the notary's own key is replaced, what the earlier key signed stays valid, and a later holder of either key
-// cannot change it.
+// After the notary's own key is replaced, events signed with the earlier key stay valid, and nobody can change them
+// with either key.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, renameSync } from "node:fs";

@@ -142,7 +142,7 @@ test("an action waits for an unreachable log, and is completed later", async (t)
   assert.deepEqual(await problems(vault), []);
 });
 
-test("two processes that complete one action do it once", async (t) => {
+test("if two processes complete the same action, it is recorded once", async (t) => {
   const vault = await openTestVault(t);
   const { id } = await vault.store(sampleContent(1000));
   const { catalogue, objects, keys, notary, issuer } = vault;

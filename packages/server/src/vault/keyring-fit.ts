@@ -22,13 +22,13 @@ export function fitOfKeyring({ registersKeyring: path }: DataFolder, wrapped: Ui
   return ids.length > 1 ? "unfinished" : "fits";
 }
 
-/** Returns a test of whether a key id names a keyring key that the vault's keyring lacks. */
+/** Returns a function that tells whether a key id names a keyring key that the vault's keyring lacks. */
 export function lackedByVault({ vaultKeyring }: DataFolder): (id: string) => boolean {
   const held = listKeyIds(vaultKeyring);
   return (id) => id.startsWith("local:") && !held.includes(id);
 }
 
-/** None when the keyring is missing or damaged. */
+/** Empty if the keyring is missing or damaged. */
 function listKeyIds(path: string): string[] {
   if (!existsSync(path)) return [];
   return unlessDamaged(() => parseKeyring(readFileSync(path, "utf8"), path).names.map(({ id }) => id), []);

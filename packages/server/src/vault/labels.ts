@@ -120,7 +120,7 @@ export function createLabels({ catalogue, reader, uploadReader, keys }: LabelPar
   };
 }
 
-/** `file` is null if it was lost, and a repair found it in no backup. */
+/** `file` is null if the file name was lost, and a repair found it in no backup. */
 type StoredLabel = Pick<ObjectLabel, "preview"> & { readonly file?: NonNullable<ObjectLabel["file"]> | null };
 
 function openParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]): StoredLabel | "damaged" {
@@ -133,7 +133,7 @@ function openParts(dataKey: Uint8Array, id: string, parts: readonly Uint8Array[]
 
 type Unwrapper = Pick<KeyWrapper, "unwrap">;
 
-/** Undefined if the data key is destroyed or damaged. */
+/** Runs a function with the data key; returns undefined if the key is destroyed or damaged. */
 async function withKeyIfAny<T>(
   keys: Unwrapper,
   { id, wrappedKey }: WrappedKey,

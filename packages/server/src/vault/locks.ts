@@ -94,7 +94,7 @@ export function createLocks(parts: LockParts): Locks {
       return await run(held);
     } finally {
       const unlocked = catalogue.unlockUpload(id, holder, held?.isSettled === true);
-      await unlocked.catch(() => left.set(id, holder)); // it expires by itself
+      await unlocked.catch(() => left.set(id, holder)); // the lock expires by itself
     }
   }
 
@@ -171,7 +171,7 @@ function createSessions(parts: SessionParts): Sessions {
       if (found !== undefined && (await claim(found, row, opening))) return found;
       if (found !== undefined) {
         drop(found);
-        await found.settle().catch(() => {}); // its pending writes must not arrive after what is stored next
+        await found.settle().catch(() => {}); // the old session's pending writes must not arrive after later writes
       }
       const session = await openSession(row, parts, opening);
       session.isBusy = true;

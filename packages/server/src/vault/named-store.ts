@@ -44,7 +44,7 @@ export async function openNamedStore(config: ObjectsConfig, folder: string): Pro
   return openS3Store(await openNamedBucket(config, folder));
 }
 
-/** Sends nothing yet. @throws USAGE */
+/** Opens the bucket without sending a request. @throws USAGE */
 export async function openNamedBucket(config: S3ObjectsConfig, folder: string): Promise<Bucket> {
   const { openBucket } = await import("../s3/bucket.ts");
   // The endpoint comes only from `vault.json`: the one in the environment may be that of a backup.

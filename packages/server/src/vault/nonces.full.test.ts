@@ -74,7 +74,7 @@ interface Life {
   readonly calls: number;
   /** One bit for each call in progress at the crash: whether it took effect. */
   readonly done: number;
-  /** Bytes that its client sends, which nobody sent before or will again. */
+  /** The number of bytes that the client sends. They are unique to this run. */
   readonly bytes: number;
   /**
    * If true, the process does not crash: the storages refuse calls from then on, and the request is repeated once they
@@ -124,7 +124,7 @@ const unlessUnavailable = (error: unknown): undefined => {
   throw error;
 };
 
-/** What was sent of an upload, and how much of it was acknowledged. */
+/** The bytes sent for an upload, and how many of them were acknowledged. */
 interface Sent {
   content: Uint8Array;
   counted: number;

@@ -113,7 +113,7 @@ function prefixOf(config: KeysConfig): string {
   return config.kind === "pkcs11" ? "pkcs11:" : "local:";
 }
 
-/** @param isEarlier whether it no longer wraps, so that no key should be created there */
+/** @param isEarlier whether the key store no longer wraps, so that no key should be created in it */
 async function openKeyStore(
   config: KeysConfig,
   { folder, passphrase }: KeysLocation,

@@ -49,7 +49,7 @@ type Begin = Pick<SessionState, "row" | "objects" | "memory" | "dataKey" | "stre
 interface Stored extends Pick<SessionState, "index" | "size" | "hash" | "tail"> {
   /** Whether the object's last segment is stored. If so, `tail` has that segment's plaintext. */
   readonly hasEnded: boolean;
-  /** There is no tail, or it can be decrypted. */
+  /** Whether there is no tail, or the tail can be decrypted. */
   readonly isTailWhole: boolean;
 }
 
@@ -62,7 +62,7 @@ async function readStored(
   const hash = createContentHash(row.declaredSize);
   const fetch = (index: number): Promise<Uint8Array | undefined> => {
     const segment = objects.readSegment(row.storageId, index);
-    segment.catch(() => {}); // a caller that stops here does not wait for it
+    segment.catch(() => {}); // a caller that stops here does not await this read
     return segment;
   };
   let next = fetch(0);
@@ -96,7 +96,7 @@ function openEither(stream: SegmentStream, index: number, segment: Uint8Array) {
   return undefined;
 }
 
-/** Undefined when it is damaged: then the client sends that part again. */
+/** Undefined if the tail is damaged; the client then sends that part again. */
 function readTail({ id }: UploadRow, dataKey: Uint8Array, { index, ciphertext }: Tail): Uint8Array | undefined {
   try {
     return openTail(dataKey, id, segmentStart(index), ciphertext);
@@ -124,7 +124,7 @@ async function copySession(from: Begin, opening: Opening): Promise<Session> {
     ).finally(() => window.drain());
     const tail = encryptTail(row.id, dataKey, stored.index, stored.tail);
     await opening.saveCopy({ storageId, header: stream.header, tail });
-    await objects.remove(row.storageId).catch(() => {}); // it is removed by the clean-up
+    await objects.remove(row.storageId).catch(() => {}); // if this fails, the clean-up removes the old copy
     return createSession({ ...from, ...stored, stream, row: { ...row, storageId, header: stream.header, tail } });
   } catch (error) {
     await objects.remove(storageId).catch(() => {});

@@ -89,7 +89,7 @@ export async function openVault({
         await vault.setRecordClass(name, retention).then(() => saved.set(name, retention));
   });
   const earlierIssuers = await handOver({ folder: location.folder, notary, issuer, logger });
-  opening.move(); // the vault closes them from here on
+  opening.move(); // from here on, the vault is responsible for closing the parts
   const stopSweeping = sweepDaily(vault, peers, logger);
   return {
     ...vault,

@@ -1,4 +1,4 @@
-/** Every item, a page at a time. */
+/** Yields every item, reading one page at a time. */
 export async function* pages<T extends { readonly id: string }>(
   read: (after: string | undefined) => Promise<readonly T[]>,
 ): AsyncGenerator<T> {

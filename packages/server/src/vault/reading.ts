@@ -28,7 +28,7 @@ export function createReading(parts: ReadingParts): Pick<Vault, "read" | "export
   const { recorder, lookUp, clock } = parts;
   const recent = new Map<string, { readonly at: number; readonly recorded: Promise<unknown> }>();
 
-  /** Waits for the event that covers this access, its own or an earlier one. */
+  /** Waits until this access is recorded, by its own event or by a recent one. */
   async function recordRead(id: string, actor: Actor): Promise<void> {
     const key = JSON.stringify([id, actor.who, actor.purpose]);
     const known = recent.get(key);
@@ -114,7 +114,7 @@ async function* readContent(
   const slices = segmentsOfRange(start, end);
   const fetch = (slice: SegmentSlice | undefined) => {
     const segment = slice && objects.readSegment(storageId, slice.index);
-    segment?.catch(() => {}); // a caller that stops reading does not wait for it
+    segment?.catch(() => {}); // a caller that stops reading does not await this read
     return { slice, segment };
   };
   let next = fetch(slices.next().value ?? undefined);

@@ -72,9 +72,9 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
       if (isNew && isRefusal(error)) await catalogue.withdrawEvent(objectId, sequence);
       throw error;
     });
-    await issuer.state.log.refresh(); // another notary may have registered it
+    await issuer.state.log.refresh(); // another notary may have registered the event
     const history = await reader.histories.ofObject(parseCustodyEvent(row.event).subject, objectId, row.event);
-    if (history?.entries[sequence] !== index) throw reader.mismatch(objectId); // the log has another event there
+    if (history?.entries[sequence] !== index) throw reader.mismatch(objectId); // the log has another event at this sequence number
     if (history.facts.events === sequence + 1) await catalogue.settleEvent(objectId, sequence, index, history.facts);
     return existing(objectId);
   }
@@ -99,7 +99,7 @@ export function createRecorder({ catalogue, reader, issuer, now, logger }: Recor
 
   async function settleOther(objectId: string, sequence: number): Promise<void> {
     const other = (await catalogue.readEvents(objectId)).find((row) => row.sequence === sequence);
-    if (other === undefined) return; // it was withdrawn
+    if (other === undefined) return; // the other event was withdrawn
     const object = other.entryIndex === undefined ? await settle(other, false) : await reader.object(objectId);
     if ((object?.events ?? 0) <= sequence) throw reader.mismatch(objectId); // the log does not know that event
   }

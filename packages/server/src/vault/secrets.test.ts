@@ -12,7 +12,7 @@ import type { ObjectStore } from "./objects/object-store.ts";
 const marker = "birth certificate of Alma Quetzal Rivera";
 const passphrase = "a passphrase that is nowhere to be found";
 
-/** Forms in which a secret could show. */
+/** The encodings in which a secret could appear. */
 function formsOf(secret: Uint8Array): Buffer[] {
   const bytes = Buffer.from(secret);
   const encoded = (["hex", "base64", "base64url"] as const).map((form) => bytes.toString(form).replaceAll("=", ""));

@@ -22,9 +22,12 @@ export interface Session {
   /** The upload's storage id. */
   readonly storageId: string;
   readonly header: Uint8Array;
-  /** Whether a request is writing with it. */
+  /** Whether a request is writing with this session. */
   isBusy: boolean;
-  /** True after an error, or once it was wiped: it accepts nothing more, and the upload continues from storage. */
+  /**
+   * True after an error, or once the session was wiped. It then accepts nothing more, and the upload continues from
+   * storage.
+   */
   readonly hasFailed: boolean;
   /** The tail as it was last saved, to detect that somebody else saved another. */
   savedTail: Tail | undefined;

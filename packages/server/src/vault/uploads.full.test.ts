@@ -38,7 +38,9 @@ async function readBack(vault: TestVault, id: string, content: Uint8Array): Prom
   assert.ok(equalBytes(await collect((await vault.read(id, access)).content), content));
 }
 
-/** No index of an object is ever sealed as two different segments: that would use its nonce twice. */
+/**
+ * Checks that no segment index of an object is encrypted with two different plaintexts, which would reuse its nonce.
+ */
 function watchSeals({ objects }: TestVault, sealed: Map<string, string> = new Map()): Map<string, string> {
   const { writeSegment } = objects;
   replace(objects, {
@@ -162,7 +164,7 @@ test("an upload has one writer, which loses its lock after a minute of inactivit
   await readBack(vault, id, content);
 });
 
-test("a client that asks for the offset without a pause does not keep a writer out", async (t) => {
+test("a client that polls the offset continuously does not block a writer", async (t) => {
   const vault = await openTestVault(t);
   const { id } = await vault.begin({ who: "clerk" });
   // Each query holds the lock across a turn of the event loop, so a writer's timer never finds it free by chance.

@@ -123,7 +123,7 @@ export function createUploads(parts: UploadParts): Uploads {
 
     async abandon({ id, touchedAt }, before): Promise<boolean> {
       if (touchedAt >= before) return false;
-      const known = await uploadReader.find(id); // it may have been resumed since it was listed
+      const known = await uploadReader.find(id); // the upload may have been resumed since it was listed
       return (known?.touchedAt ?? touchedAt) < before && locks.lock(id, (row) => remove(parts, row));
     },
 
@@ -196,7 +196,7 @@ async function begin(parts: UploadParts & { readonly locks: Locks }, options: Be
 
 /** Removes the row first: leftover segments are cleaned up later, but a leftover row would be resumed. */
 async function remove({ catalogue, objects }: UploadParts, { id, storageId }: UploadRow): Promise<boolean> {
-  if ((await catalogue.readEvents(id)).length > 0) return false; // it is about to become an object
+  if ((await catalogue.readEvents(id)).length > 0) return false; // the upload is about to become an object
   await catalogue.removeUpload(id);
   await discard(objects, storageId);
   await catalogue.removeLabel(id);
@@ -227,7 +227,7 @@ async function commit(
       (await locks.lock(id, async (row) => {
         const { content, recordClass, contentType, storageId, header } = await parts.uploadReader.prove(row);
         if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
-        retainUntil(recordClasses(), recordClass, 0); // a class that is gone is refused before anything is registered
+        retainUntil(recordClasses(), recordClass, 0); // a record class that no longer exists is refused before anything is registered
         const { index: entryIndex, subject } = await bind(parts, statement, content.hash);
         const { hash: contentHash, size, segments } = content;
         return recorder.recordFirst({ objectId: id, contentHash, subject }, { storageId, header }, actor, (time) => {
@@ -239,7 +239,7 @@ async function commit(
   } catch (error) {
     const object = isAttestryError(error) && error.code === "NOT_FOUND" ? await known() : undefined;
     if (object === undefined) throw error;
-    return object; // it became an object between the two queries
+    return object; // the upload became an object between the two queries
   }
 }
 

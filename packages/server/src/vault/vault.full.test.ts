@@ -102,7 +102,7 @@ async function actionsOf(vault: TestVault, ref: string): Promise<string[]> {
   return (await vault.custodyOf(ref)).map(({ event }) => event.action);
 }
 
-test("every action is in the log before it takes effect, without who and why", async (t) => {
+test("every action is in the log before it takes effect, and the log reveals neither user nor purpose", async (t) => {
   const vault = await openTestVault(t);
   const content = sampleContent(10);
   const { id } = await vault.store(content);
@@ -253,7 +253,7 @@ test("of objects with the same content the latest is read, and changes need the 
   assert.equal((await vault.custodyOf(hash)).length, 6);
 });
 
-test("lists of objects have pages", async (t) => {
+test("lists of objects are paged", async (t) => {
   const vault = await openTestVault(t);
   for (let i = 0; i < 5; i++) await vault.store(sampleContent(10, i), { subject: `record ${i % 2}` });
   const first = await vault.find({ subject: "record 0", limit: 2 });

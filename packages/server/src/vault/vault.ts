@@ -51,7 +51,7 @@ export interface Upload {
   readonly who: string;
   /** Milliseconds of Unix time. */
   readonly createdAt: number;
-  /** When it may be removed without further activity; milliseconds of Unix time. */
+  /** When the upload may be removed if there is no further activity; milliseconds of Unix time. */
   readonly expiresAt: number;
   /** Known once the upload is complete; then only its statement is missing. */
   readonly content: Content | undefined;
@@ -181,7 +181,7 @@ export interface Vault extends Labels {
    * @throws POLICY_RETAINED when it has a legal hold, or its retention is not over
    */
   erase(ref: string, order: string, actor: Actor): Promise<VaultObject>;
-  /** Moves it into another record class. @throws POLICY_RETAINED when that would shorten its retention */
+  /** Moves the object into another record class. @throws POLICY_RETAINED when that would shorten its retention */
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 
   object(ref: string): Promise<VaultObject>;

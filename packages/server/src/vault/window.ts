@@ -54,7 +54,7 @@ export interface Window {
    * @throws the error of an earlier write that failed, or what `write` throws synchronously
    */
   begin(write: (memory: Uint8Array) => Promise<void>): Promise<void>;
-  /** Waits for all of them. @throws the error of the first that failed */
+  /** Waits for all running writes. @throws the error of the first that failed */
   drain(): Promise<void>;
 }
 

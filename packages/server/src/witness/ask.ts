@@ -23,14 +23,14 @@ import type { CurrentHead } from "../log/store/log-store.ts";
 export interface WitnessTarget {
   /** Submission prefix; `/add-checkpoint` is appended. */
   readonly url: string;
-  /** Its cosignature keys (types 04 and 06), all with the same name. */
+  /** The witness's cosignature keys (types 04 and 06), all with the same name. */
   readonly keys: readonly VerifierKey[];
 }
 
 export interface Cosigned {
   /** The valid signatures, at least one. */
   readonly signatures: readonly NoteSignature[];
-  /** When it cosigned, whole seconds of Unix time. */
+  /** When the witness cosigned, in whole seconds of Unix time. */
   readonly time: number;
 }
 

@@ -17,16 +17,16 @@ export type { WitnessTarget } from "./ask.ts";
 export interface WitnessStatus {
   readonly name: string;
   readonly url: string;
-  /** C2SP verifier keys of its cosignatures. */
+  /** The C2SP verifier keys for the witness's cosignatures. */
   readonly verifierKeys: readonly string[];
-  /** Size of the last head that it cosigned; 0 for none. */
+  /** The size of the last head that the witness cosigned; 0 for none. */
   readonly lastSize: number;
   /** Whole seconds of Unix time, by its cosignature. */
   readonly lastTime: number | undefined;
   readonly healthy: boolean;
   /** Why the last request failed. */
   readonly problem: string | undefined;
-  /** The error's code: VERIFY_CONSISTENCY when it has seen another history of this log. */
+  /** The error's code: VERIFY_CONSISTENCY if the witness has seen another history of this log. */
   readonly code: ErrorCode | undefined;
 }
 
@@ -82,7 +82,7 @@ interface Asked {
   status: WitnessStatus;
   busy: boolean;
   failures: number;
-  /** Resolves with its first answer, or its first failure. */
+  /** Resolves with the witness's first answer, or its first failure. */
   readonly answered: PromiseWithResolvers<void>;
 }
 

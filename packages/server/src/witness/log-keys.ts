@@ -1,6 +1,6 @@
 /**
- * The keys by which a witness knows a log: those that its operator named, after the key changes that it was shown.
- * Replaced keys get no cosignature any more. Only the operator can name the successors of stolen ones.
+ * A log's keys as a witness knows them: those that its operator configured, updated by the key changes that it has
+ * received. Replaced keys get no more cosignatures. Only the operator can name the successors of stolen keys.
  */
 import { generationsOf, type KeyHistory, parseVerifierKey, type VerifierKey } from "@attestry/core";
 

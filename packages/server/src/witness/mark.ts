@@ -53,7 +53,10 @@ export const fingerprintOf = (history: KeyHistory | undefined): string => (histo
 /** The prefix is a domain separator: no cosignature's message starts with it. */
 const toBeSigned = (text: string): Uint8Array => encodeUtf8(`attestry witness mark\n${text}`);
 
-/** By origin. Undefined if there is none: earlier versions wrote none. @throws FATAL_CORRUPT */
+/**
+ * The marks by log origin. Undefined if there is no mark file, which earlier versions did not write.
+ * @throws FATAL_CORRUPT
+ */
 export async function readWitnessMark(folder: string, key: PublicKey): Promise<Map<string, LogMark> | undefined> {
   const path = join(folder, markName);
   if (!existsSync(path)) return undefined;

@@ -1,6 +1,7 @@
 /**
- * What witnesses have seen of the log. A checkpoint that a witness shows has the log's own signature, so one is enough
- * to stop a log that lacks it. Witnesses that only report another history are believed once a quorum of them does.
+ * Compares the log with the checkpoints that witnesses have seen. Such a checkpoint has the log's own signature, so a
+ * single one is enough to stop a log that lacks it. Witnesses that only report another history are believed once a
+ * quorum of them does.
  */
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
@@ -19,7 +20,7 @@ export interface WitnessesSeenOptions {
 }
 
 export interface WitnessesSeen {
-  /** Asks all of them at once. A witness that does not answer in time is ignored. */
+  /** Asks all witnesses at once. A witness that does not answer in time is ignored. */
   askAll(): Promise<void>;
   /** Called when a witness refuses a checkpoint (`WitnessClientOptions.onRefusal`). */
   onRefusal(target: WitnessTarget, size: number | undefined): Promise<void>;

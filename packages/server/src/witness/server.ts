@@ -19,9 +19,9 @@ import { createWitness, type Witness, type WitnessOptions } from "./witness.ts";
 export interface WitnessServerOptions extends HttpOptions, Pick<WitnessOptions, "listed"> {
   /** Data folder; created if it does not exist. */
   readonly data: string;
-  /** C2SP verifier keys of the logs that it cosigns for. */
+  /** C2SP verifier keys of the logs that the witness cosigns. */
   readonly logs: readonly string[];
-  /** Its name in signature lines. Default: derived from its key. Another name gives other verifier keys. */
+  /** The witness's name in signature lines. Default: derived from its key. Another name gives other verifier keys. */
   readonly name?: string;
   /** Default 127.0.0.1. */
   readonly host?: string;

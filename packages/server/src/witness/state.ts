@@ -23,7 +23,7 @@ export interface WitnessState {
    * False: the stored size differs, and nothing was changed.
    */
   advance(origin: string, oldSize: number, head: WitnessedHead): Promise<boolean>;
-  /** The log's keys according to the last key changes that the witness took. */
+  /** The log's keys according to the last key changes that the witness accepted. */
   readKeys(origin: string): KeyHistory | undefined;
   /** Durable when it resolves. */
   putKeys(history: KeyHistory): Promise<void>;

@@ -328,7 +328,7 @@ test("without a quorum answers are sent without cosignatures after the wait, and
   });
   const metrics = await (await server.fetch("/metrics")).text();
   assert.match(metrics, /attestry_witness_healthy\{witness="[^"]+"\} 0/);
-  assert.match(metrics, /attestry_witness_refuses\{witness="[^"]+"\} 0/); // it is only unreachable
+  assert.match(metrics, /attestry_witness_refuses\{witness="[^"]+"\} 0/); // the witness is merely unreachable
 });
 
 test("a log that was restored from an older copy is detected by its witness, and registers nothing", async (t) => {

@@ -1,7 +1,7 @@
 /**
- * A witness: cosigns a log's checkpoint only if it extends the last one that it cosigned, so that nobody is shown
- * another history. C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), cosignatures as in C2SP
- * tlog-cosignature.
+ * A witness: cosigns a log's checkpoint only if it extends the last one that it cosigned, so that the log cannot show
+ * different histories to different people. C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0),
+ * cosignatures as in C2SP tlog-cosignature.
  */
 
 import {
@@ -39,7 +39,7 @@ export type AddCheckpointAnswer =
 export interface Witness {
   /** Ed25519 (type 04), then ML-DSA-44 (type 06). */
   readonly verifierKeys: readonly VerifierKey[];
-  /** The origins that it cosigns for. */
+  /** The origins of the logs that the witness cosigns. */
   readonly origins: readonly string[];
   /** @throws UNAVAILABLE_STORAGE when the new state could not be stored: then nothing was cosigned */
   addCheckpoint(body: Uint8Array): Promise<AddCheckpointAnswer>;
@@ -108,8 +108,8 @@ export function createWitness(options: WitnessOptions): Witness {
       if (oldSize !== (known?.size ?? 0)) return { status: 409, size: known?.size ?? 0 };
       const step = { size1: oldSize, root1: known?.rootHash ?? emptyRoot, size2: size, root2: rootHash, path };
       if (!isContinued(step)) {
-        // For another root at the same size v1.0.0 answers 409, later texts 422: a 409 would make the log send the same
-        // request again.
+        // For another root at the same size v1.0.0 answers 409, later versions of the specification 422: a 409 would
+        // make the log send the same request again.
         return { status: 422, reason: "The proof does not show that the checkpoint extends the last one." };
       }
       // The signatures are made first, and released only once the head is durable.

@@ -25,9 +25,9 @@ export interface OpenId {
   intercept:
     | ((path: string, headers: IncomingHttpHeaders) => { readonly status: number; readonly body?: string } | undefined)
     | undefined;
-  /** The claims of each assertion by which a client showed who it is (RFC 7523). */
+  /** The claims of each assertion with which a client authenticated (RFC 7523). */
   readonly assertions: Readonly<Record<string, unknown>>[];
-  /** Begins to serve; from then on it is an OpenID provider. */
+  /** Starts serving as an OpenID provider. */
   serve(options: ServeOptions): void;
   close(): Promise<void>;
 }
@@ -38,7 +38,7 @@ export interface ServeOptions {
   readonly claimedIssuer?: string;
   /** Whether claims are in the ID token; otherwise only at the userinfo endpoint. */
   readonly claimsInIdToken?: boolean;
-  /** The methods of client authentication that it lists and takes. Default: all. */
+  /** The client authentication methods that the provider lists and accepts. Default: all. */
   readonly clientAuthMethods?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** What the tests of the vault's HTTP interface share: tokens of each role, uploads by hand, content that is stored. */
+/** Shared by the tests of the vault's HTTP interface: tokens for each role, raw upload requests, and stored content. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import type { TestContext } from "node:test";

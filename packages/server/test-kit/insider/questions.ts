@@ -9,7 +9,10 @@ import type { Scene } from "./scene.ts";
 
 export interface Question {
   readonly name: string;
-  /** `search`: it may miss something until the repair. `unlogged`: the log does not know of it, so it may be gone for good. */
+  /**
+   * `search`: the answer may miss items until the repair. `unlogged`: the data is not in the log, so it may be lost for
+   * good.
+   */
   readonly kind: "exact" | "search" | "unlogged";
   ask(server: RunningCopy): Promise<Answer>;
 }

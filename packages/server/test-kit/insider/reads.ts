@@ -4,7 +4,7 @@ import { mock } from "node:test";
 import pg from "pg";
 import { schemas } from "../../src/app/schemas.ts";
 
-/** The tables, as their schemas call them. Nothing else may be going on. */
+/** Returns the tables that `ask` reads, by their schema names. No other SQL may run meanwhile. */
 export async function findTablesRead(ask: () => Promise<unknown>): Promise<string[]> {
   const ofSqlite = (["all", "get", "iterate"] as const).map((name) => mock.method(StatementSync.prototype, name));
   const ofPostgres = mock.method(pg.Client.prototype, "query");

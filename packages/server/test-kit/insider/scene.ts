@@ -1,4 +1,4 @@
-/** A stopped notary with rows in every table, and every version that each row had on the way there. */
+/** A stopped notary with rows in every table, and every earlier version of each row. */
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { once } from "node:events";

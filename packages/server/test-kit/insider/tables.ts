@@ -11,7 +11,7 @@ export type Value = string | number | Buffer | null;
 export type Row = Readonly<Record<string, Value>>;
 
 export interface Table {
-  /** As its schema calls it. */
+  /** The table's name in its schema. */
   readonly name: string;
   readonly schema: string;
   readonly isShared: boolean;

@@ -5,7 +5,7 @@ import { sha256 } from "@attestry/core";
 import type { Issuer, IssuerStore } from "../../src/log/issuers/issuer-store.ts";
 import { refusal } from "../notary.ts";
 
-/** Where a test's issuers are kept: `open` opens the same storage each time. */
+/** A test's issuer storage: `open` opens the same one each time. */
 export interface IssuerFixture {
   open(): Promise<IssuerStore>;
 }

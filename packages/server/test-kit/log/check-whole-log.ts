@@ -93,7 +93,7 @@ function checkIndexRows({ entries, seen, lookUps }: Rows): void {
 
 interface Tree {
   readonly leaves: readonly Buffer[];
-  /** RFC 9162 §2.1.1: MTH of that many leaves from a position on, as it is written there. */
+  /** RFC 9162 §2.1.1: MTH of `count` leaves starting at `from`, computed exactly as defined there. */
   rootOf(from: number, count: number): Buffer;
 }
 

@@ -12,7 +12,7 @@ import { reach } from "./kill-steps.ts";
 import { openSequencer, origin, sampleEntry, signHead } from "./sample-log.ts";
 
 const [folder = "", word = ""] = process.argv.slice(2);
-flushCompileCache(); // the parent's tests start hundreds of these; a killed one would not leave its cache behind
+flushCompileCache(); // the parent's tests start hundreds of these processes, and a killed one would not save its compile cache
 
 function tellSteps(store: LogStore): LogStore {
   return {
@@ -47,7 +47,7 @@ async function submitUntilKilled(submitter: number): Promise<void> {
       return isRepeated ? Math.floor(Math.random() * made) : made++;
     });
     const sequenced = await sequencer.submit(names.map((n) => sampleEntry(`${word}-${submitter}-${n}`)));
-    // Written in one piece and at once: what the parent has read was acknowledged.
+    // Written synchronously and in one piece, so every line that the parent reads was acknowledged.
     const lines = sequenced.map(({ index, leafHash, head }) => `${index} ${encodeHex(leafHash)} ${head.size}\n`);
     writeSync(1, lines.join(""));
     reach("answer");

@@ -9,7 +9,7 @@ import { growTree, loadTree } from "../../src/log/tree.ts";
 import { checkWholeLog, readAll } from "./check-whole-log.ts";
 import { lookUpKey, sampleEntries, sampleEntry, signHead } from "./sample-log.ts";
 
-/** Where a test's log is kept: `open` opens the same one each time. */
+/** A test's log storage: `open` opens the same one each time. */
 export interface StoreFixture {
   open(): Promise<LogStore>;
 }

@@ -1,6 +1,6 @@
 /**
- * A real PostgreSQL for tests, in a temporary folder and on a free port of loopback, syncing to the disk as it does by default. Where
- * none is installed, tests are skipped with what to install.
+ * A real PostgreSQL for tests, in a temporary folder and on a free port of loopback, syncing to the disk as it does by
+ * default. If none is installed, tests are skipped with a message that says what to install.
  */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -24,7 +24,7 @@ export interface TestPostgres {
   /** The whole server dies at once, as in a power cut; `start` brings it back. */
   kill(): Promise<void>;
   start(): Promise<void>;
-  /** Stops the server in order, lets `edit` change its files, makes their checksums fit, and starts it again. */
+  /** Stops the server cleanly, lets `edit` change its files, recomputes their checksums, and starts it again. */
   whileStopped(edit: () => void): Promise<void>;
   /** The folder with its programs. */
   readonly binaries: string;
@@ -33,7 +33,7 @@ export interface TestPostgres {
 export interface PostgresForTests {
   /** Why tests cannot run here. */
   readonly skip: string | undefined;
-  /** The server of this test file; started when first asked for, and gone when the file's tests are done. */
+  /** The server of this test file. It is started on first use, and removed when the file's tests are done. */
   server(): Promise<TestPostgres>;
 }
 
@@ -63,7 +63,7 @@ export async function startPostgres(): Promise<Running | undefined> {
   return binaries === undefined ? undefined : startServer(binaries, []);
 }
 
-/** The folder with `postgres` and `initdb`: of PATH, or where Debian puts the newest. */
+/** The folder with `postgres` and `initdb`: from PATH, or Debian's folder for the newest version. */
 export function findBinaries(): string | undefined {
   const debian = globSync("/usr/lib/postgresql/*/bin").sort((a, b) => version(b) - version(a));
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), ...debian];
@@ -77,14 +77,14 @@ function version(folder: string): number {
 
 export interface Running extends TestPostgres {
   stop(): Promise<void>;
-  /** Another server that receives what this one writes. */
+  /** Adds a standby server that replicates this one. */
   addStandby(): Promise<Standby>;
 }
 
 export interface Standby extends Running {
-  /** From now on it receives nothing: it lags behind. */
+  /** Stops replication to the standby, so that it lags behind. */
   cutOff(): Promise<void>;
-  /** Makes it a primary, with what it has. */
+  /** Promotes the standby to a primary, with the data that it has received. */
   promote(): Promise<void>;
 }
 

@@ -33,7 +33,7 @@ async function submitUntilEnd(submitter: number): Promise<void> {
       return Math.random() < 0.1 ? `common-${made}` : `${word}-${submitter}-${made}`;
     });
     const sequenced = await sequencer.submit(names.map((name) => sampleEntry(name)));
-    // Written in one piece and at once: what the parent has read was acknowledged.
+    // Written synchronously and in one piece, so every line that the parent reads was acknowledged.
     const lines = sequenced.map(
       ({ index, leafHash, isNew, head }) =>
         `entry ${index} ${encodeHex(leafHash)} ${head.size} ${isNew ? "new" : "known"}\n`,

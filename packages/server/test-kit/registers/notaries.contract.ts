@@ -24,7 +24,7 @@ export function testSharedRegisters(kind: string, createDatabase: () => Promise<
       assert.deepEqual(await there.find("land", { holder }), ["4711"]);
     assert.equal((await there.record("land", "4711")).holders[0]?.name, "Łukasz Weiß");
 
-    // Each notary gets the last approval of another sale at the same moment.
+    // At the same moment, each notary receives the last approval of a different sale.
     const sell = (to: typeof buyer): Promise<ApplicationState> => {
       const change: Change[] = [{ verb: "move", from: { party: owner.party }, to: { party: to.party }, share: [1, 1] }];
       return apply({ record: "4711", name: "transfer", change }, owner, to);
@@ -41,7 +41,7 @@ export function testSharedRegisters(kind: string, createDatabase: () => Promise<
     const { version, holders, steps } = await there.record("land", "4711");
     assert.deepEqual([version, holders[0]?.party, steps.length], [3, buyer.party, 3]);
 
-    // Imports at both at once give every record its own number.
+    // Concurrent imports at both notaries give every record its own number.
     const titles = (from: number) => Array.from({ length: 40 }, (_, at) => ({ number: `T${from + at}`, holders: [{ name: "B. Diaz", share: [1, 1] as const }] })); // biome-ignore format: one line
     const registrar = createRegisterClient({ url: server.url, token: server.token });
     const imports = [registrar.importRecords("land", { records: titles(0) }), there.importRecords("land", { records: titles(40) })]; // biome-ignore format: one line

@@ -153,7 +153,7 @@ export interface Answer {
   readonly body: Buffer;
 }
 
-/** One request. It costs far less than `fetch`, which counts at thousands of them. */
+/** Sends one request. This is much cheaper than `fetch`, which matters for thousands of requests. */
 export async function exchange(url: string, options: RequestOptions, body?: string | Buffer): Promise<Answer> {
   const response = await new Promise<IncomingMessage>((resolve, reject) =>
     request(url, { ...options, agent }, resolve)
@@ -167,7 +167,7 @@ const agent = new Agent({ keepAlive: true });
 
 /** Status, headers and body, without times and random values. Of a binary body only the length can be compared. */
 export function comparable({ status, headers, body }: Answer): string {
-  // A revocation list's ECDSA signature has a random length, so what it signs is compared.
+  // A revocation list's ECDSA signature has a random length, so the signed content is compared.
   if (headers["content-type"] === "application/pkix-crl")
     return `${status} ${body.length === 0 ? "" : Buffer.from(parseRevocationList(body).raw.signed).toString("hex")}`;
   const isText = /json|text|xml/.test(headers["content-type"] ?? "");

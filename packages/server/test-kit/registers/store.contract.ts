@@ -14,7 +14,7 @@ import type {
   Secret,
 } from "../../src/registers/store.ts";
 
-/** Where a test's registers are kept: `open` opens the same storage each time. */
+/** A test's register storage: `open` opens the same one each time. */
 export interface RegisterFixture {
   open(): Promise<RegisterStore>;
 }
@@ -58,7 +58,7 @@ function pendingStep(number: number, ...after: RecordState[]): NewPending {
   };
 }
 
-/** @param also a record besides its own that it touches */
+/** @param also another record that the application touches */
 function sampleApplication(
   number: number,
   record: string,
@@ -107,7 +107,7 @@ function put<K extends ItemKind>(store: RegisterStore, kind: K, id: string, valu
   return store.putItems([{ kind, register, id, value } as ItemChange]);
 }
 
-/** @param records an empty one for the whole register */
+/** @param records record numbers; an empty string stands for the whole register */
 function follow(store: RegisterStore, id: string, ...records: string[]): Promise<void> {
   const followed = records.map((record) => ({ record, afterNumber: 0 }));
   return put(store, "subscription", id, { id, url: "https://bank.example", time: 1, followed });
@@ -130,7 +130,7 @@ function registering(application: Application, ...after: RecordState[]): NewPend
   };
 }
 
-/** Changes rows of every table that ever changes; leaves one step. */
+/** Changes rows in every table that is ever changed, and leaves one step stored. */
 export async function useRegisters(store: RegisterStore): Promise<void> {
   const change = async (): Promise<void> => {
     const about = { register, approvals: [], time: 1 };

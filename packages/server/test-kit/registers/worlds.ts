@@ -20,7 +20,7 @@ import { adoption, countyAt, createPeople, opening, type People } from "./county
 export const people: People = createPeople();
 const { officer, senior, clerk, judge, mother, owner, buyer } = people;
 
-/** What the two worlds differ in. */
+/** The secrets in which the two notaries differ. */
 export interface Secret {
   readonly isAdopted: boolean;
   readonly name: string;
@@ -49,9 +49,9 @@ export function drawSecrets(seed: string): [Secret, Secret] {
 
 export interface World {
   readonly server: TestServer;
-  /** What is signed, by register and number of the application or order. */
+  /** The hashes that approvers sign, by register and number of the application or order. */
   readonly hashes: Map<string, string>;
-  /** What was sent to the followers of land and to the people on duty, once all of it has arrived. */
+  /** The alerts sent to the land register's followers and the alarms sent to staff, once all have arrived. */
   sent(): Promise<string[]>;
 }
 

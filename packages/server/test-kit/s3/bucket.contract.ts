@@ -1,4 +1,7 @@
-/** What holds on every S3 server. The checks of locks need a bucket whose Object Lock has a default retention. */
+/**
+ * The contract tests that every S3 server must pass. The lock tests need a bucket whose Object Lock has a default
+ * retention.
+ */
 import assert from "node:assert/strict";
 import { openRepository } from "../../src/app/backup/repository/repository.ts";
 import { openS3Backup } from "../../src/app/backup/repository/s3-store.ts";
@@ -14,7 +17,7 @@ export async function checkLockedVault(options: BucketOptions): Promise<string> 
   const writer = await openS3Store(bucket);
   const [id, first] = [newObjectId(), randomSegment(50)];
   await writer.writeSegment(id, 0, first);
-  await writer.writeSegment(id, 0, first); // as after a lost answer
+  await writer.writeSegment(id, 0, first); // repeated, as after a lost answer
   await assert.rejects(writer.writeSegment(id, 0, randomSegment(50)), { message: /cannot be replaced. Object Lock/ });
   const segments = [first, randomSegment(9)];
   await storeObject(writer, id, segments);
@@ -55,12 +58,12 @@ export async function checkRepeatedWrites({ url, env = {} }: BucketOptions, keys
   await Promise.all([1, 2, 3].map(() => writer.add("chunks/equal", content)));
   assert.equal(writer.done.bytes, 1);
   await Promise.all([1, 2, 3].map(() => repository.write("chunks/raced", content)));
-  await repository.write("chunks/equal", content); // as after a lost answer
+  await repository.write("chunks/equal", content); // repeated, as after a lost answer
   const reader = await openRepository(where, "read");
   for (const name of ["chunks/equal", "chunks/raced"]) assert.deepEqual([...((await reader.read(name)) ?? [])], [7]);
 }
 
-/** Conditions, and names that need encoding. */
+/** Checks conditional requests, and names that need encoding. */
 export async function checkBucket(options: BucketOptions): Promise<void> {
   const bucket = openBucket(options);
   const [name, one, two] = ["tile/a b+&'é(%41)", Uint8Array.of(1), Uint8Array.of(2)];

@@ -35,7 +35,7 @@ export interface MockSettings {
   accessKeyId: string;
   /** How far its clock is ahead, in milliseconds. */
   ahead: number;
-  /** Answers in S3's place, unless it returns undefined. */
+  /** Overrides the mock's answer, unless it returns undefined. */
   intercept: ((request: MockRequest) => MockAnswer | undefined) | undefined;
 }
 

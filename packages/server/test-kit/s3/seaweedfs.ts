@@ -25,9 +25,9 @@ export interface Seaweed {
   ask(method: string, path: string, body?: string, headers?: Readonly<Record<string, string>>): Promise<string>;
   /** With Object Lock, and so with versions, if `lockDays` is given; 0 sets no default retention. */
   addBucket(name: string, lockDays?: number): Promise<void>;
-  /** Ends it with SIGKILL. */
+  /** Kills the server with SIGKILL. */
   kill(): Promise<void>;
-  /** Starts it again, on the same ports and files. */
+  /** Starts the server again, on the same ports and files. */
   restart(): Promise<void>;
 }
 
@@ -77,7 +77,7 @@ export async function startSeaweed(folder: string): Promise<Seaweed> {
     child = spawn(weed, args, { cwd: folder, env, stdio: ["ignore", log, log] });
     closeSync(log);
     process.once("exit", end);
-    // It is ready when it stores a file: S3 answers before the volumes have joined.
+    // The server is ready only when it can store a file: its S3 port answers before the volumes have joined.
     const stores = async (): Promise<unknown> => {
       await ask("HEAD", "ready").catch(() => ask("PUT", "ready"));
       return ask("PUT", "ready/file", "x".repeat(5000));

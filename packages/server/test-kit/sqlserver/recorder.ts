@@ -5,7 +5,7 @@ import type { NamedStatement } from "./named-statement.ts";
 
 type Rows = readonly Readonly<Record<string, unknown>>[];
 
-/** @param made gets each statement once, under its text */
+/** @param made collects each distinct statement, keyed by its text */
 export function recordingDatabase(
   name: string,
   made: Map<string, NamedStatement>,

@@ -30,7 +30,7 @@ export function sqlServerForTests(): TestSqlServer {
     return { skip, port: undefined, emptyDatabase: never, sql: never };
   }
   const { database, host, port, tls } = parseSqlServerUrl(url);
-  // The tests empty it again and again.
+  // The tests empty this database repeatedly, so its name must mark it as one for tests.
   if (!database.endsWith("test"))
     throw new Error(`the database ${database} is not one for tests: its name must end in "test"`);
   const sql = async (...texts: string[]): Promise<void> => {

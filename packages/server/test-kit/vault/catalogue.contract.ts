@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { Catalogue, ObjectFacts, UploadRow } from "../../src/vault/catalogue/catalogue.ts";
 import { newObjectId } from "../../src/vault/objects/object-store.ts";
 
-/** Where a test's catalogue is kept: `open` opens the same one each time. */
+/** A test's catalogue storage: `open` opens the same one each time. */
 export interface CatalogueFixture {
   /** Whether several processes may write to it at once. */
   readonly isShared: boolean;

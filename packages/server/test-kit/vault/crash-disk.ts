@@ -26,7 +26,7 @@ export interface CrashDisk {
 
 interface Change {
   readonly kind: "write" | "name";
-  /** What a sync makes durable: a file's number, or a folder's path. */
+  /** The target whose sync makes the change durable: a file's number, or a folder's path. */
   readonly target: string;
   undo(): void;
   /** Releases the resources that `undo` needs. */
@@ -165,7 +165,7 @@ export function tapDisk(attic: string): CrashDisk {
       settle(() => true);
     },
     disarm: async () => {
-      run.isDown = true; // for those of its calls that are still under way
+      run.isDown = true; // stops the calls that are still in progress
       run = { ...run, root: "" };
       settle(() => true);
       const left = handles;

@@ -9,7 +9,7 @@ import { type Cut, tapDisk } from "./crash-disk.ts";
 import { history, makeCall } from "./fs-history.ts";
 
 const [folder = "", attic = "", first, step, cut] = process.argv.slice(2);
-flushCompileCache(); // the parent's tests start many of these; a killed one would not leave its cache behind
+flushCompileCache(); // the parent's tests start many of these processes, and a killed one would not save its compile cache
 if (Number(step) > 0) tapDisk(attic).arm(folder, Number(step), cut as Cut, () => process.kill(process.pid, "SIGKILL"));
 const store = await openFsStore({ folder });
 for (const [at, call] of history.entries()) {

@@ -8,7 +8,7 @@ const [a, b, c] = ["a", "b", "c"].map((letter) => letter.repeat(25).concat("a"))
 interface Write {
   readonly id: string;
   readonly index: number;
-  /** What the segment is filled with. */
+  /** The byte that the segment is filled with. */
   readonly fill: number;
   readonly length: number;
 }

@@ -7,10 +7,10 @@ import { newDataKey } from "../../src/vault/format/stream.ts";
 import { encodeWrapped, type KeyWrapper, parseWrapped, wrapperIdOf } from "../../src/vault/keys/key-wrapper.ts";
 import { newObjectId } from "../../src/vault/objects/object-id.ts";
 
-/** Where a test's key-encryption keys are kept: `open` opens the same ones each time. */
+/** A test's key store: `open` opens the same keys each time. */
 export interface WrapperFixture {
   open(): Promise<KeyWrapper>;
-  /** Creates a new key, which stores that are opened afterwards wrap with. */
+  /** Creates a new key. Stores that are opened afterwards wrap with it. */
   rotate(): Promise<void>;
 }
 

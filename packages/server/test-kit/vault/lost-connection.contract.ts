@@ -1,4 +1,4 @@
-/** What an `ObjectStore` driver that talks to a server must do when the connection is lost half way. */
+/** The contract tests for an `ObjectStore` driver whose connection to its server is lost during a call. */
 import assert from "node:assert/strict";
 import { newObjectId, segmentLength } from "../../src/vault/objects/object-store.ts";
 import type { ObjectFixture, TestContext } from "./object-fixture.ts";

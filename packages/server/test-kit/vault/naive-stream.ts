@@ -1,7 +1,7 @@
 /**
  * Tink's AES-GCM-HKDF streaming AEAD implemented a second time for the tests: whole objects, every choice of
- * parameters, over WebCrypto (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming). This one is
- * tested against the published vectors, and ours against this one.
+ * parameters, over WebCrypto (https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming). It is tested
+ * against the published vectors, and the vault's implementation is tested against it.
  */
 import { concatBytes } from "@attestry/core";
 

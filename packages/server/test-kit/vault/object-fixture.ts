@@ -1,8 +1,8 @@
-/** What tests of object stores are given. */
+/** The fixture for tests of object stores. */
 import type { ObjectStore } from "../../src/vault/objects/object-store.ts";
 import type { TestProxy } from "./proxy.ts";
 
-/** Where a test's objects are kept: `open` opens the same storage each time. */
+/** A test's object storage: `open` opens the same one each time. */
 export interface ObjectFixture {
   open(): Promise<ObjectStore>;
   /** The proxy that all stores of this fixture connect through, if there is a server; then `hasProxy` is true. */
@@ -16,7 +16,7 @@ export interface ContractOptions {
   readonly histories?: number;
   /** Whether fixtures have a proxy that can cut the connection. */
   readonly hasProxy?: boolean;
-  /** Why the tests cannot run here; they are skipped with it. */
+  /** The reason to skip the tests, if they cannot run here. */
   readonly skip?: string | undefined;
 }
 

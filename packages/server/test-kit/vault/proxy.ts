@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 
 export interface TestProxy {
-  /** Where the driver connects to instead of the server. */
+  /** The port that the driver connects to instead of the server's. */
   readonly port: number;
   /**
    * Cuts all connections once this many more bytes have reached the server (0: at once), and refuses new ones until
@@ -11,7 +11,7 @@ export interface TestProxy {
    */
   cut(afterBytes: number): void;
   mend(): void;
-  /** Whether it is cut now. */
+  /** Whether the connection is cut now. */
   readonly down: boolean;
   close(): Promise<void>;
 }

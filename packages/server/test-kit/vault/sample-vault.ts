@@ -20,7 +20,7 @@ import { filesIn } from "../storage.ts";
 
 export const access = { who: "clerk A. Moreno", purpose: "filing" } as const;
 
-/** Where a test's catalogue and objects are: `open` opens the same ones each time. */
+/** The storage of a test's catalogue and objects: `open` opens the same ones each time. */
 export interface VaultLocation {
   openCatalogue(): Promise<Catalogue>;
   openObjects(): Promise<ObjectStore>;

@@ -1,4 +1,4 @@
-/** Segments for the tests of object stores, and what is in a store. */
+/** Test segments for object stores, and a helper that reads a store's contents. */
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { type ObjectStore, segmentLength } from "../../src/vault/objects/object-store.ts";

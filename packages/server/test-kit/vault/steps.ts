@@ -36,7 +36,7 @@ export interface Scenario {
     | "statementOf"
   >;
   readonly content: Uint8Array;
-  /** A new key-encryption key takes over. */
+  /** Switches to a new key-encryption key. */
   rotate(): void;
   /** Called with each result that was acknowledged. */
   say(what: "begun" | "stored" | "held" | "released" | "rotated" | "erased", id: string): void;
@@ -47,8 +47,8 @@ export interface Scenario {
 const access = { who: "clerk", purpose: "the scenario" };
 
 /**
- * The whole life of an object, from its upload in two parts to its erasure. Resumes an upload or object when one is
- * given.
+ * Runs an object's whole life cycle, from its upload in two parts to its erasure. Resumes an upload or object when one
+ * is given.
  */
 export async function playScenario({ vault, content, rotate, say, again }: Scenario, begun?: string): Promise<string> {
   const id = begun ?? (await again(() => vault.begin({ who: access.who }))).id;
@@ -73,7 +73,7 @@ export async function playScenario({ vault, content, rotate, say, again }: Scena
   await again(() => vault.hold(id, "case 7", access));
   say("held", id);
   await again(() => vault.release(id, "case 7", access)).catch((error) => {
-    // It may be released already, if the earlier answer was lost.
+    // The hold may be released already, if the earlier answer was lost.
     if (!(error instanceof AttestryError) || error.code !== "NOT_FOUND") throw error;
   });
   say("released", id);

@@ -18,7 +18,7 @@ import type { VaultObject } from "../../src/vault/vault.ts";
 import { access, openTestVault, sampleContent, type TestVault, type VaultLocation } from "./sample-vault.ts";
 
 export interface TamperFixture extends VaultLocation {
-  /** The catalogue's tables, as an administrator of the database has them. */
+  /** Opens the catalogue's tables with a database administrator's access. */
   openTables(): Promise<Kysely<CatalogueTables>>;
   /**
    * Removes one stored segment and leaves the others where they are; omitted for stores that cannot have such a gap.
@@ -37,7 +37,7 @@ interface Scene {
   readonly film: VaultObject;
   /** Record C: stored, erased. */
   readonly gone: VaultObject;
-  /** The stored segments of the deed and the film, untouched. */
+  /** The original stored segments of records A and B. */
   readonly whole: Readonly<Record<"deed" | "film", readonly Uint8Array[]>>;
   /** What was in the store and the catalogue before record C was erased. */
   readonly before: { readonly segments: readonly Uint8Array[]; readonly row: ObjectTable };
@@ -71,7 +71,7 @@ export function testTampering(driver: string, createFixture: (t: TestContext) =>
   });
 }
 
-/** @param size of the deed; the film is a little longer */
+/** @param size of record A; record B is a little longer */
 async function setScene(t: TestContext, fixture: TamperFixture, size: number): Promise<Scene> {
   const vault = await openTestVault(t, { location: fixture });
   const db = await fixture.openTables();
@@ -91,7 +91,7 @@ async function setScene(t: TestContext, fixture: TamperFixture, size: number): P
   return { vault, db, deed, film, gone, whole, before };
 }
 
-/** All findings, a line each: what, which problem, the object by its subject, and where. */
+/** All findings, one line each: the kind of data, the problem, the object's subject, and the location. */
 async function findings({ vault, deed, film, gone }: Scene): Promise<string[]> {
   const store = openSqliteStore({ folder: vault.folder, readOnly: true });
   const { catalogue, objects, keys, issuer } = vault;

@@ -1,6 +1,6 @@
 /**
- * What the instance metadata service of an Azure confidential machine gives for its hardware report (the requests are
- * those of kinvolk/azure-cvm-tooling).
+ * Fetches the quote and certificates for an Azure confidential machine's hardware report from its instance metadata
+ * service (the requests are those of kinvolk/azure-cvm-tooling).
  */
 import { encodeBase64Url, encodePemCertificates, encodeUtf8, parsePemCertificates } from "@attestry/core";
 import { appraiseEither } from "@attestry/core/evidence";

@@ -57,11 +57,11 @@ export interface Release {
 export interface Released {
   readonly segments: SegmentsReport;
   readonly issuer: string;
-  /** Undefined where whole channels were replaced. */
+  /** Undefined if whole channels were replaced. */
   readonly clip: Clip | undefined;
 }
 
-/** Leaves nothing behind if it fails. */
+/** Writes the file and its proof. Leaves nothing behind if it fails. */
 export async function writeRelease(
   release: Release,
   options: IdentityOptions & { readonly server?: string; readonly data?: string },

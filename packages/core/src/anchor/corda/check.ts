@@ -43,7 +43,7 @@ function checkSameCheckpoint({ origin, size, rootHash }: CordaAnchor, checkpoint
   throw new AttestryError("VERIFY_ANCHOR_CHECKPOINT", undefined, { data });
 }
 
-/** The keys, in base64, of all that signed; the notary's is among them. One bad signature invalidates the anchor. */
+/** Returns the keys of all signers in base64, including the notary's. One bad signature invalidates the anchor. */
 async function checkSignatures({ notary, transaction }: CordaAnchor, id: Uint8Array): Promise<ReadonlySet<string>> {
   const signers = new Set<string>();
   for (const signature of transaction.signatures) {

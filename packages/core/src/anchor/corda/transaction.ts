@@ -18,7 +18,7 @@ export interface ShownComponent {
 export interface TransactionSignature {
   /** The signer's key: SubjectPublicKeyInfo, DER. */
   readonly key: Uint8Array;
-  /** What was signed, as it was serialised: a `SignableData`, with the transaction's id or a batch's root. */
+  /** The signed bytes, as serialised: a `SignableData`, with the transaction's id or a batch's root. */
   readonly signed: Uint8Array;
   readonly signature: Uint8Array;
   /**

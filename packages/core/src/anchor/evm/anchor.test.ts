@@ -249,7 +249,7 @@ async function pin(): Promise<Uint8Array> {
   return (await checkEvmAnchor(parseEvmAnchor(encoded), checkpoint, [unproven])).blockHash;
 }
 
-test("arbitrary and damaged bytes are refused with one code, and what is read encodes back to itself", () => {
+test("arbitrary and damaged bytes are refused with one code, and accepted bytes encode back to themselves", () => {
   const damaged = fc
     .tuple(fc.nat(), fc.uint8Array({ maxLength: 8 }), fc.nat({ max: 8 }))
     .map(([at, insert, remove]) => {
@@ -272,7 +272,7 @@ test("arbitrary and damaged bytes are refused with one code, and what is read en
   );
 });
 
-test("an anchor of another shape, or larger than any real one, is refused, to read and to write", async () => {
+test("an anchor of another shape, or larger than any real one, is refused by both parser and encoder", async () => {
   const map = decodeCbor(encoded);
   assert.ok(map instanceof Map);
   const withMember = (key: string, value: unknown): Uint8Array => encodeCbor(new Map([...map, [key, value as string]]));

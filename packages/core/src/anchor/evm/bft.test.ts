@@ -33,7 +33,7 @@ const besu: BftExtraData = {
 const besuHead = `a0${besu.vanity.toHex()}ea94${account(1).toHex()}94${account(2).toHex()}`;
 const besuSeals = `f886b841${word(1)}${word(10)}00b841${word(10)}${word(1)}00`;
 
-test("extra data is written and read as Besu's own tests say", () => {
+test("extra data is written and read as in Besu's own tests", () => {
   const qbft = `f8f0${besuHead}d794${account(1).toHex()}81ff83fedcba${besuSeals}`;
   const ibft = `f8f1${besuHead}d794${account(1).toHex()}81ff8400fedcba${besuSeals}`;
   assert.equal(encodeExtraData(besu, "qbft").toHex(), qbft);
@@ -42,7 +42,7 @@ test("extra data is written and read as Besu's own tests say", () => {
   assert.deepEqual(parseExtraData(hex(ibft), "ibft"), besu);
 });
 
-test("without seals and without round, extra data is what Besu's own tests say", () => {
+test("extra data without seals and without round matches Besu's own tests", () => {
   const vote: RlpItem = [account(1), hex("ff")];
   const head: RlpItem[] = [besu.vanity, besu.validators, vote];
   assert.deepEqual(encodeExtraData(besu, "qbft", "sealed"), encodeRlp([...head, hex("fedcba"), []]));
@@ -139,7 +139,7 @@ test("extra data in any other form is refused", () => {
 });
 
 for (const { source, kind, header, number, validators, hash, sealedHash } of realBlocks) {
-  test(`a real ${kind.toUpperCase()} block, number ${number}, proves itself (${source})`, () => {
+  test(`a real ${kind.toUpperCase()} block, number ${number}, has valid seals (${source})`, () => {
     const parsed = parseHeader(hex(header));
     const data = parseExtraData(parsed.extraData, kind);
     assert.equal(parsed.number, number);
@@ -264,7 +264,7 @@ for (const kind of bftKinds) {
   });
 }
 
-test("the quorum is two thirds of the validators, rounded up, as Besu's own tests say", () => {
+test("the quorum is two thirds of the validators, rounded up, as in Besu's own tests", () => {
   const quorums = { 1: 1, 2: 2, 3: 2, 4: 3, 5: 4, 6: 4, 7: 5, 8: 6, 9: 6, 10: 7, 15: 10, 20: 14 };
   for (const [count, quorum] of Object.entries(quorums)) {
     const all = Array.from({ length: Number(count) }, (_, n) => validatorKey(n));

@@ -1,7 +1,7 @@
 /**
  * Blocks of QBFT (Besu, GoQuorum), IBFT 2.0 (Besu) and Istanbul BFT (GoQuorum) chains: their extra data holds the
- * validators and the committed seals, so whoever knows the validators can check a header offline. Hashing and checks
- * follow Besu's `BftBlockHashing` at 3fd224e, 2026-03-29; EIP-650 for Istanbul BFT.
+ * validators and the committed seals, so anybody who knows the validators can check a header offline. Hashing and
+ * checks follow Besu's `BftBlockHashing` at 3fd224e, 2026-03-29; EIP-650 for Istanbul BFT.
  */
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";

@@ -48,7 +48,7 @@ const anyValue = fc.oneof(
 );
 const anyEntries = fc.array(fc.tuple(anyKey, anyValue), { minLength: 1, maxLength: 40 });
 
-test("agrees with another implementation on what a trie holds and what it does not", async () => {
+test("agrees with another implementation on which keys a trie holds", async () => {
   const seen = { present: 0, absent: 0 };
   await fc.assert(
     fc.asyncProperty(anyEntries, fc.array(anyKey, { maxLength: 10 }), async (entries, others) => {
@@ -160,7 +160,7 @@ test("extensions, branches, their values and the nodes embedded in them are foll
   assert.equal(outcome(proofOf("", branch({ 1: leaf("31", "cc"), 2: leaf("31", "cd") }))), "absent");
 });
 
-test("nodes that no trie has are refused", () => {
+test("malformed trie nodes are refused", () => {
   const shortLeaf = leaf("20", "cc");
   const longBranch = branch({}, hex(long));
   const toBranch = (path: string): TrieProof =>

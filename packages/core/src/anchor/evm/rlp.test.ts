@@ -19,7 +19,7 @@ const { item: anyItem } = fc.letrec<{ item: RlpItem }>((tie) => ({
   ),
 }));
 
-test("the examples of Ethereum's own description are encoded as it says", () => {
+test("the examples in Ethereum's RLP documentation are encoded as documented", () => {
   const text = (value: string): RlpItem => encodeUtf8(value);
   const lorem = "Lorem ipsum dolor sit amet, consectetur adipisicing elit";
   const examples: [RlpItem, string][] = [
@@ -39,7 +39,7 @@ test("the examples of Ethereum's own description are encoded as it says", () => 
   }
 });
 
-test("what is encoded decodes to the same item, and another implementation agrees byte for byte", () => {
+test("an encoded item decodes to itself, and another implementation agrees byte for byte", () => {
   fc.assert(
     fc.property(anyItem, (item) => {
       const bytes = encodeRlp(item);

@@ -40,7 +40,7 @@ async function refuses(found: Promise<unknown>, ...codes: readonly string[]): Pr
   await assert.rejects(found, (error) => isAttestryError(error) && codes.includes(error.code) && error.message !== "");
 }
 
-test("an anchor verifies when only the channel's first configuration is trusted, and names who vouches for it", async () => {
+test("an anchor verifies when only the channel's first configuration is trusted, and names the organizations that vouch for it", async () => {
   const found = await check();
   assert.deepEqual([found.time, found.blockNumber, found.finality, found.ledger], [time, 7, "sealed", trusted]);
   const all = ["Clerk", "County", "Court", "Recorder"];

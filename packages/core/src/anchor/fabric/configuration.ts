@@ -1,4 +1,7 @@
-/** What a channel's configuration block says of its members: who orders its blocks, and whose peers endorse. */
+/**
+ * Reads the members from a channel's configuration block: which organizations order its blocks, and which run the
+ * endorsing peers.
+ */
 import { decodeUtf8 } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";
 import { parsePemBlocks, parsePemCertificates } from "../../x509/pem.ts";
@@ -128,7 +131,7 @@ function readPem(bytes: Uint8Array): Uint8Array[] {
   }
 }
 
-/** `x509.ParseCRL`, which Fabric reads them with, takes PEM and DER. */
+/** Fabric reads revocation lists with Go's `x509.ParseCRL`, which accepts PEM and DER. */
 function readRevocationLists(bytes: Uint8Array): Uint8Array[] {
   return bytes[0] === 0x30 ? [bytes] : parsePemBlocks(decodeUtf8(bytes, code), "X509 CRL");
 }

@@ -1,6 +1,7 @@
 /**
- * Who signed a block. With BFT ordering a quorum of the channel's orderers does, so that no two blocks of one number
- * can both be signed while fewer than a third are dishonest. With Raft one orderer does, and it has to be trusted.
+ * Checks the orderers' signatures on a block. With BFT ordering a quorum of the channel's orderers signs, so two blocks
+ * with the same number cannot both be signed while fewer than a third are dishonest. With Raft one orderer signs, and
+ * it has to be trusted.
  */
 import { concatBytes } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";

@@ -1,11 +1,14 @@
 /**
- * Protocol Buffers (the wire format of proto3), as far as Fabric's blocks use it. Stricter than the format: a
+ * The subset of Protocol Buffers (the wire format of proto3) that Fabric's blocks use. Stricter than the format: a
  * non-repeated field occurs once, so that no two readers see different values, and numbers are in their shortest form.
  */
 import { concatBytes, decodeUtf8, encodeUtf8 } from "../../bytes.ts";
 import { AttestryError, type ErrorCode } from "../../errors.ts";
 
-/** The fields of one message by their numbers; an absent one has its type's default. All throw the code that it was read with. */
+/**
+ * The fields of one message by their numbers; an absent one has its type's default. All methods throw the error code
+ * that was given to `parseProto`.
+ */
 export interface ProtoMessage {
   bytes(field: number): Uint8Array;
   text(field: number): string;

@@ -1,7 +1,8 @@
 /**
- * Whether a transaction stored a checkpoint, and whose peers vouch for that. Orderers sign the order of transactions, not
- * that they took effect, so this checks what peers check (`core/common/validation/msgvalidation.go` of Fabric 3.1). The
- * chaincode reads nothing, so no other transaction can have undone this one.
+ * Checks that a transaction stored a checkpoint, and which organizations' peers vouch for that. Orderers sign the order
+ * of transactions, not that they took effect, so this checks what peers check
+ * (`core/common/validation/msgvalidation.go` of Fabric 3.1). The chaincode reads nothing, so no other transaction can
+ * have undone this one.
  */
 import { concatBytes, decodeHex, decodeUtf8, encodeHex, equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -60,7 +61,7 @@ export function parseCall(envelope: Uint8Array): Call {
   const called = parseProto(parseProto(action, code).bytes(2), code);
   const endorsed = parseProto(called.bytes(2), code);
   const result = endorsed.bytes(1);
-  // `protoutil.GetProposalHash1`: so that nobody puts another call's endorsements here.
+  // `protoutil.GetProposalHash1`: this hash prevents the reuse of another call's endorsements.
   const proposal = sha256(concatBytes(headers.bytes(1), headers.bytes(2), called.bytes(1)));
   if (!equalBytes(parseProto(result, code).bytes(1), proposal)) throw refuse("The result belongs to another call.");
   return {

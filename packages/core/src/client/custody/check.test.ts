@@ -48,7 +48,7 @@ test("each object's events must be numbered from 0 without a gap, whether listed
     assert.deepEqual(problems(objectId, [{ ...listed(0), event }]), ["malformed"]);
 });
 
-test("what an event says is read from its bytes, not from what the notary adds", () => {
+test("an event's facts are read from its bytes, not from the fields that the notary adds", () => {
   const [read] = readCustody(objectId, { issuer: "notary", events: [listed(0)] });
   assert.equal(read?.event?.who, "clerk");
 });

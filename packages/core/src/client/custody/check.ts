@@ -1,6 +1,6 @@
 /**
- * Checks a chain of custody against the log (docs/format/custody.md): an event's SHA-256 is what the log's entry was
- * signed over, by the notary's own key, and no event between two is left out.
+ * Checks a chain of custody against the log (docs/format/custody.md): each event's SHA-256 must be in a log entry
+ * signed by the notary's own key, and no event may be missing between two others.
  */
 import { decodeBase64, encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
@@ -34,7 +34,7 @@ export interface ReadEvent {
   readonly given: CustodyEntry;
   /** Undefined when its bytes cannot be parsed. */
   readonly event: CustodyEvent | undefined;
-  /** What is wrong with it, before the log is consulted. */
+  /** The problem found in the event before the log is consulted. */
   readonly problem?: CustodyProblem;
 }
 

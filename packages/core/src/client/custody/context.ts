@@ -1,4 +1,4 @@
-/** What custody is checked with. */
+/** The context for checking custody events. */
 
 import type { Trust } from "../../trust.ts";
 import type { NotaryClient } from "../notary-client.ts";

@@ -17,7 +17,7 @@ export interface Pace {
   advance(done: number): void;
 }
 
-/** What one step has gathered. */
+/** The data that one step has collected. */
 interface Step {
   /** By key in hexadecimal: the entries of a file, and the evidence of a signer. */
   readonly files: Map<string, number[]>;

@@ -1,4 +1,4 @@
-/** `progress.json`: how far the copy has got. Only the writer reads it; readers begin at `v1/status`. */
+/** `progress.json`: the progress of the copy. Only the writer reads it; readers begin at `v1/status`. */
 import { decodeBase64, decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { AttestryError } from "../../errors.ts";

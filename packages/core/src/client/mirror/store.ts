@@ -1,4 +1,4 @@
-/** Where a mirror's files go, and how many are written at a time. */
+/** The storage interface for a mirror's files, and a queue that limits concurrent writes. */
 
 /** A folder, a bucket or a container. Names have slashes between their parts. Methods throw UNAVAILABLE_STORAGE. */
 export interface MirrorStore {
@@ -8,7 +8,7 @@ export interface MirrorStore {
   get(name: string): Promise<Uint8Array | undefined>;
   /** The full names of all files below a folder, in any order. */
   list(folder: string): Promise<string[]>;
-  /** Whether it has nothing of anybody's, also outside the mirror's folders. */
+  /** Whether the location has no files at all, even outside the mirror's folders. */
   isEmpty(): Promise<boolean>;
   /** Safe to repeat. */
   remove(name: string): Promise<void>;

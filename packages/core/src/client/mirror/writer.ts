@@ -1,6 +1,6 @@
 /**
  * Writes a mirror in steps. A step writes new files only, into the folder of its own generation, and then saves the
- * progress. So a step that is killed changes nothing, and readers never meet a file of an unfinished one.
+ * progress. So a step that is killed changes nothing, and readers never see a file of an unfinished step.
  */
 import { decodeHex, encodeUtf8, equalBytes } from "../../bytes.ts";
 import { AttestryError, isAttestryError } from "../../errors.ts";

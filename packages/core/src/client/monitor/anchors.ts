@@ -1,4 +1,7 @@
-/** Are the anchors and time stamps that the notary lists real, and of the history that the monitor is shown? */
+/**
+ * Checks that the anchors and time stamps that the notary lists are real, and belong to the history that the monitor is
+ * shown.
+ */
 
 import { decodeHex } from "../../bytes.ts";
 import { AttestryError } from "../../errors.ts";

@@ -1,4 +1,4 @@
-/** Are the notary's keys those of the monitored log? */
+/** Checks that the notary's keys are those of the monitored log. */
 import { followKeys, namesKeys } from "../../log-keys/follow.ts";
 import { generationsOf, keysFingerprint } from "../../log-keys/history.ts";
 import { isInUse } from "../../log-keys/pins.ts";

@@ -1,4 +1,4 @@
-/** One pass of a monitor over a log. It needs no account, changes nothing, and believes only what it can check. */
+/** One pass of a monitor over a log. It needs no account, changes nothing, and trusts only data that it can check. */
 
 import { AttestryError } from "../../errors.ts";
 import type { Policy } from "../../tlog/policy.ts";
@@ -63,7 +63,7 @@ const mirrorFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
   tile: "The mirror's tiles do not fit its checkpoint. Ask the notary, or another mirror.",
 };
 
-/** Whatever a notary answers is a finding, never an exception. @throws USAGE for a wrong address or `from` */
+/** A bad answer from a notary gives a finding, never an exception. @throws USAGE for a wrong address or `from` */
 export async function monitorLog(options: MonitorOptions): Promise<MonitorPass> {
   let { state } = options;
   const observed: Observed = {
@@ -179,7 +179,8 @@ async function readStart(note: string | undefined, { status }: Source): Promise<
 
 function findingOf(error: unknown, { mirrorAsOf }: Observed): MonitorFinding {
   if (error instanceof Alarm) {
-    // An old or damaged mirror is no evidence against the log. Two signed histories are, wherever they are found.
+    // An old or damaged mirror is no evidence against the log. Two conflicting signed histories are evidence, wherever
+    // they are found.
     const { kind } = error.finding;
     const fault = mirrorAsOf === undefined ? undefined : mirrorFaults[kind];
     return fault === undefined ? error.finding : { level: "unknown", kind, message: fault };

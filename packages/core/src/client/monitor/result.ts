@@ -1,4 +1,4 @@
-/** What a monitor remembers of a log, and what one pass over it finds. All of it is JSON (docs/format/monitor.md). */
+/** The types of a monitor's state and of one pass's findings. Both are JSON (docs/format/monitor.md). */
 import { isAttestryError } from "../../errors.ts";
 import type { LogKeys } from "../known-logs.ts";
 
@@ -75,7 +75,7 @@ export interface CheckedAnchor {
 /** The results of a pass. Each step adds its own, so a pass that ends early keeps what it found. */
 export interface Observed {
   origin?: string | undefined;
-  /** As the notary states it. */
+  /** The version that the notary reports. */
   notaryVersion?: string | undefined;
   /** If the address is a mirror's: the time of its copy, in ISO 8601. */
   mirrorAsOf?: string;
@@ -90,7 +90,7 @@ export interface Observed {
   map?: { readonly size: number; readonly roots: number } | undefined;
   /** For each witness, the largest tree that it cosigned. */
   readonly cosigned: { readonly witness: string; readonly size: number }[];
-  /** The newest of each ledger and authority. */
+  /** The newest anchor of each ledger and authority. */
   readonly anchors: CheckedAnchor[];
   readonly entries: WatchedEntry[];
   readonly findings: MonitorFinding[];

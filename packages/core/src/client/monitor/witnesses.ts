@@ -1,4 +1,4 @@
-/** Did witnesses cosign the same history that the monitor is shown? */
+/** Checks that witnesses cosigned the same history that the monitor is shown. */
 import { decodeUtf8, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
@@ -18,8 +18,9 @@ export interface SeenHead extends SignedHead {
 }
 
 /**
- * Checkpoints that witnesses cosigned: from themselves where the policy has their addresses, and from the notary's
- * proofs, since its newest checkpoint may not be cosigned yet. Addresses that the notary names are never contacted.
+ * Collects checkpoints that witnesses cosigned: from the witnesses themselves if the policy has their addresses, and
+ * from the notary's proofs, since its newest checkpoint may not be cosigned yet. Addresses that the notary names are
+ * never contacted.
  */
 export async function gatherCosigned(
   source: Source,

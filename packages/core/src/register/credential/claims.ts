@@ -2,7 +2,7 @@
 import { writeMoney } from "../money.ts";
 import type { CredentialClaim } from "./credential.ts";
 
-/** A record with the names and values that its holder may see. */
+/** A record together with the names and values that its holder may see. */
 export interface NamedRecord {
   readonly state: string;
   readonly holders: readonly { readonly name?: string; readonly share: string }[];

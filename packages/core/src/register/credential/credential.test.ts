@@ -1,4 +1,4 @@
-// A credential shows what its holder chooses, and nothing else can be read from it or put into it.
+// A credential discloses only what its holder chooses; nothing else can be read from it or added to it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { provider } from "#crypto";
@@ -41,7 +41,7 @@ test("a credential can show a birth before 2008 without revealing the date", asy
   await assert.rejects(discloseOnly(shown, ["name"]), { code: "MALFORMED_CREDENTIAL" });
 });
 
-test("a changed, extended or foreign-signed credential is reported", async () => {
+test("a credential whose disclosure or signed part was changed is refused, and so is a malformed one", async () => {
   const whole = await issueCredential({ ...about, claims: claimsOf(birth) }, notary);
   const [signed = "", state = "", name = "", ...rest] = whole.split("~");
   const forge = (part: string, from: string, to: string): string =>

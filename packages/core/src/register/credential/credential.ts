@@ -20,7 +20,7 @@ export interface CredentialContent {
   readonly register: string;
   readonly record: string;
   readonly version: number;
-  /** Who issues it: the address where people reach the notary. */
+  /** The issuer: the notary's public address. */
   readonly issuer: string;
   /** Seconds of Unix time. */
   readonly issuedAt: number;
@@ -29,15 +29,15 @@ export interface CredentialContent {
   readonly holderKey?: PublicKey | undefined;
 }
 
-/** A credential as somebody shows it. */
+/** A credential as its holder presents it, possibly with some claims hidden. */
 export interface ShownCredential extends Omit<CredentialContent, "holderKey"> {
-  /** How many parts are not shown. */
+  /** The number of hidden claims. */
   readonly hidden: number;
-  /** Whose signature is on it: the key's thumbprint (RFC 9679), hexadecimal. */
+  /** The thumbprint of the signing key (RFC 9679), in hexadecimal. */
   readonly signer: string;
 }
 
-/** Media type of the part that the log has the hash of. */
+/** Media type of the signed part, whose hash is in the log. */
 export const credentialContentType = "application/dc+sd-jwt";
 
 const type = "dc+sd-jwt";
@@ -50,7 +50,10 @@ const hasher = (data: string | ArrayBuffer): Uint8Array =>
   sha256(typeof data === "string" ? encodeUtf8(data) : new Uint8Array(data));
 const salt = (): string => encodeBase64Url(crypto.getRandomValues(new Uint8Array(16)));
 
-/** With all its parts shown. @throws MALFORMED_CREDENTIAL for parts with the same name; MALFORMED_KEY */
+/**
+ * Issues a credential with all its claims disclosed.
+ * @throws MALFORMED_CREDENTIAL for parts with the same name; MALFORMED_KEY
+ */
 export async function issueCredential(content: CredentialContent, signer: Signer): Promise<string> {
   const { register, record, version, issuer, issuedAt, claims, holderKey } = content;
   const names = claims.map(({ name }) => name);
@@ -81,7 +84,7 @@ export function isCredential(text: string): boolean {
   return text.length < maxLength && /^eyJ[\w-]*\.[\w-]+\.[\w-]+~[\w~.-]*\s*$/.test(text);
 }
 
-/** What the log has the SHA-256 of: the part that the notary signed. */
+/** The part of the credential that the notary signed. The log has its SHA-256. */
 export function signedPart(text: string): Uint8Array {
   return encodeUtf8(text.slice(0, text.indexOf("~")));
 }
@@ -139,7 +142,7 @@ function contentOf(payload: Payload, signed: Payload): Omit<ShownCredential, "si
 }
 
 /**
- * The credential with those parts alone. It takes no key and no network: whoever holds it can do that.
+ * Removes all claims but the named ones. This needs no key and no network, so the holder can do it.
  * @throws MALFORMED_CREDENTIAL for a part that it does not have
  */
 export async function discloseOnly(text: string, names: readonly string[]): Promise<string> {

@@ -1,4 +1,4 @@
-/** `@attestry/core/credential`: what a register says of a record, as a credential of which its holder shows parts. */
+/** `@attestry/core/credential`: a register's record as a credential whose holder chooses which claims to disclose. */
 
 export { claimsOf, type NamedRecord } from "./claims.ts";
 export {

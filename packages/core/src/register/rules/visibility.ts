@@ -7,7 +7,7 @@ import { hidesLink, type Rules } from "../rules.ts";
 const staff = { officers: ["all"], auditors: ["all"], applicationParties: ["field", "names"] };
 const withoutValues = ["all but values"];
 
-/** Buyers and lenders must see what is held, charged and applied for. Names and other values are hidden. */
+/** Buyers and lenders must see holdings, charges and pending applications. Names and other values are hidden. */
 export const landVisibility: object = {
   public: [...withoutValues, "field place", "field address", "field outline", "field geometry"],
   ...staff,
@@ -25,7 +25,7 @@ export const birthVisibility: object = {
   ...staff,
 };
 
-/** That an order exists and is in force is public, unless the court decides otherwise. What it says is not. */
+/** The existence and status of an order are public, unless the court decides otherwise. Its content is not. */
 export const courtOrderVisibility: object = {
   public: ["record", "state", "step", "links"],
   recordParties: withoutValues,

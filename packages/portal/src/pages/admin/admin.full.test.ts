@@ -65,7 +65,7 @@ async function look(page: Page, name: string): Promise<void> {
   await screenshot(page, name);
 }
 
-/** The newest actions of the notary, by name. */
+/** The names of the notary's newest administrative actions. */
 async function actions(server: TestServer, count: number): Promise<string[]> {
   return (await clientOf(server).listActions(count)).map(({ action }) => action);
 }
@@ -393,7 +393,7 @@ test("an audit run from the page passes, and names tampering with log and vault"
   await look(page, "admin-audit-stopped-es");
 });
 
-test("in Spanish, on a phone, by keyboard alone: from section to section, a token made, somebody signed out and an audit run", async (t) => {
+test("in Spanish, on a phone, by keyboard alone: moving between sections, creating a token, signing somebody out and running an audit", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const { server, page } = await enter(t, { at: "?lang=es", width: "phone" });
   await page.locator(".listed__one").first().waitFor();

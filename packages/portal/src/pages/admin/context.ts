@@ -1,4 +1,4 @@
-/** The context of every part of the page `admin`. */
+/** The context shared by all components of the page `admin`. */
 import type { AccessClient, DeviceClient, NotaryClient, VaultClient } from "@attestry/core/client";
 import type { Session } from "../../session.ts";
 import type { words as en } from "../../words/en/admin.ts";

@@ -1,4 +1,4 @@
-// An administrator sees the notary's ledger network, and makes a new one by the form.
+// An administrator sees the notary's ledger network, and creates a new one with the form.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";

@@ -77,7 +77,7 @@ export function Act({ words, id, label, of, title, text, ask, children, danger =
   const was = useRef(false);
   useEffect(() => {
     if (asking) form.current?.focus();
-    else if (was.current) button.current?.focus(); // it was cancelled
+    else if (was.current) button.current?.focus(); // the action was cancelled
     was.current = asking;
   }, [asking]);
   if (!asking) {

@@ -76,7 +76,7 @@ export function RevokeDevice({ context, names, onDone }: RevokeDeviceProps): VNo
 /**
  * Revokes the key before the token: a recorder stays in the list until its token is revoked, so a partial failure can
  * be retried.
- * @returns false, with nothing done, when its key was revoked before as of another time: that cannot be changed
+ * @returns false, with nothing done, if the key is already revoked as of another time, which cannot be changed
  */
 async function revoke({ access, notary }: AdminContext, name: string, reason: string, since?: Date): Promise<boolean> {
   const [tokens, issuers] = await Promise.all([access.listTokens(), notary.listIssuers()]);

@@ -52,7 +52,10 @@ export interface CosignatureContents {
 }
 
 export interface AnchorContents {
-  /** What identifies the ledger, and where on it the anchor is, as core names them: `{ chainId: 1, contract: "0x…", block: 12 }`. */
+  /**
+   * The ledger's identity and the anchor's location on it, with core's member names: `{ chainId: 1, contract: "0x…",
+   * block: 12 }`.
+   */
   readonly facts: Readonly<Record<string, string | number>>;
   readonly time: number;
 }
@@ -129,7 +132,7 @@ async function readTimeStamp(token: Uint8Array): Promise<{ readonly time: number
   return { time: attempt(() => parseTimeStampToken(token).info.time) };
 }
 
-/** Undefined when it cannot be parsed: the checks report that. */
+/** Returns undefined if parsing fails; the checks report the failure. */
 function attempt<Value>(read: () => Value): Value | undefined {
   try {
     return read();

@@ -1,4 +1,4 @@
-/** The context of every part of the page `entry`. */
+/** The context shared by all components of the page `entry`. */
 import type { words as en } from "../../words/en/entry.ts";
 
 export type EntryWords = typeof en;

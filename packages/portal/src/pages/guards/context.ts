@@ -1,4 +1,4 @@
-/** What the parts of the page `guards` share. */
+/** The context shared by all components of the page `guards`. */
 import { useShell } from "../../shell.ts";
 import type { words as en } from "../../words/en/guards.ts";
 

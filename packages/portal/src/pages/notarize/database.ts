@@ -12,7 +12,7 @@ export interface Database {
 
 export type Store = "keys" | "journal";
 
-/** The values of both stores have their key as `id`. @throws DOMException when this browser stores nothing */
+/** The values of both stores have their key as `id`. @throws DOMException if the browser's storage is unavailable */
 export async function openDatabase(name = "attestry-notarize"): Promise<Database> {
   const opening = indexedDB.open(name, 1);
   opening.onupgradeneeded = () => {

@@ -1,4 +1,4 @@
-/** The drop area, and what happens to the files. */
+/** The drop area, and the status of the dropped files. */
 import type { EnrolledIssuer } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";

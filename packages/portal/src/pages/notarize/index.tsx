@@ -107,7 +107,7 @@ function Ended({
   );
 }
 
-/** The key and the journal of this device; "none" when the browser stores nothing. */
+/** The key and the journal of this device; "none" if the browser's storage is unavailable. */
 function useDeviceData(): DeviceData | "none" | undefined {
   const [stored, setStored] = useState<DeviceData | "none">();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What an item of the list still needs: processing, the user, or nothing. */
+/** The status of an item in the list: being processed, waiting for the user, or done. */
 import type { Item } from "./item.ts";
 
 /**

@@ -7,7 +7,7 @@ export interface Pending {
   readonly name: string;
   readonly size: number;
   readonly state: "waiting" | "reading" | "unreadable" | "unsigned";
-  /** How much of it is read, from 0 to 1. */
+  /** The fraction of the file that has been read, from 0 to 1. */
   readonly share: number;
 }
 

@@ -25,7 +25,7 @@ export interface List {
   readonly items: readonly Item[];
   /** Removes the items that have one of these statuses, and returns them. */
   take(...statuses: readonly ItemStatus[]): Item[];
-  /** Calls back with the state, now and after each change. @returns the function that ends this */
+  /** Calls back with the state, now and after each change. @returns a function that unsubscribes */
   watch(listen: (state: ListState) => void): () => void;
   close(): void;
 }

@@ -242,7 +242,7 @@ test("fifty scans with a reload half way: the page names the missing files, and 
   await page.locator(".items__one[data-state=reading]").waitFor();
   const other = await page.context().newPage();
   await other.goto(`${server.url}/notarize`);
-  await other.getByText("7 of 7 registered").waitFor(); // the rest is not missing: the first tab has it
+  await other.getByText("7 of 7 registered").waitFor(); // the other files are not missing: the first tab has them
   await other.close();
   isHeld = false; // for the next page; the earlier request is never answered
   await page.reload();

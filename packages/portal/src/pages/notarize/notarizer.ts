@@ -82,7 +82,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       const { subject = earlier.subject, keep = earlier.keep } = sampled;
       return { entry: { ...sampled, subject, keep }, file };
     });
-    await journal.write(...taken.map(({ entry }) => entry)).catch(() => {}); // a full device is reported when the file is signed
+    await journal.write(...taken.map(({ entry }) => entry)).catch(() => {}); // a storage failure is reported later, when the file is signed
     queue.push(...taken);
     void readAll();
   }
@@ -136,7 +136,7 @@ export function createNotarizer(parts: NotarizerParts): Notarizer {
       onItem(signed);
       return signed;
     } catch {
-      return void fail("unsigned"); // the device is full, or the record number is not valid in a statement
+      return void fail("unsigned"); // the device's storage is full, or the record number is not valid in a statement
     }
   }
 
@@ -187,7 +187,7 @@ function isSameFile(earlier: Dropped, { name, size, sample }: Dropped): boolean 
 
 let lastId = 0;
 
-/** Increases, also from one visit to the next. */
+/** Ids increase, even from one visit to the next. */
 function nextId(): number {
   lastId = Math.max(Date.now() * 1000, lastId + 1);
   return lastId;

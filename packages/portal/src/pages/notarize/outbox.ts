@@ -1,6 +1,6 @@
 /**
- * Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. One whose
- * content the log has already is held back until the user decides.
+ * Signed, unanswered statements: sent many at a time, with retries, and recorded with the answer. A statement whose
+ * content is already in the log is held back until the user decides.
  */
 
 import {

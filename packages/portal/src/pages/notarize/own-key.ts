@@ -21,7 +21,7 @@ export interface OwnKey extends Signer {
   readonly thumbprint: Uint8Array;
 }
 
-/** The key of this device, created if there is none. @throws DOMException when the browser stores nothing */
+/** The key of this device, created if there is none. @throws DOMException if the browser's storage is unavailable */
 export async function openOwnKey(database: Database): Promise<OwnKey> {
   return (await findOwnKey(database)) ?? toOwnKey(await makeKey(database));
 }

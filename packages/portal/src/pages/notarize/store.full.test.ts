@@ -149,7 +149,7 @@ test("an interrupted upload is listed as unfinished until it is resumed or cance
   await line(page, "Cut.txt").getByText("drop the file again").waitFor();
   page.once("dialog", (dialog) => void dialog.accept());
   await page.getByRole("button", { name: "Discard unfinished files" }).click();
-  await page.locator(".items__one--done", { hasText: "Cut.txt" }).waitFor(); // it is registered
+  await page.locator(".items__one--done", { hasText: "Cut.txt" }).waitFor(); // the file is registered
   await page.reload();
   await page.getByText("1 of 1 registered").waitFor();
   assert.equal(await line(page, "Cut.txt").getByText("vault").count(), 0);

@@ -223,7 +223,7 @@ async function send(
   return done((await vault.commit(upload, statement, purpose)).id);
 }
 
-/** Undefined when it does not exist. */
+/** Returns undefined if the requested item does not exist. */
 async function orNothing<T>(asked: Promise<T>): Promise<T | undefined> {
   try {
     return await asked;
@@ -234,7 +234,7 @@ async function orNothing<T>(asked: Promise<T>): Promise<T | undefined> {
 }
 
 function reasonOf(error: unknown): "again" | "no file" | "signed out" | ErrorCode {
-  if (error instanceof DOMException) return "no file"; // it was moved or changed since it was dropped
+  if (error instanceof DOMException) return "no file"; // the file was moved or changed since it was dropped
   if (!isAttestryError(error)) return "FATAL_INTERNAL";
   const { code } = error;
   if (code === "POLICY_UNAUTHORISED" || code === "POLICY_CROSS_SITE") return "signed out";

@@ -35,7 +35,7 @@ export interface Work {
    * @param keep Undefined if the files are not stored in the vault.
    */
   add(files: readonly File[], subjectOf: (file: File) => string | undefined, keep: StoreRequest | undefined): void;
-  /** Answers for files whose content is in the log already. */
+  /** Applies the user's decision to files whose content is already in the log. */
   decide(ids: readonly number[], decision: Decision): void;
   /** Removes finished and refused items, and those whose content was registered before. */
   clear(): void;

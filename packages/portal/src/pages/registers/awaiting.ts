@@ -1,4 +1,4 @@
-/** Whose approval is awaited. */
+/** Finds who can give the missing approvals of an application. */
 import type { Missing, Party, Rules } from "@attestry/core/register";
 
 /**

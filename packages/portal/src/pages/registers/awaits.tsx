@@ -14,7 +14,7 @@ interface Awaiting extends ApplicationSummary {
   readonly register: string;
 }
 
-/** What awaits these people, in every register. */
+/** The applications that await these people's approval, in every register. */
 async function findAwaiting(passkeys: readonly OwnPasskey[]): Promise<Awaiting[]> {
   const asked = (await registers.registers()).flatMap(({ name: register }) =>
     passkeys.map(async ({ party }) =>

@@ -1,4 +1,4 @@
-/** What a step does, line by line: nothing that is signed is left out. */
+/** Shows a step's changes line by line, including everything that is signed. */
 import { type Change, isNameField, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";

@@ -100,7 +100,7 @@ async function administerBirths({ desk, people, anybody, administrator, look }: 
   await desk.open(people.officer, `/registers/births/records/${prefix}2`);
   await page.getByRole("link", { name: `${prefix}3` }).waitFor();
   await assert.rejects(anybody.record("births", `${prefix}2`), { code: "NOT_FOUND" });
-  await desk.open(people.officer, "/registers/births"); // an address that people shorten by hand
+  await desk.open(people.officer, "/registers/births"); // a URL that a user has shortened by hand
   assert.equal(await page.locator("select").first().inputValue(), "births");
 
   await administrator.proposeOfficials("births", { clerk: [people.clerk.party, people.judge.party] });

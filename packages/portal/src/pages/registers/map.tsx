@@ -1,4 +1,4 @@
-/** The parcel's outline, drawn in the page with a scale and north up. No map server is asked. */
+/** The parcel's outline, drawn in the page with a scale and north up. No map server is contacted. */
 import type { VNode } from "preact";
 import { MapMarks } from "../../parts/map/marks.tsx";
 import { readOutline } from "./outline.ts";

@@ -40,49 +40,52 @@ test("courts, lenders and owners complete their steps in the browser", async (t)
   const { server, anybody, registrar, administrator, officer, senior, apply, approve, ownTitle } = stage;
   const site = server.url.replace("127.0.0.1", "localhost");
 
-  await t.test("a court makes, varies, stays and sets aside an order, and what it froze is free again", async (t) => {
-    const other = person(); // a judge whom the land register does not know
-    await administrator.proposeOfficials("court-orders", { judge: [judge.party, other.party], clerk: [judge.party] });
-    await ownTitle("KT1", person());
-    const page = await openOwnPhone(t, `${site}/registers/court-orders/apply?step=make`, judge, { locale: "es" });
-    const next = (step: string): Promise<void> => choose(page, es, "17/26", step);
-    await page.locator("#number").fill("17/26");
-    await page.locator("#links").fill("land/KT1");
-    await send(page, es);
-    await page.getByText("KT1, Registro de la propiedad: bloqueada").waitFor();
-    await next("Sello");
-    await send(page, es);
-    await next("Modificación");
-    await page.locator("#set-text").fill("Hasta el 1 de marzo");
-    await look(page, "order-vary-es");
-    await send(page, es, "Todavía sin decidir");
-    await look(page, "order-varied-es");
-    late -= 25 * day; // nobody has objected
-    await page.getByRole("button", { name: "Otra persona aprueba en este dispositivo" }).click();
-    await page.getByRole("heading", { name: "Inscrito" }).waitFor();
-    await next("Suspensión");
-    await page.locator("#until").fill("2090-03-01");
-    await look(page, "order-stay-es");
-    await send(page, es);
-    await next("Anulación");
-    await send(page, es);
-    await page.getByText("KT1, Registro de la propiedad: no está bloqueada").waitFor();
-    await page.getByRole("link", { name: "Inscripción 17/26" }).click();
-    await page.getByText("Terminada").waitFor();
-    await look(page, "order-ended-es");
-    const steps = (await anybody.record("court-orders", "17/26")).steps.map(({ name }) => name);
-    assert.deepEqual(steps, ["make", "seal", "vary", "stay", "set-aside"]);
-    assert.deepEqual((await anybody.record("land", "KT1")).entries, []);
+  await t.test(
+    "a court makes, varies, stays and sets aside an order, and the records that it froze are released",
+    async (t) => {
+      const other = person(); // a judge whom the land register does not know
+      await administrator.proposeOfficials("court-orders", { judge: [judge.party, other.party], clerk: [judge.party] });
+      await ownTitle("KT1", person());
+      const page = await openOwnPhone(t, `${site}/registers/court-orders/apply?step=make`, judge, { locale: "es" });
+      const next = (step: string): Promise<void> => choose(page, es, "17/26", step);
+      await page.locator("#number").fill("17/26");
+      await page.locator("#links").fill("land/KT1");
+      await send(page, es);
+      await page.getByText("KT1, Registro de la propiedad: bloqueada").waitFor();
+      await next("Sello");
+      await send(page, es);
+      await next("Modificación");
+      await page.locator("#set-text").fill("Hasta el 1 de marzo");
+      await look(page, "order-vary-es");
+      await send(page, es, "Todavía sin decidir");
+      await look(page, "order-varied-es");
+      late -= 25 * day; // nobody has objected
+      await page.getByRole("button", { name: "Otra persona aprueba en este dispositivo" }).click();
+      await page.getByRole("heading", { name: "Inscrito" }).waitFor();
+      await next("Suspensión");
+      await page.locator("#until").fill("2090-03-01");
+      await look(page, "order-stay-es");
+      await send(page, es);
+      await next("Anulación");
+      await send(page, es);
+      await page.getByText("KT1, Registro de la propiedad: no está bloqueada").waitFor();
+      await page.getByRole("link", { name: "Inscripción 17/26" }).click();
+      await page.getByText("Terminada").waitFor();
+      await look(page, "order-ended-es");
+      const steps = (await anybody.record("court-orders", "17/26")).steps.map(({ name }) => name);
+      assert.deepEqual(steps, ["make", "seal", "vary", "stay", "set-aside"]);
+      assert.deepEqual((await anybody.record("land", "KT1")).entries, []);
 
-    const change = [
-      { verb: "open", holders: [] },
-      { verb: "link", kind: "freeze", record: "land/KT1" },
-    ] as const;
-    await apply({ register: "court-orders", record: "18/26", name: "make", change }, other);
-    await page.goto(`${site}/registers/court-orders/records/18%2F26`);
-    await page.getByText("Todavía no está bloqueada.").waitFor();
-    await look(page, "order-not-frozen-es");
-  });
+      const change = [
+        { verb: "open", holders: [] },
+        { verb: "link", kind: "freeze", record: "land/KT1" },
+      ] as const;
+      await apply({ register: "court-orders", record: "18/26", name: "make", change }, other);
+      await page.goto(`${site}/registers/court-orders/records/18%2F26`);
+      await page.getByText("Todavía no está bloqueada.").waitFor();
+      await look(page, "order-not-frozen-es");
+    },
+  );
 
   await t.test(
     "a lender releases a mortgage, an owner has a mistake corrected, and a court freezes and unfreezes a title",

@@ -15,7 +15,7 @@ import {
 
 export interface OwnPasskey {
   readonly party: Party;
-  /** As the person calls it; it never leaves the device. */
+  /** The person's own name for the passkey; it never leaves the device. */
   readonly name: string;
 }
 
@@ -57,7 +57,7 @@ export async function makePasskey(name: string): Promise<OwnPasskey> {
       publicKey: {
         rp: { id: location.hostname, name: location.hostname },
         user: { id: crypto.getRandomValues(new Uint8Array(16)), name, displayName: name },
-        challenge: crypto.getRandomValues(new Uint8Array(32)), // nobody checks it: the key proves itself with each approval
+        challenge: crypto.getRandomValues(new Uint8Array(32)), // no server checks this challenge: each approval proves possession of the key
         pubKeyCredParams: [{ type: "public-key", alg: -7 }],
         authenticatorSelection: { residentKey: "required", userVerification: "required" },
         attestation: "none",

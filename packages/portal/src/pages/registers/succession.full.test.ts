@@ -90,7 +90,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.locator("input[type=file]").last().setInputFiles(deed);
   await phone.getByLabel("Map of parcel P1b").waitFor();
   await phone.getByRole("button", { name: "Apply" }).click();
-  await phone.getByText("This number has already been used. Choose another.").waitFor(); // and nothing typed is lost
+  await phone.getByText("This number has already been used. Choose another.").waitFor(); // the form keeps its input
   await phone.locator("#part-1").fill("KT1b");
   await look(phone, "apply-split-phone");
   await phone.getByRole("button", { name: "Apply" }).click();

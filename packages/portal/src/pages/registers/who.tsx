@@ -1,4 +1,6 @@
-/** A person or body as the reader may know them: "you", by name, by their part in a step, or by the beginning of their code. */
+/**
+ * Shows a party as the reader may see them: as "you", by name, by their role in a step, or by the start of their code.
+ */
 import { isByName, type Party } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { DisplayContext } from "./context.ts";

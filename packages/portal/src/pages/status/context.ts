@@ -1,4 +1,4 @@
-/** The context of every part of the page `status`. */
+/** The context shared by all components of the page `status`. */
 import type { words as en } from "../../words/en/status.ts";
 
 export type StatusWords = typeof en;

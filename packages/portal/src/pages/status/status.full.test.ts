@@ -171,7 +171,7 @@ test("an empty log shows no charts", async (t) => {
   await checkAccessibility(page);
 });
 
-test("anybody sees that data needs repair, and an administrator what it concerns, in both languages", async (t) => {
+test("anybody sees that data needs repair, and an administrator sees which data, in both languages", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   server.notary.state.mismatches.report("registers", 'record <b>4711</b> of the register "land"');

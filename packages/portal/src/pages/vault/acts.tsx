@@ -71,9 +71,9 @@ interface ActFormProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
   readonly name: ActName;
-  /** Set if it is chosen from a list instead of typed. */
+  /** Set if the value is chosen from a list instead of typed. */
   readonly choice?: { readonly label: string; readonly options: readonly (readonly [value: string, label: string])[] };
-  /** Why it is not possible now. */
+  /** Why the action is not possible now. */
   readonly barred?: ComponentChildren;
   act(typed: Typed): Promise<VaultObject>;
   /** Asks for confirmation. */

@@ -1,4 +1,4 @@
-/** The context of every part of the page `vault`. */
+/** The context shared by all components of the page `vault`. */
 import type { VaultClient } from "@attestry/core/client";
 import type { words as en } from "../../words/en/vault.ts";
 

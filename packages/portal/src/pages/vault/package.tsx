@@ -25,7 +25,7 @@ interface Packing {
 }
 
 /**
- * Fetches the parts of the package that can be had before the export is recorded.
+ * Fetches the parts of the package that are available before the export is recorded.
  * @returns a function that packs the content; it reads the custody at that point, so that the report includes this
  * export
  */

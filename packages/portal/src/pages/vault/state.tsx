@@ -45,7 +45,7 @@ export function StateTag({ words, object }: { readonly words: Words; readonly ob
 interface RetentionBannerProps {
   readonly words: Words;
   readonly object: VaultObject;
-  /** The event that erased it, if the user may see custody. */
+  /** The event that erased the object, if the user may see custody events. */
   readonly erasure: CheckedEvent["given"] | undefined;
 }
 

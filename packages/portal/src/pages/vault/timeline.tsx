@@ -57,7 +57,7 @@ export function Timeline({ words, reference, custody }: TimelineProps): VNode {
   );
 }
 
-/** All of the events, checked already. @param events newest first */
+/** Shows all events, which are already checked. @param events newest first */
 export function CheckedTimeline({
   words,
   events,
@@ -111,7 +111,7 @@ const icons: Readonly<Record<Status, IconName>> = {
 interface ActProps {
   readonly words: Words;
   readonly read: ReadEvent;
-  /** Undefined until it is checked. */
+  /** Undefined until the event is checked. */
   readonly checked: CheckedEvent | undefined;
   /** Whether the list has events of other objects. */
   readonly isOneOfMany: boolean;

@@ -3,7 +3,7 @@ import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import { useRemote } from "../../remote.ts";
 import type { VaultContext } from "./context.ts";
 
-/** Undefined until it has come, and for an erased object. */
+/** Undefined until the label has loaded, and for an erased object. */
 export function useLabel({ vault }: VaultContext, object: VaultObject | undefined): ObjectLabel | undefined {
   const id = object?.state === "whole" ? object.id : undefined;
   return useRemote(async () => (id === undefined ? undefined : vault.label(id)), `${id}`).value;

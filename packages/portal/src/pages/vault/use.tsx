@@ -13,7 +13,7 @@ import { kindOf, Viewer } from "./viewer.tsx";
 export interface UseProps {
   readonly context: VaultContext;
   readonly object: VaultObject;
-  /** Called when something was recorded. */
+  /** Called when an access has been recorded. */
   onUsed(): void;
 }
 
@@ -108,7 +108,7 @@ async function isTelemetry({ vault }: VaultContext, object: VaultObject): Promis
   return trackTypes.includes(object.contentType ?? "") || (await findLists(vault, object)).length > 0;
 }
 
-/** Whether the notary accepts it as a purpose or the name of an order. */
+/** Whether the notary accepts the text as a purpose or as the name of an order. */
 export function isText(text: string): boolean {
   try {
     checkCustodyText(text, "text");

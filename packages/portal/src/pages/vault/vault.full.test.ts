@@ -48,7 +48,7 @@ const act = (page: Page, action: string) => page.locator(`.timeline__one[data-ac
 const agreement = (page: Page, status: string) => page.locator(`.agreement[data-status=${status}]`);
 const purpose = (page: Page) => page.getByLabel("What do you need it for?");
 
-test("a recording is found by record number, by the file itself, by state, and down the list", async (t) => {
+test("a recording is found by record number, by the file itself, by state, and by paging through the list", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const content = bytesOf("interview of 3 May");
@@ -90,7 +90,7 @@ test("a recording is found by record number, by the file itself, by state, and d
   await page.locator("h1", { hasText: "Case 26-1147" }).waitFor();
 });
 
-test("a recording plays in the page for a stated purpose; seeking asks for ranges alone, and it is recorded once", async (t) => {
+test("a recording plays in the page for a stated purpose; seeking requests only ranges, and the access is recorded once", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const seconds = 100;
@@ -259,7 +259,7 @@ test("an export is verified before it is saved, and recorded; a damaged one is n
   assert.equal(await act(page, "exported").count(), 2, "the one that was damaged left the vault all the same");
 });
 
-test("a copy too large for the browser is not saved, and the page shows the command that can", async (t) => {
+test("a copy too large for the browser is not saved, and the page shows a command that can save it", async (t) => {
   const server = await startVault(t);
   if (server === undefined) return;
   const { id, hash } = await server.store(randomBytes(5000), { subject: "Deed 4711", type: "application/pdf" });

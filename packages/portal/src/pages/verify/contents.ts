@@ -1,4 +1,4 @@
-/** Verifies the documents in a dropped folder, mail or ZIP archive. It is loaded only for those. */
+/** Verifies the documents in a dropped folder, mail or ZIP archive. This module is loaded only when one is dropped. */
 
 import { belowManifest, isAttestryError, isManifestPath, maxContainerLength } from "@attestry/core";
 import { type ContainerRefusal, listContents, pairWithProofs } from "@attestry/core/container";

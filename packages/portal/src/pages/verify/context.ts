@@ -1,4 +1,4 @@
-/** The context of every part of the page `verify`. */
+/** The context shared by all components of the page `verify`. */
 import type { words as en } from "../../words/en/verify.ts";
 
 export type VerifyWords = typeof en;

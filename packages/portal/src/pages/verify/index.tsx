@@ -172,7 +172,7 @@ interface ReadingProps {
   onCancel(): void;
 }
 
-/** The file is read: for its hash, or once more to see which parts of a recording it has. */
+/** Shows the progress of reading the file: for its hash, or again to see which parts of a recording it contains. */
 function Reading({ words, stage, onCancel }: ReadingProps): VNode {
   const { kind, name, done, size } = stage;
   return (

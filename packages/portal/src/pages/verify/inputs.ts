@@ -13,7 +13,7 @@ export interface Dropped {
 
 /**
  * Whether the dropped files count as a folder, in which each file gets its own verdict. A folder with only its manifest
- * counts too, because all of its other files may have been deleted.
+ * counts too, because all its other files may have been deleted.
  * @param dropped the result of `sortDropped`
  */
 export function isFolder(files: readonly File[], dropped: Dropped | undefined): boolean {

@@ -96,7 +96,7 @@ export function Details({ words, subject, answer }: Omit<ResultProps, "heading">
   );
 }
 
-/** What the holder of a register's credential chose to show. */
+/** The claims that the holder of a register's credential chose to disclose. */
 function Shown({ words, credential }: { words: VerifyWords; credential: ShownCredential }): VNode {
   const { register, record, version, claims, hidden } = credential;
   return (

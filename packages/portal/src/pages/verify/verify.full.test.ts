@@ -37,7 +37,7 @@ async function verdict(page: Page): Promise<{ outcome: string | null; title: str
   return { outcome, title: await panel.locator("h2").innerText(), words: await panel.innerText() };
 }
 
-/** Installs a trust file that names this notary's log and more, as PowerShell saves it. */
+/** Installs a trust file that names this notary's log and any extra members, encoded as PowerShell saves it. */
 async function installTrust(page: Page, { notary }: TestServer, more: object): Promise<void> {
   const { origin, verifierKeys, receiptKeyUri } = notary;
   const file = { logs: [{ origin, verifierKeys, receiptKeys: [receiptKeyUri] }], ...more };
@@ -169,7 +169,7 @@ for (const [kind, outcome, reason] of [
   ["revokes", "revoked", "issued in error"],
   ["supersedes", "superseded", "boundary corrected"],
 ] as const) {
-  test(`a statement that was ${outcome} says so, by whom and why, with an old proof as well`, async (t) => {
+  test(`a statement that was ${outcome} is shown as such, with who did it and why, even with an old proof`, async (t) => {
     const visited = await visit(t);
     if (visited === undefined) return;
     const [page, server] = visited;
@@ -191,7 +191,7 @@ for (const [kind, outcome, reason] of [
   });
 }
 
-test("what was registered after its signer's key was lost has its own verdict, with the reason", async (t) => {
+test("a file registered after its signer's key was lost gets a separate verdict, with the reason", async (t) => {
   const visited = await visit(t);
   if (visited === undefined) return;
   const [page, server] = visited;
@@ -282,7 +282,7 @@ test("a certificate's link shows the record, and the file is compared with it", 
   await page.getByText("The link names no record").waitFor();
 });
 
-test("in Spanish, on a phone: the checks and the trust", async (t) => {
+test("in Spanish, on a phone: the checks and the trust settings", async (t) => {
   const visited = await visit(t, "/?lang=es", { width: "phone" });
   if (visited === undefined) return;
   const [page, server] = visited;

@@ -1,4 +1,4 @@
-/** What the verify page costs: bytes over the wire, time until it can be used, memory for a large file. */
+/** The verify page's costs: bytes transferred, time until it can be used, and memory for a large file. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -74,7 +74,7 @@ test("a large file is hashed with accessible progress and constant memory", asyn
   const page = await openPage(t, server.url);
   if (page === undefined) return;
   const length = 4096 * mebibyte + 7;
-  // As `sha256sum` gives it: four gigabytes need not be hashed a second time.
+  // The hash from `sha256sum`, so that the test need not hash four gigabytes a second time.
   const hash = "325aa8e820be09bf0e3049cabe35d97bc3aab25d6c387042665a068b900a7409";
   const path = join(temporaryFolder(t), "recording.mp4");
   writeSparse(path, length);
@@ -118,7 +118,7 @@ test("cancelling stops hashing at once, and the next file verifies", async (t) =
   if (page === undefined) return;
   const folder = temporaryFolder(t);
   const large = join(folder, "endless.mp4");
-  writeSparse(large, 50_000 * mebibyte); // minutes of work: it is not done before it is cancelled
+  writeSparse(large, 50_000 * mebibyte); // hashing this takes minutes, so it is still running when it is cancelled
   await page.locator(".file-drop input").first().setInputFiles(large);
   await page.locator("progress").waitFor();
   await screenshot(page, "verify-hashing");

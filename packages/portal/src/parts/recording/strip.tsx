@@ -9,7 +9,7 @@ import type { RecordingFound } from "../../verify/recording.ts";
 import { type Difference, differences, gapSpans, kindAt, positionFormat, type RecordingWords } from "./positions.ts";
 
 export interface StripPlayer {
-  /** What the slider is for. */
+  /** The slider's accessible label. */
   readonly label: string;
   /** The playback position, in the recording's unit (seconds or bytes). */
   readonly at: number;

@@ -1,4 +1,7 @@
-/** Where a recording was made: its tracks, drawn in the page with a scale and north up, and the position that is played. No map server is asked. */
+/**
+ * Where a recording was made: its tracks, drawn in the page with a scale and north up, and the position that is played.
+ * No map server is contacted.
+ */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { type Breaks, linesOf } from "../../track/lines.ts";

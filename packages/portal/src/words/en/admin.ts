@@ -159,7 +159,7 @@ export const words = {
     auditor: { name: "Auditor", may: "reads custody and the record of actions and runs audits; changes nothing" },
     registrar: { name: "Registrar", may: "reads registers with their names, imports records, refuses applications" },
   },
-  /** Given by enrollment only, so it is not among the roles to choose from. */
+  /** This role is granted only by enrollment, so it is not among the roles to choose from. */
   deviceRole: { name: "Recorder" },
   sessions: {
     intro:

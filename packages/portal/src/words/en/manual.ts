@@ -1,4 +1,4 @@
-/** English words around the manual's pages. */
+/** English words of the page `manual`, without the documents themselves. */
 export const words = {
   title: "Manual",
   loading: "Loading…",

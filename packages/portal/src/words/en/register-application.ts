@@ -28,7 +28,7 @@ export const words = {
     "No holder or officer has signed this application, so only those whom it concerns see what it would change.",
   changes: "What changes",
   noChange: "Nothing in the record itself.",
-  /** Why the page lacks names, by what the notary shows to this reader. */
+  /** Explains why the page shows no names, depending on what the notary discloses to this reader. */
   unnamed: {
     stranger:
       "Names are shown only to those whom this application concerns. If it concerns you, show your passkey before you approve.",

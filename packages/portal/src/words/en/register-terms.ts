@@ -1,4 +1,6 @@
-/** English for what rule files name: states, steps, entries, offices. What is missing here is shown as the rules have it. */
+/**
+ * English for the names in rule files: states, steps, entries, offices. A name that is missing here is shown unchanged.
+ */
 export const terms = {
   people: {
     you: "you",
@@ -8,7 +10,7 @@ export const terms = {
     none: "Nobody holds shares in this record.",
     for: "for",
   },
-  /** A party whose name the reader may not see, by their part in the step. */
+  /** Describes a party whose name the reader may not see, by their role in the step. */
   parts: {
     owner: "Present owner",
     lender: "Present lender",

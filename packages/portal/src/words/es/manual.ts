@@ -1,4 +1,4 @@
-/** Spanish words around the manual's pages. */
+/** Spanish words of the page `manual`, without the documents themselves. */
 import type { words as en } from "../en/manual.ts";
 
 export const words: typeof en = {

@@ -1,4 +1,4 @@
-/** Spanish words of recordings: what became of their parts. */
+/** Spanish words for the state of a recording's parts. */
 import type { recording as en } from "../en/recording.ts";
 
 export const recording: typeof en = {

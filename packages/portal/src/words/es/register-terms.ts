@@ -1,4 +1,4 @@
-/** Spanish for what rule files name: states, steps, entries, offices. */
+/** Spanish for the names in rule files: states, steps, entries, offices. */
 import type { terms as en } from "../en/register-terms.ts";
 
 export const terms: typeof en = {

@@ -7,7 +7,10 @@ import { createStream, parseHeader, type SegmentStream } from "../format/stream.
 import { nameOf, reasonOf, type VaultAudit } from "./context.ts";
 import { type DerivedObject, nameField } from "./rows.ts";
 
-/** A stored segment that does not decrypt at its position. Its origin is searched for when all objects are done. */
+/**
+ * A stored segment that does not decrypt at its position. Where it came from is determined after all objects are
+ * checked.
+ */
 interface Damage {
   readonly object: DerivedObject & { readonly row: StoredObject };
   readonly segment: number;

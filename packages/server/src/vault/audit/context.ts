@@ -10,7 +10,7 @@ import type { ObjectStore } from "../objects/object-store.ts";
 export interface VaultAuditOptions {
   readonly catalogue: Catalogue;
   readonly objects: ObjectStore;
-  /** Decrypts the content; without it no content is checked. */
+  /** Unwraps the data keys; without it no content is checked. */
   readonly keys?: Pick<KeyWrapper, "unwrap"> | undefined;
   /** Checks the seals of uploads; without it they are not checked. */
   readonly isSealed?: IsSealed | undefined;

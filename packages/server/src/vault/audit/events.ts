@@ -64,7 +64,7 @@ async function checkMissing(
   found.push({ record: "event", problem: "missing", at: { subject, entry }, message });
 }
 
-/** An object's event and its entry; undefined, with a finding, when it does not match the log. */
+/** Checks an object's event against its log entry. Reports a finding and returns undefined if they do not match. */
 export async function checkEvent(
   audit: VaultAudit,
   row: CustodyRow & { readonly entryIndex: number },
@@ -90,7 +90,7 @@ export async function checkEvent(
     found.push({ record: "event", problem: "changed", at, ...hashes, message });
     return undefined;
   }
-  const event = parseCustodyEvent(row.event); // the notary signed its hash, so the form is correct
+  const event = parseCustodyEvent(row.event); // the notary signed the event's hash, so the event is well-formed
   if (event.objectId === object && event.sequence === sequence) return event;
   const message = `Custody event ${sequence} of ${object} was replaced by event ${event.sequence} of ${event.objectId}.`;
   found.push({ record: "event", problem: "moved", at, message });

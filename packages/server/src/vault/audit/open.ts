@@ -75,7 +75,7 @@ async function openExisting(open: () => Promise<VaultStorage>): Promise<VaultSto
   }
 }
 
-/** The keys, if available; a missing key that is needed is a finding. Creates none. */
+/** Opens the keys, if available, and reports each needed key that is missing. Creates no key. */
 async function* keysOf(
   catalogue: Catalogue,
   location: VaultLocation,

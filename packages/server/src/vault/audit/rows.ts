@@ -12,7 +12,7 @@ export interface DerivedObject {
   readonly row: StoredObject | undefined;
 }
 
-/** The object that follows from its events; undefined without events. Reports what is wrong with events and row. */
+/** Derives the object from its events; undefined if it has none. Reports any problem with the events and the row. */
 export async function checkRow(audit: VaultAudit, id: string): Promise<DerivedObject | undefined> {
   const { found } = audit;
   const { row, events, problem } = await readTogether(audit, id);
@@ -45,7 +45,7 @@ interface RowAndEvents {
   readonly problem: string | undefined;
 }
 
-/** Row and events in one snapshot: the vault may be in use. */
+/** Reads the row and the events in one snapshot, since the vault may be in use. */
 async function readTogether({ catalogue }: VaultAudit, id: string): Promise<RowAndEvents> {
   let problem: string | undefined;
   const read = async (): Promise<StoredObject | undefined> => {

@@ -10,7 +10,7 @@ import { reasonOf, type VaultAudit } from "./context.ts";
 
 const pageSize = 500;
 const maxPending = 10_000;
-/** Seconds from an erasure to the removal of its label, at most. */
+/** The most seconds between an erasure and the removal of the object's label. */
 const labelDelay = 30;
 
 /** Yields after each row. */
@@ -67,7 +67,7 @@ export async function checkFileName({ catalogue, keys, log, found }: VaultAudit,
   const parts = await catalogue.readLabel(id, "file");
   const label = keys && (await examineLabel(keys, row, parts));
   if (parts.length > 0 && (typeof label !== "object" || "file" in label)) return;
-  if ((await catalogue.readObject(id))?.state !== "whole") return; // it was erased meanwhile
+  if ((await catalogue.readObject(id))?.state !== "whole") return; // the object was erased meanwhile
   found.push({
     record: "label",
     problem: "missing",

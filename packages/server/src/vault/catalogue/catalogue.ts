@@ -48,7 +48,7 @@ export interface StoredObject extends ObjectFacts, WrappedKey {
   readonly storageId: string;
 }
 
-/** An upload's content once it is complete and hashed, before its statement is registered. */
+/** The hash and size of an upload's content, known once it is complete and before its statement is registered. */
 export interface Content {
   readonly hash: Uint8Array;
   readonly size: number;
@@ -72,16 +72,16 @@ export interface UploadRow extends WrappedKey {
   readonly declaredSize: number | undefined;
   /** The client's Upload-Metadata header (tus), stored only to be sent back to it. */
   readonly metadata: string;
-  /** Who started it. */
+  /** The user who started the upload. */
   readonly who: string;
   /** Milliseconds of Unix time, as all times of an upload. */
   readonly createdAt: number;
-  /** When it was last locked or written. */
+  /** When the upload was last locked or written. */
   readonly touchedAt: number;
   readonly tail: Tail | undefined;
   /** Known once the content is complete. */
   readonly content: Content | undefined;
-  /** The notary's seal over it; the first releases made none. */
+  /** The notary's seal over the row; the first releases made none. */
   readonly seal?: string;
 }
 
@@ -103,7 +103,7 @@ export interface CustodyRow {
   readonly objectId: string;
   readonly sequence: number;
   readonly event: Uint8Array;
-  /** The signed statement of an event whose entry is not known yet; then empty. */
+  /** The event's signed statement while its log entry is not known yet; empty afterwards. */
   readonly statement: Uint8Array;
   /** Undefined until the event is known to be in the log. */
   readonly entryIndex: number | undefined;
@@ -181,7 +181,7 @@ export interface Catalogue {
    * @throws CONFLICT_EXISTS when the object has one with that sequence
    */
   addEvent(event: Omit<CustodyRow, "entryIndex">): Promise<void>;
-  /** Deletes an event that the log refused. A settled one is kept. */
+  /** Deletes an event that the log refused. An event that is in the log is kept. */
   withdrawEvent(objectId: string, sequence: number): Promise<void>;
   /**
    * Records that the event is in the log: stores its entry, and the object's new state. The first event turns the
@@ -214,6 +214,6 @@ export interface Catalogue {
 
   /** The storage's own check: one line for each problem. */
   check(): Promise<string[]>;
-  /** Later calls reject. */
+  /** Closes the catalogue. Later calls reject. */
   close(): Promise<void>;
 }

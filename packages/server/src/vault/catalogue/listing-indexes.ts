@@ -12,12 +12,13 @@ export async function missingIndexes({
   return listingIndexes.filter(({ name }) => !rows.some((row) => row.name === name));
 }
 
-/** Adds the missing ones where it can. `attestry doctor` reports those that remain. */
+/** Adds the missing indexes where possible. `attestry doctor` reports those that are still missing. */
 export async function addListingIndexes(database: CatalogueDatabase): Promise<void> {
   try {
     for (const { name, columns } of await missingIndexes(database))
       await database.db.schema.createIndex(name).on("vault_object").columns(columns).execute();
   } catch {
-    // The user does not own the table, the disk is full, or another process was first. The next start tries again.
+    // The user does not own the table, the disk is full, or another process created the index first. The next start
+    // tries again.
   }
 }

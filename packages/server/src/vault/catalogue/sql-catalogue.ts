@@ -12,7 +12,7 @@ import { sqlObjects } from "./sql-objects.ts";
 import { sqlUploads } from "./sql-uploads.ts";
 
 export interface CatalogueOptions extends OpenOptions {
-  /** True when no other process can be writing: then locks of uploads are left from a killed process. */
+  /** True if no other process can be writing. Any upload locks are then left over from a killed process. */
   readonly freeLocks?: boolean;
 }
 
@@ -31,7 +31,7 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
   }
 }
 
-/** The catalogue on open tables, which it closes. */
+/** Builds the catalogue on open tables. Closing the catalogue closes them. */
 export function sqlCatalogue(tables: Tables<CatalogueTables>): Catalogue {
   return {
     ...sqlUploads(tables),

@@ -16,7 +16,7 @@ export function sealLabel(dataKey: Uint8Array, objectId: string, plaintext: Uint
   return concatBytes(nonce, cipher.update(plaintext), cipher.final(), cipher.getAuthTag());
 }
 
-/** @throws FATAL_CORRUPT when it was changed, or is another object's */
+/** @throws FATAL_CORRUPT if the part was changed, or belongs to another object */
 export function openLabel(dataKey: Uint8Array, objectId: string, sealed: Uint8Array): Uint8Array {
   try {
     const nonce = sealed.subarray(0, nonceLength);

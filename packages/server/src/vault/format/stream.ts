@@ -48,7 +48,7 @@ export function newDataKey(): Uint8Array {
  */
 export function createStream(dataKey: Uint8Array, objectId: string, header: Uint8Array = newHeader()): SegmentStream {
   checkHeader(header);
-  const headerCopy = header.slice(); // the caller's may be a view of memory that is reused
+  const headerCopy = header.slice(); // the caller's header may be a view of memory that is reused
   const key = deriveKey(dataKey, headerCopy.subarray(1, 1 + saltLength), objectId);
   const noncePrefix = headerCopy.subarray(1 + saltLength);
   const headerOf = (index: number) => (index === 0 ? headerCopy : headerCopy.subarray(0, 0));
@@ -65,7 +65,7 @@ export function createStream(dataKey: Uint8Array, objectId: string, header: Uint
     for (let at = 0; at < plaintext.length; at += pieceLength) {
       const piece = cipher.update(plaintext.subarray(at, at + pieceLength));
       segment.set(piece, start + at);
-      piece.buffer.transfer(0); // frees it: garbage collection of these buffers would take longer than the encryption
+      piece.buffer.transfer(0); // frees the buffer: garbage collection of these buffers would take longer than the encryption
     }
     cipher.final();
     segment.set(cipher.getAuthTag(), end);

@@ -14,7 +14,7 @@ export interface KeyWrapper {
    */
   readonly id: string;
   /**
-   * Wraps 32 bytes for the object that `context` names. `wrapperIdOf` the result is `id`.
+   * Wraps 32 bytes for the object that `context` names. For the result, `wrapperIdOf` returns `id`.
    * @throws UNAVAILABLE_KEYS
    */
   wrap(dataKey: Uint8Array, context: string): Promise<Uint8Array>;
@@ -90,9 +90,8 @@ export interface RotatingKeys extends KeyWrapper {
 export type UnwrappingKeys = Pick<KeyWrapper, "id" | "unwrap">;
 
 /**
- * Wraps with the first key store, unwraps with whichever wrapped: for moving to another key store, followed by
- * re-wrapping.
- * @throws as its parts
+ * Combines key stores for a move to another one: the first wraps, and each unwraps the keys that it wrapped.
+ * @throws the errors of the key stores
  */
 export function combineWrappers(current: KeyWrapper, ...older: readonly UnwrappingKeys[]): KeyWrapper {
   return {
@@ -114,7 +113,7 @@ export function unwrapWith(all: readonly UnwrappingKeys[]): KeyWrapper["unwrap"]
         return await keys.unwrap(wrapped, context);
       } catch (error) {
         if (!isMissing(error, id)) throw error;
-        missing = error; // another key store of the same kind may have it
+        missing = error; // another key store of the same kind may have the key
       }
     }
     throw missing;

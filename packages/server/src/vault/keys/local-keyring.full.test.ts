@@ -240,7 +240,7 @@ test("neither the file nor a printed keyring contains a key or the passphrase", 
   }
 });
 
-test("wrappers are combined: the first wraps, each unwraps what it wrapped", async (t) => {
+test("in combined key stores the first wraps, and each unwraps the keys that it wrapped", async (t) => {
   const { keyring } = await newKeyring(t);
   const other: KeyWrapper = {
     id: "test:1",

@@ -32,8 +32,8 @@ import {
 } from "./keyring-file.ts";
 
 /**
- * Changes are durable when they resolve; when they reject, nothing has changed here. Only one process at a time may
- * make them.
+ * Changes are durable when they resolve; if they reject, the keyring in memory is unchanged. Only one process at a time
+ * may make changes.
  */
 export interface Keyring extends KeyWrapper {
   /** Oldest first; the last one is the current one. */

@@ -1,6 +1,6 @@
 /**
- * A generated passphrase in a file beside the keyring, so that a notary on one machine starts without asking. Whoever
- * can read the folder can read the vault; a passphrase from elsewhere is safer, and takes precedence.
+ * A generated passphrase in a file beside the keyring, so that a notary on one machine starts without asking. Anybody
+ * who can read the folder can read the vault; a passphrase supplied by the operator is safer, and takes precedence.
  */
 import { randomBytes } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";

@@ -22,7 +22,10 @@ export interface KeyOperations {
   make(session: Pkcs11Session): Promise<string>;
   /** Destroys a key. */
   destroy(session: Pkcs11Session, id: string): void;
-  /** `nonce ‖ ciphertext ‖ tag`. The nonce is the one that the module used, whichever it was given. */
+  /**
+   * `nonce ‖ ciphertext ‖ tag`. The nonce is the one that the module used, which may differ from the one that it was
+   * given.
+   */
   seal(session: Pkcs11Session, key: Handle, dataKey: Uint8Array, context: string): Promise<Uint8Array>;
   open(session: Pkcs11Session, key: Handle, body: Uint8Array, context: string): Promise<Uint8Array>;
 }

@@ -63,7 +63,7 @@ export function openToken(
     try {
       cryptoki.C_CloseSession(handle);
     } catch {
-      // It is already closed.
+      // The session is already closed.
     }
   }
 

@@ -58,7 +58,7 @@ function testSoftHsm(found: SoftHsm): void {
     };
   });
 
-  /** The module as its administrator sees it, in a session of their own. */
+  /** Opens the module in a separate session, as its administrator would. */
   function administer(t: { after(clean: () => void): void }) {
     const { cryptoki, constants: ck } = openLibrary(options.library, options.binding);
     const module = cryptoki as AdministratorsCryptoki;
@@ -68,7 +68,7 @@ function testSoftHsm(found: SoftHsm): void {
       try {
         module.C_CloseSession(session);
       } catch {
-        // the test closed it
+        // the test has closed the session
       }
     });
     const findKey = (label: string | undefined): Buffer => {

@@ -27,8 +27,8 @@ export interface Draft {
 }
 
 /**
- * Page-aligned memory: engines align buffers that may be resized. Only from there can a segment be written with direct
- * I/O, past the system's cache; other memory is written through the cache.
+ * Allocates page-aligned memory: JavaScript engines align resizable buffers. Direct I/O, which bypasses the page cache,
+ * needs such memory; other buffers are written through the cache.
  */
 export function newAlignedMemory(): Uint8Array {
   return new Uint8Array(new ArrayBuffer(segmentLength, { maxByteLength: segmentLength }), 0, segmentLength);
@@ -85,7 +85,7 @@ async function openDraft(paths: DraftPaths, settle: Settler): Promise<Draft & { 
   const putCached = ({ index, segment }: Piece) => lock.run(() => writeAll(data, segment, index * segmentLength));
   const putDirect = direct && inRuns((run) => writeDirect(direct, run, putCached));
 
-  /** Writes past the system's cache if possible: less work, and a long recording does not displace what others need. */
+  /** Bypasses the page cache if possible: that is less work, and a long recording does not evict other cached data. */
   const put = (piece: Piece) =>
     putDirect !== undefined && piece.segment.length === segmentLength ? putDirect(piece) : putCached(piece);
 

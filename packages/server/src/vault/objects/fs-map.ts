@@ -27,7 +27,7 @@ export interface Entry {
   readonly length: number;
 }
 
-/** A draft's map, as its only writer knows it. */
+/** A draft's map, cached by its only writer. */
 export interface DraftMap {
   lengthOf(index: number): number;
   /** Durable when it resolves. */
@@ -35,7 +35,7 @@ export interface DraftMap {
   close(): Promise<void>;
 }
 
-/** @param flags as of `open` */
+/** @param flags the flags for `open` */
 export async function openMap(path: string, flags: number): Promise<DraftMap> {
   const map = await open(path, flags, 0o600);
   const stored = await map.readFile().catch(async (error) => {

@@ -2,8 +2,8 @@
 import { createLock } from "@attestry/core/lock";
 
 /**
- * One call of `act` serves all waiting callers; callers that arrive while it runs are served by the next. So each
- * segment is durable when it is acknowledged, and several at once share about one sync.
+ * Group commit: one call of `act` serves all waiting callers, and callers that arrive while it runs are served by the
+ * next call. So each segment is durable when it is acknowledged, and concurrent segments share a sync.
  */
 export function inGroups<T = void>(act: (group: readonly T[]) => Promise<void>): (item: T) => Promise<void> {
   const lock = createLock();

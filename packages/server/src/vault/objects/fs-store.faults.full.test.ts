@@ -143,8 +143,8 @@ test("filesystem: two processes can write to one store", async (t) => {
 });
 
 /**
- * Writes full segments until the storage refuses one; what was acknowledged must be there, and all continues once there
- * is room.
+ * Writes full segments until the storage refuses one. Acknowledged segments must be there, and writing must continue
+ * once there is room.
  */
 async function fillUp(store: ObjectStore, makeRoom: () => Promise<void>): Promise<void> {
   const id = newObjectId();

@@ -59,13 +59,13 @@ export interface ObjectStore {
   list(after: string | undefined, limit: number): Promise<string[]>;
   /** The storage's own check: one line for each problem. Incomplete objects are not reported. */
   check(): Promise<string[]>;
-  /** Later calls reject. */
+  /** Closes the store. Later calls reject. */
   close(): Promise<void>;
 }
 
 export { newObjectId } from "./object-id.ts";
 
-/** Removes ciphertext that nothing uses. False while the storage retains it: a later sweep removes it. */
+/** Removes unused ciphertext. Returns false while the storage retains it; a later sweep then removes it. */
 export async function discard(objects: Pick<ObjectStore, "remove">, id: string): Promise<boolean> {
   try {
     await objects.remove(id);

@@ -1,4 +1,4 @@
-/** Opens the store of ciphertext that belongs to a storage: files in the data folder, or rows of the shared database. */
+/** Opens a storage's ciphertext store: files in the data folder, or rows of the shared database. */
 import { join } from "node:path";
 import { openSharedTables } from "../../db/shared/tables.ts";
 import type { OpenOptions } from "../../db/sql/schema.ts";

@@ -22,7 +22,7 @@ const atOnce = 8;
 const readAhead = 100;
 
 const segmentName = (id: string, index: number): string => `${id}/${index.toString(16).padStart(8, "0")}`;
-/** The name after which a list begins with that segment. */
+/** The name after which a listing must start in order to begin with that segment. */
 const before = (id: string, index: number): string | undefined => (index > 0 ? segmentName(id, index - 1) : undefined);
 
 type Part = { readonly id: string } & ({ readonly index: number } | { readonly segments: number });
@@ -75,7 +75,7 @@ export async function openS3Store(bucket: Bucket): Promise<ObjectStore> {
     }),
     remove: guard(async (id: string) => {
       const { markers, segments } = await readObject(files, id);
-      // The marker goes first, so that an interrupted removal leaves an unfinished object.
+      // The marker is removed first, so that an interrupted removal leaves an unfinished object.
       for (const marker of markers.values()) await files.erase(marker);
       const all = [...segments.values()];
       for (let at = 0; at < all.length; at += atOnce) {
@@ -118,7 +118,7 @@ function stored(files: Numbered): number[] {
 
 function stateOf(markers: Numbered, segments: Numbered): ObjectState | undefined {
   const [counts, written] = [stored(markers), stored(segments).length];
-  // This store never writes a second marker, so `check` reports it.
+  // This store never writes a second marker, so `check` reports one if it exists.
   const sealed = counts.includes(written) ? written : counts[0];
   return sealed === undefined && written === 0 ? undefined : { sealed, written };
 }

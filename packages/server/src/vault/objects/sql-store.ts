@@ -20,12 +20,12 @@ import {
 import { rowLocksOf } from "./row-locks.ts";
 import type { ObjectTables } from "./schema.ts";
 
-/** The store on open tables, which it closes. */
+/** Builds the store on open tables. Closing the store closes them. */
 export function sharedObjects(tables: Tables<ObjectTables>): ObjectStore {
   const { db, dialect } = tables;
   const { putSegment, addObject } = rowLocksOf(dialect);
   return {
-    writesAtOnce: 6, // leaves some of the connections to others
+    writesAtOnce: 6, // leaves some connections for other work
     async writeSegment(id: string, idx: number, bytes: Uint8Array): Promise<void> {
       checkSegment(id, idx, bytes);
       if (await putSegment(db, { id, idx, bytes })) return;
@@ -144,7 +144,7 @@ async function check(on: Sql<ObjectTables>): Promise<string[]> {
   return [...wrong, ...(await listWithoutObject(on)).map((id) => `There are segments of ${id}, but no such object.`)];
 }
 
-/** The ids of segments whose object has no row. Only somebody who switches off the foreign key can make those. */
+/** The ids of segments whose object has no row. Such segments can exist only if the foreign key was switched off. */
 export async function listWithoutObject({ db }: Sql<ObjectTables>): Promise<string[]> {
   const segments = db.selectFrom("segment as stored").leftJoin("object as owner", "owner.id", "stored.id");
   return (await segments.select("stored.id").distinct().where("owner.id", "is", null).execute()).map(({ id }) => id);

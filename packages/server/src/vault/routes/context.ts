@@ -1,8 +1,8 @@
-/** What the vault's routes get. */
+/** The context of the vault's routes. */
 import type { AccessRouteContext } from "../../access/routes/context.ts";
 import type { Vault } from "../vault.ts";
 
 export interface VaultRouteContext extends AccessRouteContext {
-  /** Content off-chain; without it its routes do not exist. */
+  /** The store of off-chain content; without it the vault's routes do not exist. */
   readonly vault: Vault | undefined;
 }

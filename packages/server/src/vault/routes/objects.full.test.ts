@@ -105,7 +105,7 @@ test("players can request ranges; content is never served as a page", async (t) 
   assert.deepEqual([head.status, head.headers.get("content-length")], [200, "3300000"]);
 });
 
-test("who did what, when and why is listed, each event with the entry that has its hash", async (t) => {
+test("the custody record lists who did what, when and why, and each event's log entry", async (t) => {
   const server = await startVaultServer(t);
   const content = randomContent(100);
   const { id, hash } = await server.store(content);

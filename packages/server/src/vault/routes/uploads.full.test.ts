@@ -1,4 +1,4 @@
-// tus 1.0.0 over HTTP, by hand: creation, offsets, versions, termination, lost connections, restarts, expiry.
+// tus 1.0.0 with raw HTTP requests: creation, offsets, versions, termination, lost connections, restarts, expiry.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { globSync } from "node:fs";

@@ -50,7 +50,7 @@ export async function uploadRoutes(app: FastifyInstance, context: VaultRouteCont
   });
 }
 
-/** A scope of its own: its bodies are content and are not read into memory. */
+/** A separate Fastify scope, since these request bodies are streamed instead of read into memory. */
 async function tusRoutes(app: FastifyInstance, { vault }: { vault: Vault }): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/offset+octet-stream", (_request, payload, done) => done(null, payload));

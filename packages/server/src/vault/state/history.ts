@@ -16,7 +16,7 @@ export interface ObjectHistory {
   readonly facts: Proved<ObjectFacts>;
   /** The entry of each event, by its sequence. Grows with later events. */
   readonly entries: readonly number[];
-  /** What its first statement says about the ciphertext; undefined for objects of the first releases. */
+  /** The facts about the ciphertext in the object's first statement; undefined for objects of the first releases. */
   readonly stated: readonly StatedFact[] | undefined;
 }
 
@@ -29,7 +29,7 @@ export interface Histories {
   /**
    * Undefined when that record number has no such object.
    * @param known the bytes of an event that may be among the newest, so that it need not be looked up
-   * @throws UNAVAILABLE_MISMATCH when an event is missing or changed that may be of this object; as `LogState.read`
+   * @throws UNAVAILABLE_MISMATCH if an event that may belong to this object is missing or changed; as `LogState.read`
    */
   ofObject(subject: string, id: string, known?: Uint8Array): Promise<ObjectHistory | undefined>;
 }

@@ -133,7 +133,7 @@ test("an event that reached the log before a crash counts at once, and is not a 
   assert.deepEqual([await vault.catalogue.listPending(9), vault.notary.state.mismatches.list()], [[], []]);
 });
 
-test("an upload is stored as it was sent, or not at all", async (t) => {
+test("an upload is stored exactly as it was sent, or not at all", async (t) => {
   const { vault, db } = await setScene(t);
   const [content, claimed] = [sampleContent(100, 3), sampleContent(100, 4)];
   const edits = {

@@ -1,4 +1,4 @@
-/** Events that wait in the catalogue for their entry. Anybody who can write there can add one. */
+/** Events that wait in the catalogue for their log entry. Anybody with write access to the catalogue can add one. */
 import {
   custodyContentType,
   equalBytes,

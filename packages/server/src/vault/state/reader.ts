@@ -32,11 +32,11 @@ export interface Reader {
   /** Undefined when there is none. An event that is in the log but not yet in the row is completed first. */
   object(id: string): Promise<ProvedObject | undefined>;
   find(query: ObjectQuery): Promise<FoundPage>;
-  /** All of them, oldest first. */
+  /** All events of the object, oldest first. */
   events(object: ProvedObject): Promise<CustodyRecord[]>;
-  /** Whether the ciphertext under that id is that of an object which is not erased. */
+  /** Whether the ciphertext under that id belongs to an object that is not erased. */
   isNeeded(storageId: string): Promise<boolean>;
-  /** Reports an object whose stored data is not what the log says, and returns the error to refuse it with. */
+  /** Reports an object whose stored data does not match the log, and returns the error to refuse it with. */
   mismatch(id: string, part?: "label" | "upload"): AttestryError;
 }
 
@@ -141,7 +141,7 @@ export function createReader(parts: ReaderParts): Reader {
   };
 }
 
-/** Whether a row is what the object's events say, and names the ciphertext that it was stored with. */
+/** Whether a row matches the object's events, and names the ciphertext that the object was stored with. */
 export function isCurrent(own: OwnState, row: StoredObject, { facts, stated }: ObjectHistory): boolean {
   if (differences(row, facts).length > 0 || (facts.state === "erased" && row.wrappedKey.length > 0)) return false;
   const expected = stated === undefined ? [] : stateEvent(own, row.id, 0, row);

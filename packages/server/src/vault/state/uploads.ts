@@ -1,4 +1,7 @@
-/** Uploads have no entry in the log yet. The notary seals their rows, so that what it later records is what was sent. */
+/**
+ * Uploads have no entry in the log yet. The notary seals their rows, so that it later records exactly the content that
+ * was sent.
+ */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { NotaryIssuer } from "../../access/notary-issuer.ts";
 import type { IsSealed, SealedContent } from "../../keys/seal.ts";

@@ -1,4 +1,4 @@
-/** The change that a filled-in form asks for. */
+/** Converts a filled-in form into the change that it requests. */
 import { encodeBase64Url, tidyText } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import {

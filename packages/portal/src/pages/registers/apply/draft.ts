@@ -20,14 +20,14 @@ export interface ParcelTyped {
   readonly area: string;
 }
 
-/** A successor record. */
+/** The form's input for one successor record. */
 export interface PartTyped {
   readonly number: string;
   /** If empty, the successor gets the holders of the closed record. */
   readonly holders: readonly HolderTyped[];
   readonly parcels: readonly ParcelTyped[];
   readonly place: string;
-  /** Ids of entries that do not pass on to it. */
+  /** Ids of entries that do not carry over to this successor. */
   readonly released: readonly string[];
 }
 

@@ -6,11 +6,11 @@ import { courtRegister, hidesLink, isByName, isRepresented, type Rules, type Ste
 export interface StepForm {
   readonly name: string;
   readonly rule: StepRule;
-  /** It opens a record. */
+  /** Whether the step opens a record. */
   readonly opens: boolean;
-  /** A new record has holders. */
+  /** Whether a new record has holders. */
   readonly holds: boolean;
-  /** It closes the record. */
+  /** Whether the step closes the record. */
   readonly closes: boolean;
   /** The successors of the records that it closes: several from one, or one from several. */
   readonly succession: "split" | "merge" | undefined;
@@ -29,7 +29,7 @@ export interface StepForm {
    * whose link is hidden from the public.
    */
   readonly links: "frozen" | "open" | "hidden" | undefined;
-  /** Whether parties can use it, not only officials. */
+  /** Whether parties can apply for the step, not only officials. */
   readonly isForParties: boolean;
 }
 
@@ -43,7 +43,7 @@ const partyNeeds = ["losers", "taker", "owner", "holder", "applicant"];
 
 /**
  * The steps that can be taken, in the order of the rule file.
- * @param record undefined: those that open one
+ * @param record if undefined, the steps that open a record are returned
  */
 export function findForms(rules: Rules, record: RegisterRecord | undefined): StepForm[] {
   return Object.entries(rules.steps).flatMap(([name, rule]) => {

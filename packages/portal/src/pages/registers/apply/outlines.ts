@@ -47,7 +47,10 @@ interface GeoFeature {
 /** Maximum length of a value at the notary, in characters. */
 const longest = 65_536;
 
-/** The geometry of these parcels together, as text; undefined when the file lacks one of them, or it is too long to be kept. */
+/**
+ * The geometry of these parcels together, as text; undefined when the file lacks one of them, or the text is too long
+ * to be stored.
+ */
 export function findOutline(features: readonly Feature[], parcels: readonly Parcel[]): string | undefined {
   const numbers = new Set(parcels.map(({ number }) => number));
   const fits = ({ names, isWhole }: Feature): boolean => !isWhole || [...names].every((name) => numbers.has(name));

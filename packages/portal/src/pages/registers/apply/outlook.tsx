@@ -9,7 +9,7 @@ import type { People } from "../people.ts";
 export interface OutlookProps {
   readonly words: ApplicationWords;
   readonly people: People;
-  /** The records that it changes or closes, as they are. */
+  /** The records that the step changes or closes, in their current state. */
   readonly before: readonly RecordState[];
   readonly outlook: ReturnType<typeof preview>;
   readonly choices: readonly Need[];

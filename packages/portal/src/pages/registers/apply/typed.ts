@@ -11,7 +11,7 @@ export function readHolders(typed: readonly HolderTyped[]): Holder[] {
   });
 }
 
-/** A party by the code that their page shows, or by a key's thumbprint as the command line has it. */
+/** Parses a party from the code on their passkey page, or from a key's thumbprint as the command line prints it. */
 export function readParty(text: string): Party | undefined {
   const tidy = text.replaceAll(/\s/g, "");
   if (/^[0-9a-f]{64}$/i.test(tidy)) return tidy.toLowerCase();

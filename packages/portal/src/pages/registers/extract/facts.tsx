@@ -73,7 +73,7 @@ interface SectionProps {
   readonly words: Words["facts"];
   readonly heading: string;
   readonly section: PaperSection;
-  /** Whether it is shown when it is empty. */
+  /** Whether the section is shown even if it is empty. */
   readonly saysNone?: boolean;
   /** A label, and the texts beside it. */
   line(row: PaperRow): readonly [string, ...string[]];

@@ -117,7 +117,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
 
 interface ExtractValidityProps extends Pick<Loaded, "status" | "record"> {
   readonly words: Words;
-  /** When the notary said so: seconds of Unix time. */
+  /** The time of the notary's answer, in seconds of Unix time. */
   readonly at: number;
 }
 

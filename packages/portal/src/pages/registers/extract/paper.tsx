@@ -12,7 +12,7 @@ import { registers } from "../api.ts";
 
 export interface PaperProps {
   readonly words: (typeof en)["paper"];
-  /** What the page is about. */
+  /** The extract that the page is about. */
   readonly about: Pick<ExtractStatus, "register" | "number" | "version">;
 }
 

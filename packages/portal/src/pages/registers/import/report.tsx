@@ -127,6 +127,6 @@ function geometryOf(text = ""): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return undefined; // it is a description in words
+    return undefined; // the outline is text, not GeoJSON
   }
 }

@@ -1,4 +1,4 @@
-/** How the files are read, and which column means what. */
+/** The import settings: how the files are read, and what each column means. */
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ImportWords } from "../context.ts";

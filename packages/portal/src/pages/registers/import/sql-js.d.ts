@@ -1,4 +1,4 @@
-// What the import uses of sql.js, which has no types of its own.
+// Types for the parts of sql.js that the import uses; the library has none.
 declare module "sql.js" {
   interface Database {
     exec(sql: string, values: undefined, options: { useBigInt: true }): { readonly values: unknown[][] }[];

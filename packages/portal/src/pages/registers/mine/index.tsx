@@ -1,4 +1,7 @@
-/** "My titles": the records in which a person's passkey has a right, what awaits them, and alerts by mail. */
+/**
+ * "My titles": the records in which a person's passkey has a right, the applications that await their approval, and
+ * alerts by mail.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";

@@ -1,4 +1,7 @@
-/** The page of a person's passkey: their code, which others need to name them, and what awaits their approval. */
+/**
+ * The page of a person's passkey: their code, which others need to name them, and the applications that await their
+ * approval.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

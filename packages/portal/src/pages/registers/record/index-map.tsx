@@ -1,4 +1,4 @@
-/** The index map: a parcel among its neighbours, each a link to its record. No map server is asked. */
+/** The index map: a parcel among its neighbours, each a link to its record. No map server is contacted. */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { MapMarks } from "../../../parts/map/marks.tsx";
@@ -18,7 +18,7 @@ export function IndexMap({ words, record }: { readonly words: Terms["map"]; read
   const own = readOutline(outline);
   if (own === undefined || neighbours.length === 0)
     return <ParcelMap words={words} outline={outline} parcel={parcel} />;
-  // The notary sends what lies in this square.
+  // The notary returns the parcels in this square.
   const side = 2.5 * Math.max(own.width, own.height);
   const [left, top, unit] = [(own.width - side) / 2, (own.height - side) / 2, side / 100];
   const within = (values: readonly number[], from: number): [number, number] =>

@@ -28,20 +28,20 @@ export function readHeader(header: Uint8Array): FragmentedHeader | undefined {
     if (codecs.length === 0 || !find(boxesOf(movie), "mvex")) return undefined;
     return { type: `${isVideo ? "video" : "audio"}/mp4; codecs="${codecs.join(", ")}"`, scales };
   } catch (error) {
-    if (error instanceof RangeError) return undefined; // it ends before a box does, or lacks one
+    if (error instanceof RangeError) return undefined; // the bytes end inside a box, or a required box is missing
     throw error;
   }
 }
 
-/** What a fragment may begin with. */
+/** The box types with which a fragment may begin. */
 const beginnings: readonly string[] = ["moof", "styp", "sidx", "emsg", "prft"];
 
-/** Seconds at which `bytes` begin, by the video's own clock; undefined when no fragment begins with them. */
+/** The start time of `bytes` in seconds, by the video's own clock; undefined if they do not begin with a fragment. */
 export function beginOf(bytes: Uint8Array, header: FragmentedHeader): number | undefined {
   return beginsOf(bytes, header)[0];
 }
 
-/** Seconds at which each fragment in `bytes` begins; none when no fragment begins with them. */
+/** The start time of each fragment in `bytes`, in seconds; empty if they do not begin with a fragment. */
 export function beginsOf(bytes: Uint8Array, header: FragmentedHeader): number[] {
   try {
     const boxes = boxesOf(viewOf(bytes));
@@ -117,7 +117,7 @@ function codecOf(track: DataView): string {
   // The codec's box follows the 78 bytes common to all visual sample entries (ISO 14496-12 §12.1.3).
   if (name === "avc1" || name === "avc3") return `${name}.${hex(find(boxesOf(part(body, 78)), "avcC"), 1, 4)}`;
   if (name === "hvc1" || name === "hev1") return `${name}.${hevcProfile(find(boxesOf(part(body, 78)), "hvcC"))}`;
-  if (name === "mp4a") return "mp4a.40.2"; // AAC, which ffmpeg makes of every camera's sound
+  if (name === "mp4a") return "mp4a.40.2"; // AAC, to which ffmpeg converts every camera's sound
   return name === "Opus" ? "opus" : name;
 }
 

@@ -15,10 +15,10 @@ import {
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 
 export interface SegmentList {
-  /** The proof file that it is from. */
+  /** The proof file that the list comes from. */
   readonly proof: Uint8Array;
   readonly recording: Recording;
-  /** Whether it belongs to exactly this content, rather than to other content under the same number. */
+  /** Whether the list belongs to exactly this content, rather than to other content with the same record number. */
   readonly isSame: boolean;
 }
 

@@ -28,7 +28,7 @@ export interface Remuxed {
   readonly type: string;
   /** Seconds. */
   readonly duration: number;
-  /** Whether it has sound that this browser cannot play. */
+  /** Whether the stream has sound that this browser cannot play. */
   readonly lacksSound: boolean;
   /** Yields a header, and then all fragments, beginning at the key frame before `second`. */
   fragmentsFrom(second: number): AsyncGenerator<Fragment>;
@@ -75,7 +75,7 @@ export async function openRemuxed(content: Content): Promise<Remuxed | undefined
         heard ??= undefined;
       };
       for await (const packet of pictures.packets(key, undefined, checked)) {
-        if (packet.timestamp < key.timestamp) continue; // it refers to frames before the key frame
+        if (packet.timestamp < key.timestamp) continue; // this frame refers to frames before the key frame
         await addSoundUntil(packet.timestamp);
         await pictureTrack.add(shifted(packet), { decoderConfig: picture });
         yield* ready.splice(0);

@@ -1,4 +1,4 @@
-/** What is under a player: the recording's strip, the export of a clip, and its track if it has positions. */
+/** The controls under a player: the recording's strip, the clip export, and its track if it has positions. */
 import type { Span } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { VNode } from "preact";

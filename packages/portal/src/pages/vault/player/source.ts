@@ -13,7 +13,7 @@ export interface Feeder {
   play(video: HTMLMediaElement, stop: AbortSignal): Promise<void>;
   /** Pairs of matching times in the player and the recording; undefined if both use the same time. */
   readonly anchors?: readonly Anchor[];
-  /** Whether it has sound that this browser cannot play. */
+  /** Whether the recording has sound that this browser cannot play. */
   readonly lacksSound?: boolean;
 }
 
