@@ -1,6 +1,6 @@
 /**
- * The one error class and the one catalogue of codes. Callers match on `code`, never on message text; the catalogue says
- * which HTTP status a code answers with, whether trying again may help, and which exit code a command ends with.
+ * The project's error class and its catalogue of codes. Callers match on `code`, never on message text; the catalogue
+ * says which HTTP status a code answers with, whether trying again may help, and which exit code a command ends with.
  */
 
 export interface CodeFacts {

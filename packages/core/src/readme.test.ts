@@ -7,7 +7,7 @@ import * as core from "./index.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../../docs/library.md"), "utf8");
 
-test("the manual's example runs unchanged, and says who signed", async () => {
+test("the manual's example runs unchanged, and says who signed the file", async () => {
   const [, code] =
     /<!-- example: run by packages\/core\/src\/readme\.test\.ts -->\n```ts\n([\s\S]+?)```/.exec(page) ?? [];
   assert.ok(code !== undefined, "the manual has no example any more");
@@ -34,7 +34,7 @@ test("the manual's example runs unchanged, and says who signed", async () => {
     log: (...words: unknown[]) => said.push(...words),
     error: (...words: unknown[]) => said.push(...words),
   };
-  const body = code.replace(/^import .+\n/, ""); // plain JavaScript but for the import
+  const body = code.replace(/^import .+\n/, ""); // plain JavaScript except for the import
   const run = new Function(
     "core",
     "proof",

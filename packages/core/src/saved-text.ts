@@ -6,8 +6,8 @@ import { AttestryError } from "./errors.ts";
 
 /**
  * The text of such a file, without its byte order mark.
- * @param others what becomes of bytes that are not valid in the encoding: `replace` is for text of which only ASCII matters, such as PEM;
- * `guess` reads the whole file as Windows-1252
+ * @param others how to treat bytes that are not valid in the encoding: `replace` is for text of which only ASCII
+ * matters, such as PEM; `guess` reads the whole file as Windows-1252
  * @throws MALFORMED_REQUEST with the line
  */
 export function decodeSavedText(bytes: Uint8Array, others: "refuse" | "replace" | "guess" = "refuse"): string {

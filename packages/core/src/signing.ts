@@ -1,6 +1,6 @@
 /**
- * `@attestry/core/signing`: what signing a statement and reading its proof file takes, without the verifier. Each thread
- * of `notarize` loads it in place of the whole package.
+ * `@attestry/core/signing`: the functions for signing a statement and reading its proof file, without the verifier.
+ * Each thread of `notarize` loads it in place of the whole package.
  */
 export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
 export { type Algorithm, type PublicKey, publicKey, rsaPublicKey, type Signer } from "./crypto/index.ts";

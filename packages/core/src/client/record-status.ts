@@ -38,7 +38,7 @@ export interface RecordStatus {
   /** Index of the proven entry, if the notary has no entry or a different one at that index. */
   readonly lost?: number | undefined;
   readonly ended?: Withdrawal | undefined;
-  /** What proves the list of revoked issuers from which `ended` was taken. */
+  /** The evidence for the list of revoked issuers from which `ended` was taken. */
   readonly issuers?: IssuersBasis | undefined;
 }
 
@@ -82,7 +82,7 @@ export async function askRecordStatus(
   return { contact: isBehind ? "behind" : "unreachable", why: gap?.message, ...known, ...withdrawal };
 }
 
-/** An answer that there is nothing later counts if the log's key signed it, or if the log's map proves it. */
+/** An answer that there is no later statement counts if the log's key signed it, or if the log's map proves it. */
 async function confirm(
   { proof, later }: Extract<News, { kind: "told" }> | typeof nothingNew,
   ended: Withdrawal | undefined,
@@ -151,7 +151,7 @@ async function askOtherLog(proof: ProofFile, { notary, status }: ReachedNotary):
 
 const nothingNew = { kind: "told", proof: undefined, later: [], gap: undefined } as const;
 
-/** Whether a proof lacks nothing, and the notary has nothing to add: then the notary's own proof is not needed. */
+/** Whether the proof is complete and the notary has nothing to add, so that the notary's own proof is not needed. */
 async function isUnchanged({ proof, report, trust }: Verified, reached: ReachedNotary): Promise<boolean> {
   const { verdict, entry } = report;
   if (verdict !== "verified" || proof.later.length > 0 || entry?.origin !== reached.status.origin) return false;

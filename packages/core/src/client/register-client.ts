@@ -36,7 +36,7 @@ export interface RegisterClient extends CaseworkClient {
   registers(): Promise<readonly RegisterSummary[]>;
   rules(register: string): Promise<RegisterRules>;
   record(register: string, number: string): Promise<RegisterRecord>;
-  /** Numbers of the records that somebody is a holder of, or that a parcel is in; a thousand at most. */
+  /** The numbers of the records with that holder or that parcel; a thousand at most. */
   find(register: string, by: { readonly holder: string } | { readonly parcel: string }): Promise<readonly string[]>;
   /**
    * Searches by record or parcel number or a prefix of one, by words of a place, or, if the caller may see them, by names
@@ -78,7 +78,7 @@ export interface RegisterClient extends CaseworkClient {
   readOrder(register: string, number: string): Promise<CourtOrder>;
   /** The court ends its order; steps already taken under it remain in force. */
   endOrder(register: string, number: string, withdrawal: SignedAnswer): Promise<CourtOrder>;
-  /** Changes of the rules, and of who is in office, that wait for approvals. */
+  /** Lists the proposed changes of rules and office holders that await approvals. */
   proposals(register: string): Promise<readonly RulesProposal[]>;
   /** Proposes the next version of a rule file, or the first one of a new register. */
   proposeRules(register: string, text: string): Promise<RulesChange>;
@@ -98,7 +98,7 @@ export interface RegisterClient extends CaseworkClient {
    * @throws POLICY_FORBIDDEN if the change needs approvals
    */
   appoint(register: string, office: string, parties: readonly Party[]): Promise<readonly RegisterSummary[]>;
-  /** The newest first, a hundred at most. */
+  /** Lists events about applications, newest first; a hundred at most. */
   news(register: string, query?: NewsQuery): Promise<readonly RegisterNews[]>;
   /** Subscribes a webhook to news of each application. The address must first echo a challenge. */
   follow(register: string, url: string, record?: string): Promise<NewFollow>;

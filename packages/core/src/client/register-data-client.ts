@@ -1,4 +1,7 @@
-/** A notary's registers as data: all of their records, credentials for wallets, and what a lawful order erases. */
+/**
+ * A client for a notary's registers as data: exports of all records, credentials for wallets, and erasures by lawful
+ * order.
+ */
 import { decodeBase64 } from "../bytes.ts";
 import type { CredentialRequest, ErasureAnswer, ErasureRequest, ExportPage } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";
@@ -7,7 +10,7 @@ import { getJson, postJson } from "./notary-client.ts";
 export interface RegisterDataClient {
   /** @param after `next` of the page before */
   exportRecords(register: string, after?: string, options?: { readonly skipDamaged?: boolean }): Promise<ExportPage>;
-  /** An SD-JWT VC with all its parts shown, and the proof file of the part that the notary signed. */
+  /** An SD-JWT VC with all its claims disclosed, and the proof file of the part that the notary signed. */
   credential(
     register: string,
     number: string,

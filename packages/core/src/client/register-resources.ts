@@ -1,4 +1,4 @@
-/** What the client of registers takes, before it is encoded as JSON. The answers are in `api-types.ts`. */
+/** The inputs of the register client, before they are encoded as JSON. The answers are in `api-types.ts`. */
 import type { Approval, Order } from "../register/index.ts";
 import type { RegisterValue } from "./api-types.ts";
 

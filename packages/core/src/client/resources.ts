@@ -1,4 +1,4 @@
-/** What the client adds to the notary's answers. The answers themselves are in `api-types.ts`. */
+/** The members that the client adds to the notary's answers. The answers themselves are in `api-types.ts`. */
 import type { Generation } from "../log-keys/history.ts";
 import type { StatusAnswer, StatusHistory } from "./api-types.ts";
 
@@ -13,7 +13,7 @@ export interface NotaryStatus
   readonly keyChanges?: StatusAnswer["keyChanges"] | undefined;
   /** Not sent: the client derives it from `keyChanges`, whose signatures it checks. */
   readonly earlierKeys?: readonly Generation[] | undefined;
-  /** Only a mirror sends it: where its files are (docs/format/mirror.md). `reachNotary` reads it. */
+  /** Sent only by a mirror: the location of its files (docs/format/mirror.md). `reachNotary` reads it. */
   readonly mirror?: unknown;
 }
 

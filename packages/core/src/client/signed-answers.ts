@@ -1,5 +1,5 @@
 /**
- * A notary signs its answers to a verifier, so that no other server can pass for it (docs/format/answers.md). Its
+ * A notary signs its answers to a verifier, so that no other server can impersonate it (docs/format/answers.md). Its
  * receipt key may be in a key vault, so that key only certifies an answer key, which the notary keeps in memory.
  */
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../bytes.ts";
@@ -58,7 +58,7 @@ export async function certifyAnswerKey(origin: string, key: PublicKey, until: nu
   return [encodeBase64Url(by.publicKey.bytes), named, until, encodeBase64Url(signature)].join(".");
 }
 
-/** What is known about all answers of one server so far. */
+/** Tracks whether all answers of one server so far were signed. */
 export interface AnswerWatch {
   /** Whether every answer was signed with a key that the server's receipt key certified. If not, they may be forged. */
   readonly areSigned: boolean;
@@ -128,7 +128,7 @@ export function watchAnswers(send: typeof fetch = fetch): WatchedFetch {
       const response = await send(address, { ...init, headers: asking });
       const { status, headers } = response;
       const isAbsence = status === 404 && /problem/i.test(headers.get("content-type") ?? "");
-      if (!response.ok && !isAbsence) return response; // a failure, from which nothing is concluded
+      if (!response.ok && !isAbsence) return response; // a failed request proves nothing, so it needs no signature
       const body = await readBody(response, longestAnswer);
       const said = headers.get("x-attestry-behind") ?? undefined;
       behind ??= said;

@@ -1,6 +1,6 @@
 /**
  * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, an earlier notary,
- * or anybody who claims to be a notary: it must prove the same whatever it claims to be.
+ * or an impostor. All of them must give the same proof.
  */
 import { isAttestryError } from "../errors.ts";
 import { parseStatusProof } from "../map/status-proof.ts";
@@ -13,7 +13,7 @@ import type { ReachedNotary } from "./check-notary.ts";
 import { hasAllRevoked, readSignedRoot, type SignedRoot } from "./mirror-layout.ts";
 
 /**
- * What the server's list of revoked issuers rests on.
+ * The evidence for the server's list of revoked issuers.
  * - `notary`: the notary's own word. Then its time of an entry's registration counts too.
  * - `root`: the hash in a root statement
  * - `nothing`: the word of a server that anybody may run

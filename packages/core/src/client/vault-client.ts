@@ -1,6 +1,6 @@
 /**
- * A notary's vault: uploads that can be resumed (tus 1.0.0), objects, reading by range, and custody. It takes a token with the role
- * for each call; every act is recorded under the token's name.
+ * A notary's vault: uploads that can be resumed (tus 1.0.0), objects, reading by range, and custody. Each call needs a
+ * token with the right role; every action is recorded under the token's name.
  */
 import { decodeHex, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { AttestryError, isAttestryError } from "../errors.ts";

@@ -5,8 +5,8 @@ import type { Check, Report } from "../verify/report.ts";
 import type { Withdrawal } from "./record-status.ts";
 
 /**
- * Whether it was registered while its issuer was still enrolled. The log's own clock is good enough here, because the
- * end of the enrollment is also the log's claim.
+ * Whether the entry was registered while its issuer was still enrolled. The log's own clock is good enough here,
+ * because the end of the enrollment is also the log's claim.
  */
 export function isBefore({ registeredAt, notAfter }: Report, { at }: Withdrawal): boolean {
   const registered = Math.min(registeredAt ?? Number.POSITIVE_INFINITY, notAfter?.time ?? Number.POSITIVE_INFINITY);

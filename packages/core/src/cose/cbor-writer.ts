@@ -32,7 +32,7 @@ export class CborWriter {
   bytes: Uint8Array;
   length = 0;
 
-  /** @param capacity bytes that are expected; more is taken when it is needed */
+  /** @param capacity the expected number of bytes; the buffer grows if necessary */
   constructor(capacity: number) {
     this.bytes = new Uint8Array(capacity);
   }

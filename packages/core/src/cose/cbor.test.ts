@@ -70,7 +70,7 @@ test("tags round-trip", () => {
   assert.deepEqual(encodeCbor(new Tagged(18, [1])), Uint8Array.fromHex("d28101"));
 });
 
-test("refuses every second way to write the same value (RFC 8949 §4.2.1)", () => {
+test("refuses every non-canonical encoding of a value (RFC 8949 §4.2.1)", () => {
   for (const hex of [
     "1800",
     "1817",
@@ -142,7 +142,7 @@ test("refuses more items than any of our formats has, since each takes far more 
   refuses(items(131_072).toHex());
 });
 
-test("numbers and lengths in other forms are read only where that is asked for", () => {
+test("non-canonical numbers and lengths are read only if the caller allows them", () => {
   const any = { lengths: "any" } as const;
   const cases: [string, CborValue][] = [
     ["1900ff", 255],

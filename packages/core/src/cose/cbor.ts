@@ -155,7 +155,7 @@ class Decoder {
   take(length: number): Uint8Array {
     const end = this.offset + length;
     if (end > this.bytes.length) this.refuse("it ends too early");
-    const part = new Uint8Array(this.bytes.buffer, this.bytes.byteOffset + this.offset, length); // never a Buffer
+    const part = new Uint8Array(this.bytes.buffer, this.bytes.byteOffset + this.offset, length); // a plain Uint8Array, never a Buffer
     this.offset = end;
     return part;
   }

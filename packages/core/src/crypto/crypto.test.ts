@@ -58,7 +58,7 @@ function flipped(bytes: Uint8Array, at: number, mask: number): Uint8Array {
   return out;
 }
 
-/** What all providers answer; fails if they differ. */
+/** The result that all providers give; fails if they differ. */
 async function answer(key: PublicKey, message: Uint8Array, signature: Uint8Array): Promise<boolean> {
   const [a, b, c] = await Promise.all(
     [node, noble, web].map((provider) => provider.verifySignature(key, message, signature)),
@@ -266,7 +266,7 @@ for (const [algorithm, curve, digest] of [
       true,
       "the negated point is another valid key",
     );
-    const hybrid = 6 + ((y.at(-1) ?? 0) & 1); // SEC 1 §2.3.3 as X9.62 has it
+    const hybrid = 6 + ((y.at(-1) ?? 0) & 1); // the hybrid form of X9.62 (compare SEC 1 §2.3.3)
     const small = pointFrom(1n).toAffine();
     const refused = {
       "the origin": point(0n, 0n),

@@ -23,8 +23,8 @@ export function createSha256(): Sha256 {
   return provider.createSha256();
 }
 
-// Checking a key costs tens of microseconds and providers cache by the object, while proofs of one issuer and one log bring
-// the same few keys over and over.
+// A cache: proofs of one issuer and one log contain the same few keys, checking a key costs tens of microseconds, and
+// providers cache by key object.
 const recentKeys = new Map<string, PublicKey>();
 const keyCacheSize = 256;
 

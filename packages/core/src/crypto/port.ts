@@ -1,5 +1,5 @@
 /**
- * What the formats need of cryptography, behind one interface: `node:crypto` in Node, Web Crypto or noble in browsers
+ * The cryptography that the formats need, behind one interface: `node:crypto` in Node, Web Crypto or noble in browsers
  * (`#crypto` in package.json picks). Each must pass `crypto.test.ts`.
  */
 
@@ -37,7 +37,7 @@ export interface PublicKey {
   readonly bytes: Uint8Array;
 }
 
-/** Signs with a key that it never shows. Signatures are raw: r ‖ s for ECDSA, never DER. */
+/** Signs with a private key that it never exposes. Signatures are raw: r ‖ s for ECDSA, never DER. */
 export interface Signer {
   readonly publicKey: PublicKey;
   sign(data: Uint8Array): Promise<Uint8Array>;

@@ -36,7 +36,7 @@ test("all providers accept OpenSSL's RSA signatures, and refuse slightly wrong o
       signAs("PS256", data, 20),
       Uint8Array.of(0, ...good),
       modulus,
-      // What only the key's owner can make: the encoding with one byte changed.
+      // Signatures that only the key's owner can make: of the encoding with one byte changed.
       ...positions(255).map((at) =>
         privateEncrypt(
           { key: privateKey, padding: constants.RSA_NO_PADDING },

@@ -94,7 +94,7 @@ const sample: CustodyEvent = {
   order: "case 7",
 };
 
-test("an event with a field too many, too few or of another act is refused", () => {
+test("an event with an extra field, a missing field or a field of another action is refused", () => {
   const fields = decodeCbor(encodeCustodyEvent(sample)) as Map<string, never>;
   for (const key of fields.keys()) {
     const without = new Map(fields);
@@ -129,6 +129,6 @@ test("the example in docs/format/custody.md is correct", () => {
   assert.deepEqual([event.contentHash, event.salt], [sha256(new Uint8Array()), salt]);
 });
 
-test("an event of 1,000 characters of purpose is not written", () => {
+test("an event with a purpose of 1,000 characters is not encoded", () => {
   assert.throws(() => encodeCustodyEvent({ ...sample, purpose: "x".repeat(1000) }), { code: "MALFORMED_REQUEST" });
 });

@@ -1,6 +1,6 @@
 /** Recognizes mails and ZIP archives by name. Separate from `container.ts`, which is loaded only for such files. */
 
-/** The most bytes of a mail or archive that is looked into, and of all its files together: 256 MiB. */
+/** The size limit of a mail or archive that is unpacked, and of all its files together: 256 MiB. */
 export const maxContainerLength: number = 256 * 1024 * 1024;
 
 /** Decides by name, not by content: an office document is a ZIP archive too, but its parts are not records. */

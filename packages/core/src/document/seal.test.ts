@@ -100,7 +100,7 @@ test("a file that cannot be sealed safely is refused with the reason", () => {
   const [pdf = new Uint8Array()] = kinds;
   const signed = (more: string): Uint8Array => testPdf("x", { object: `<</Type/Sig/ByteRange[0 1 2 3]${more}>>` });
   const edited = (from: RegExp, to: string): Uint8Array => encodeUtf8(textAt(pdf, 0, pdf.length).replace(from, to));
-  const huge = new Uint8Array(500 * 1024 * 1024 + 1); // its untouched pages take no memory
+  const huge = new Uint8Array(500 * 1024 * 1024 + 1); // the buffer's untouched pages take no memory
   huge.set(pdf);
   for (const [reason, file] of [
     ["too_large", huge],

@@ -92,7 +92,7 @@ export function openSealedPdf(pdf: Uint8Array): { original: Uint8Array; proof: U
 export interface FoundSeal extends ParsedUpdate {
   /**
    * - `intact`: the file is its first `length` bytes and their seal, and nothing else
-   * - `extended`: it was that, up to `end`, and then something was added
+   * - `extended`: it is an intact sealed PDF up to `end`, followed by added bytes
    * - `broken`: it ends with a seal that does not fit the bytes before it
    */
   readonly state: "intact" | "extended" | "broken";
@@ -101,7 +101,7 @@ export interface FoundSeal extends ParsedUpdate {
 /** A PDF may have sealed ones as attachments, whose seals are not its own. */
 const maxSealsTried = 16;
 
-/** The last seal of a PDF. Whether its proof is of the original is for `verify` to say. */
+/** Finds the last seal of a PDF. `verify` decides whether its proof matches the original. */
 export function findSeal(pdf: Uint8Array): FoundSeal | undefined {
   if (!beginsLikePdf(pdf)) return undefined;
   let tried = 0;

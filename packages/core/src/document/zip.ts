@@ -1,5 +1,5 @@
 /**
- * Reads a ZIP archive (PKWARE APPNOTE 6.3.10), strictly: a verdict is worth nothing if another program unpacks other
+ * Reads a ZIP archive (PKWARE APPNOTE 6.3.10), strictly: a verdict is worthless if another program unpacks different
  * bytes. So each file must have exactly its stated length, and its two headers must agree.
  */
 import { equalBytes } from "../bytes.ts";
@@ -7,13 +7,13 @@ import { AttestryError } from "../errors.ts";
 
 export interface ZipEntry {
   readonly name: string;
-  /** Unpacked. */
+  /** The unpacked length in bytes. */
   readonly length: number;
   /** @throws USAGE_FILE */
   read(): Promise<Uint8Array>;
 }
 
-/** Why a container is not looked into: `data.reason` of the error. */
+/** Why a container is not unpacked: `data.reason` of the error. */
 export type ContainerRefusal = "damaged" | "unsupported" | "limit";
 
 const refusals: Readonly<Record<ContainerRefusal, string>> = {
@@ -26,7 +26,7 @@ export function containerRefusal(reason: ContainerRefusal, cause?: unknown): Att
   return new AttestryError("USAGE_FILE", refusals[reason], { data: { reason }, cause });
 }
 
-/** Its files, without folders. @throws USAGE_FILE with a `ContainerRefusal` */
+/** Lists the archive's files, without folders. @throws USAGE_FILE with a `ContainerRefusal` */
 export function parseZip(zip: Uint8Array): ZipEntry[] {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.length);
   const within = (at: number, length: number): number => {

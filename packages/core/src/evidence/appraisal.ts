@@ -25,7 +25,7 @@ export interface Appraisal {
   readonly signer?: string | undefined;
   /** Further measurements by name, such as `rtmr0` and `pcr7`; hexadecimal. */
   readonly registers?: Readonly<Record<string, string>> | undefined;
-  /** Whether the operator can read its memory. */
+  /** Whether the operator can read the attested code's memory. */
   readonly isDebug: boolean;
   /** For TDX: whether the host can cause exceptions in the machine by taking pages away (no SEPT_VE_DISABLE). */
   readonly isOpenToHost?: boolean | undefined;
@@ -33,9 +33,9 @@ export interface Appraisal {
   readonly modulus?: Uint8Array | undefined;
   /** The data that the measured code put into the report; see `evidenceData`. */
   readonly reportData: Uint8Array;
-  /** Undefined if the manufacturer ranks no levels. */
+  /** Undefined if the manufacturer defines no TCB levels. */
   readonly level?: Level | undefined;
-  /** Versions of the firmware's components, where the manufacturer ranks no levels. */
+  /** Versions of the firmware's components, if the manufacturer defines no TCB levels. */
   readonly firmware?: readonly number[] | undefined;
   /** Intel's security advisories that apply to that level. */
   readonly advisories?: readonly string[] | undefined;

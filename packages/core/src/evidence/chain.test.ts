@@ -37,7 +37,7 @@ test("a manufacturer's chain is accepted only if each certificate is valid and i
     await assert.rejects(check(chain), (error: { data: { reason: string } }) => error.data.reason === reason, reason);
 });
 
-test("an authority of a maker's chain certifies only the names that it is allowed", async () => {
+test("a CA in a manufacturer's chain certifies only the names that its constraints allow", async () => {
   // permittedSubtrees: the DNS name "maker.example"
   const subtree = derSequence(derElement(0x82, encodeUtf8("maker.example")));
   const limited = await issueCa({ extensions: [extension("2.5.29.30", true, derSequence(derContext(0, subtree)))] });

@@ -24,7 +24,9 @@ export function essentialLack({ kind, parts }: EvidenceBundle): string | undefin
   return hclReport === undefined || parts.has("quote") ? undefined : "the TDX quote of Azure's host";
 }
 
-/** The evidence with the later collateral in place of its own. What the hardware signed is never replaced. */
+/**
+ * The evidence with the later collateral in place of its own. The parts that the hardware signed are never replaced.
+ */
 export function withCollateral({ kind, parts }: EvidenceBundle, later: EvidenceBundle["parts"]): EvidenceBundle {
   // On an Azure machine the host turns the stored hardware report into a quote, and may not have answered when the
   // recording began. So a missing quote may be added later too.

@@ -1,4 +1,4 @@
-/** Which evidence is accepted: what is always refused, and what the trust file allows. */
+/** The policy for hardware evidence: the cases that are always refused, and those that the trust file allows. */
 import { AttestryError } from "../errors.ts";
 import { type Appraisal, isBootRegister } from "./appraisal.ts";
 import type { TrustedCode } from "./trusted-code.ts";

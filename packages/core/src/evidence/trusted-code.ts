@@ -16,7 +16,7 @@ export interface TrustedCode {
   readonly registers: Readonly<Record<string, string>>;
   /** Levels that are accepted besides `UpToDate`. */
   readonly levels: readonly Level[];
-  /** For platforms whose maker ranks no levels: the minimum version of each part of the firmware. */
+  /** For platforms whose manufacturer defines no TCB levels: the minimum version of each part of the firmware. */
   readonly firmware?: readonly number[] | undefined;
   /** Root keys that count for this platform besides the makers': certificates or SubjectPublicKeyInfos, DER. */
   readonly roots: readonly Uint8Array[];

@@ -19,7 +19,7 @@ export interface Clip {
   /** The spans of the recording that the clip contains. */
   readonly parts: readonly Span[];
   readonly unit: SegmentsReport["unit"];
-  /** Whether it begins earlier or ends later than was asked for, or more was cut out. */
+  /** Whether the clip begins earlier or ends later than was requested, or more was cut out. */
   readonly isWidened: boolean;
   /** The file extension of the clip's container, which is the same as the recording's; undefined if it is not known. */
   readonly extension: ".mp4" | ".mov" | ".ts" | undefined;

@@ -10,7 +10,7 @@ import { chooseSegments, readSegments } from "./clip-segments.ts";
 import type { Redacting } from "./replace.ts";
 
 /**
- * A clip of a video begins at a key frame, also after each cut, so it may differ from what was asked for.
+ * A clip of a video begins at a key frame, also after each cut, so it may differ from the request.
  * @param proof of the recording, or of a clip of it
  * @param content the file that the proof is for
  * @param redacting for a video whose frames were signed: which frames to replace, and with what. The clip's proof then

@@ -124,7 +124,7 @@ describe("a changed video", () => {
     assert.deepEqual([differences(report), report?.isIntact, report?.isRemux], [[], false, true]);
   });
 
-  test("a remux may leave out what an edit list hides, but nothing that is shown or needed to decode it", async () => {
+  test("a remux may omit frames that an edit list hides, but none that is shown or needed for decoding", async () => {
     const trimmed = frames.map(moved(-3.3));
     const silent = trimmed.map((frame) => (frame.track === 1 ? { ...frame, units: [Uint8Array.of(7)] } : frame));
     const cases = [
@@ -145,7 +145,7 @@ describe("a changed video", () => {
     assert.equal((await compare(await signVideo(videoOf(trimmed)), videoOf(lengthened)))?.isRemux, true);
   });
 
-  test("is no remux if players are told to turn its picture, or to leave a track out", async () => {
+  test("is not a remux if players are told to rotate its picture, or to skip a track", async () => {
     const mirrored = patched(original, "first", "tkhd", 52, 255, 255);
     const upsideDown = patched(mirrored, "first", "tkhd", 68, 255, 255);
     const cases = [
@@ -166,13 +166,13 @@ describe("a changed video", () => {
     }
   });
 
-  test("without its index, it is known up to which second the file is the signed one", async () => {
+  test("without its index, the report says up to which second the file matches the signed one", async () => {
     const report = await compare(await signVideo(indexLast), indexLast.subarray(0, offsetOf(6.5)));
     const [{ from = 0, to = 0 } = {}, ...more] = report?.missing ?? [];
     assert.ok(from > 5.4 && from <= 6.5 && to === 10 && more.length === 0, JSON.stringify(report));
   });
 
-  test("bytes that were cut from its middle, or put in, are named by both of their ends", async () => {
+  test("bytes that were cut from or inserted into its middle are reported with start and end", async () => {
     for (const bytes of [original, indexLast]) {
       const own = await signVideo(bytes);
       for (const [from, to, added, expected] of [
@@ -187,7 +187,7 @@ describe("a changed video", () => {
     }
   });
 
-  test("in Matroska, it is a remux only if its projection turns the picture as the recording does", async () => {
+  test("in Matroska, it is a remux only if its projection rotates the picture as the recording does", async () => {
     const pictures = frames.filter(({ track }) => track === 0);
     const upright = videoOf(pictures);
     // The matrix of a phone that is held upright, which turns the picture clockwise.
@@ -243,7 +243,7 @@ describe("a clip", () => {
     }
   });
 
-  test("has nothing of what was left out, and can be clipped again", async () => {
+  test("contains none of the omitted frames, and can be clipped again", async () => {
     const clip = await clipOf(proof, original, { without: [{ from: 2, to: 4 }], channels: [1] });
     const has = ({ units }: Frame): boolean => Buffer.from(clip.content).includes(units[0] as Uint8Array as Buffer);
     assert.deepEqual(
@@ -262,7 +262,7 @@ describe("a clip", () => {
     assert.deepEqual([differences(report), report?.isIntact], [[], true]);
   });
 
-  test("is refused where the recording was changed, and where there is nothing", async () => {
+  test("is refused if that part of the recording was changed, or is empty", async () => {
     const changed = original.with(original.length - 5, 0);
     await assert.rejects(clipOf(proof, changed, { from: 8 }), { code: "VERIFY_DIGEST" });
     assert.deepEqual((await clipOf(proof, changed, { to: 8 })).parts, [{ from: 0, to: 8 }]);

@@ -44,9 +44,9 @@ export interface Milestone {
 }
 
 export interface SignedRun extends Run {
-  /** Its number in the tree. */
+  /** The run's leaf index in the tree. */
   readonly index: number;
-  /** Whether the recording hides it, since its track's edit list ends before it. */
+  /** Whether the recording hides the run, because its track's edit list ends before it. */
   readonly isTrimmed: boolean;
 }
 

@@ -16,7 +16,7 @@ const overlap = 25;
 /** The most frames of sound within that time; the shortest, of Opus, last 2.5 milliseconds. */
 const mostWithinOverlap = 20;
 
-/** What is added to a time of the file to get the recording's. */
+/** The offset to add to a time in the file to get the time in the recording. */
 export function shiftAt({ pieces }: Layout, time: number): number {
   const { file, source } = pieces[
     Math.max(

@@ -1,7 +1,7 @@
 /**
- * A transport stream packs several frames of MP2, MP3 or AC-3 together, and is signed by those packets; other containers
- * keep each frame apart. So a file's sound is taken apart and packed again as the recording has it. No byte is added or
- * lost on the way: a wrong guess only makes a run fail its comparison.
+ * A transport stream packs several frames of MP2, MP3 or AC-3 together, and is signed by those packets; other
+ * containers keep each frame apart. So a file's sound is split into frames and repacked as in the recording. No byte is
+ * added or lost: a wrong guess only makes a run fail its comparison.
  */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import type { Frame, Media, SoundFormat, Track } from "../media/media.ts";

@@ -87,7 +87,7 @@ export async function indexVideo(read: Read): Promise<IndexedVideo | undefined> 
   };
 }
 
-/** The whole tree of these marks, and what a statement signs of it. */
+/** Builds the tree of these marks, and the head that a statement signs. */
 export function frameTreeOf(marks: readonly Uint8Array[]): { readonly tree: FrameTree; readonly head: RecordingHead } {
   const tree = { size: marks.length, leaves: marks.map((bytes, index) => ({ index, bytes })), others: [] };
   return { tree, head: { size: tree.size, rootHash: rootOf(tree) } };
@@ -195,7 +195,8 @@ function withTrimmedStarts(track: HashedTrack, cuts: readonly Cut[], starts: rea
   const possible = (isPicture ? cuts.map(({ position }) => position) : [...track.times.keys()]).filter(
     (at) => at >= from,
   );
-  // An open key frame precedes pictures that are shown before it, so no cut follows it. ffmpeg ends there all the same.
+  // An open key frame precedes pictures that are shown before it, so no cut follows it. ffmpeg ends a track there
+  // anyway.
   const later = isPicture ? [...track.times.keys()].slice(possible[0] === first ? first : first + 1) : [];
   const afterKeys = later.filter((at) => track.entryAt(at - 1) !== "none");
   const all = [...starts, ...possible.slice(0, mostHidden), ...afterKeys.slice(0, mostHiddenKeys)];

@@ -42,7 +42,7 @@ export const maxKeyChanges = 64;
 
 const context = "attestry/key-change/v1";
 const code = "MALFORMED_KEY";
-/** The end of the year 9999. */
+/** The end of the year 9999, in seconds since 1970. */
 const lastSecond = 253_402_300_799;
 
 /** @param before the log's last change, if it has one */

@@ -56,7 +56,10 @@ export async function readProofKeys({ receipts }: ProofFile): Promise<KeyHistory
   return histories;
 }
 
-/** The trust in a log whose keys were not named by a trust file; `basis` says what it rests on. @throws MALFORMED_KEY */
+/**
+ * The trust in a log whose keys were not named by a trust file; `basis` names the source of that trust.
+ * @throws MALFORMED_KEY
+ */
 export function trustedLog(keys: KeyHistory, basis: string): TrustedLog {
   const { origin, verifierKeys, receiptKey } = keys;
   const thumbprint = parseThumbprintUri(receiptKey);

@@ -15,7 +15,7 @@ export interface Generation {
   readonly receiptKey: string;
   /** For keys that were replaced: the size of the last tree that they signed. */
   readonly lastSize?: number | undefined;
-  /** ISO 8601: from when on somebody else may have had them. */
+  /** ISO 8601: the time from which somebody else may have had these keys. */
   readonly stolenSince?: string | undefined;
 }
 
@@ -43,7 +43,7 @@ export function keyHistoryOf(changes: readonly KeyChange[]): KeyHistory | undefi
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const earlierKeys = changes.map(({ origin, from, size }, at): Generation => {
-    // Whoever stole a notary's keys may also have its backups, and so its earlier keys.
+    // A thief of a notary's keys may also have its backups, and so its earlier keys.
     const thefts = changes.slice(at).flatMap(({ stolenSince }) => stolenSince ?? []);
     const stolen = thefts.length > 0 && { stolenSince: new Date(Math.min(...thefts) * 1000).toISOString() };
     return { ...namesOf(origin, from), lastSize: size, ...stolen };
@@ -57,8 +57,8 @@ export function generationsOf({ earlierKeys = [], ...newest }: KeyHistory): Gene
 }
 
 /**
- * What people compare to confirm a log's keys: 64 hexadecimal digits. It covers the earlier keys, so that no theft can
- * be concealed.
+ * The fingerprint that people compare to confirm a log's keys: 64 hexadecimal digits. It covers the earlier keys, so
+ * that no theft can be concealed.
  */
 export function keysFingerprint(history: KeyHistory): string {
   const generations = generationsOf(history).map(

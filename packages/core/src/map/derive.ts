@@ -1,4 +1,4 @@
-/** How the map follows from the log (docs/format/map.md): what each entry adds to it. Nothing is ever removed. */
+/** Derives the map from the log (docs/format/map.md) by applying each entry. Nothing is ever removed. */
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { handOverKind } from "../custody/event.ts";
 import { isAttestryError } from "../errors.ts";
@@ -27,7 +27,7 @@ const marks = [eventPrefix, handOverKind.contentType, label.relation, label.extr
 
 type Writable = Pick<StateMap, "get" | "set">;
 
-/** Adds the log's next entry to the map. An entry that is no statement adds nothing. */
+/** Adds the log's next entry to the map. An entry that is not a statement adds nothing. */
 export function addEntry(map: Writable, index: number, entry: Uint8Array): void {
   if (!marks.some((isIn) => isIn(entry))) return;
   const statement = parseIfStatement(entry);

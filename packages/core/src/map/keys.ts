@@ -19,7 +19,7 @@ export function laterEntriesKey(target: Uint8Array, issuer: Uint8Array): Uint8Ar
  * @param kind the statements' content type, `extractKind` or `alsoKind`
  */
 export function eventsKey(signer: Uint8Array, kind: string, subject: string): Uint8Array {
-  return keyOf(3, signer, encodeUtf8(`${kind}\n${subject}`)); // neither has control characters
+  return keyOf(3, signer, encodeUtf8(`${kind}\n${subject}`)); // neither text has control characters
 }
 
 /** Holds the value of a fact that a key signed. */

@@ -9,10 +9,10 @@ import { encodeIndex, parseIndex } from "./keys.ts";
 import { type Branch, bitAt, hashMapLeaf, hashMapNode, keyLength, type MapPath } from "./tree.ts";
 
 interface Subtree {
-  /** Its smallest key. */
+  /** The subtree's smallest key. */
   readonly key: Uint8Array;
   readonly hash: Uint8Array;
-  /** The bytes of its leaves; infinite if some are in other files. */
+  /** The size of the subtree's leaves in bytes; infinite if some are in other files. */
   readonly weight: number;
 }
 
@@ -26,7 +26,7 @@ export interface Fork extends Subtree {
 }
 
 export interface Link extends Subtree {
-  /** The folder of its file. */
+  /** The generation folder that has the subtree's file. */
   readonly generation: number;
 }
 

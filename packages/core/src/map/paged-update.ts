@@ -4,7 +4,7 @@ import { bitAt, keyLength } from "./tree.ts";
 
 export interface Change {
   readonly key: Uint8Array;
-  /** Gives the new value. */
+  /** Returns the key's new value, given its old one. */
   update(old: Uint8Array | undefined): Uint8Array;
 }
 

@@ -3,9 +3,9 @@ import { encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 
 export interface RevokedIssuer {
-  /** Of its key or root certificate, in base64url. */
+  /** The thumbprint of the issuer's key or root certificate, in base64url. */
   readonly thumbprint: string;
-  /** The time as of which it is revoked, in whole seconds since 1970. */
+  /** The time as of which the issuer is revoked, in whole seconds since 1970. */
   readonly at: number;
 }
 

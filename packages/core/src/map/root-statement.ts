@@ -16,7 +16,8 @@ export interface StatedRoot extends MapRootClaim {
 }
 
 /**
- * What the entry says of the map; undefined when it is no root statement of the log. Checks no signature.
+ * Reads the map root that the entry states; undefined if it is not one of the log's root statements. Checks no
+ * signature.
  * @param logKeys thumbprints of the log's receipt keys
  */
 export function readStatedRoot(

@@ -53,7 +53,7 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
     return hash;
   }
 
-  let top: Top | undefined; // made when a root is first wanted
+  let top: Top | undefined; // built when a root is first requested
   const changed = new Set<number>();
 
   function currentTop(): Top {
@@ -61,7 +61,7 @@ export function createStateMap(store: BucketStore = createMemoryBuckets()): Stat
       top === undefined
         ? Array.from({ length: bucketCount }, (_, bucket) => bucket).filter((bucket) => store.has(bucket))
         : [...changed];
-    const hashes = buckets.map(hashOf); // first, since it may throw
+    const hashes = buckets.map(hashOf); // done first, since it may throw
     top ??= { hashes: new Uint8Array(2 * bucketCount * keyLength), isUsed: new Uint8Array(2 * bucketCount) };
     updateTop(top, buckets, hashes);
     changed.clear();

@@ -1,4 +1,4 @@
-/** A status proof: what the map held under some keys when the log stated its root (docs/format/map.md). */
+/** A status proof: the values of some keys in the map when the log stated its root (docs/format/map.md). */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { asArray, asBytes, asInteger, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -14,9 +14,9 @@ const code = "MALFORMED_PROOF_FILE";
 export interface StatusProof {
   /** The proof file of the root statement, with one receipt. */
   readonly root: Uint8Array;
-  /** Where the entry in question is in the tree of that receipt; undefined for a question about a record. */
+  /** The position of the queried entry in the tree of that receipt; undefined for a query about a record. */
   readonly entry: { readonly index: number; readonly path: readonly Uint8Array[] } | undefined;
-  /** One for each key of the question, in order. */
+  /** One answer for each queried key, in order. */
   readonly answers: readonly { readonly value: Uint8Array | undefined; readonly path: MapPath }[];
 }
 

@@ -3,11 +3,7 @@ import { numberAt, Unreadable } from "./media.ts";
 
 const [none, xiph, fixed] = [0, 2, 4];
 
-/**
- * @param flags the block's
- * @param bytes what follows them
- * @throws Unreadable
- */
+/** @param flags the block's flags @param bytes the bytes after the flags @throws Unreadable */
 export function splitLace(flags: number, bytes: Uint8Array): Uint8Array[] {
   const lacing = flags & 6;
   if (lacing === none) return [bytes];

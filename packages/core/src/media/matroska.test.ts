@@ -37,7 +37,7 @@ test("the frames of a laced block follow one another, in each kind of lacing", a
     assert.equal(await framesIn([blockOf("a3", 10, header, length)]), expected, header.join());
 });
 
-test("what makes players stretch or skip sound is read too", async () => {
+test("fields that make players stretch or skip sound are read too", async () => {
   const group = (time: number, ...fields: Uint8Array[]): Uint8Array =>
     elementOf("a0", blockOf("a1", time, [4, 1], 20), ...fields);
   const padding = (milliseconds: number): Uint8Array => elementOf("75a2", numbers(4, [milliseconds * 1e6]));

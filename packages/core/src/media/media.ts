@@ -66,12 +66,12 @@ export type Entry = "none" | "clean" | "open";
 export interface Frame {
   /** Position in `Media.tracks`. */
   readonly track: number;
-  /** When it is shown, in the track's ticks. */
+  /** When the frame is shown, in the track's ticks. */
   readonly time: number;
   /** Ticks; 0 if the container does not say. */
   readonly duration: number;
   readonly entry: Entry;
-  /** Whether the container tells players to skip it. */
+  /** Whether the container tells players to skip the frame. */
   readonly isHidden: boolean;
   /** The decoder's settings in force. The same array until they change. */
   readonly settings: readonly Uint8Array[];
@@ -83,7 +83,7 @@ export interface Frame {
 
 export type Payload = Pick<Frame, "entry" | "settings" | "units">;
 
-/** What a reader has found so far. It is complete once all frames were read. */
+/** The flaws that a reader has found so far. The list is complete once all frames were read. */
 export interface Flaws {
   /** Some frames could not be read, or the file ends early. */
   isDamaged: boolean;

@@ -7,7 +7,7 @@ export interface Sample {
   readonly track: number;
   readonly offset: number;
   readonly size: number;
-  /** When it is shown, in ticks, before the edit list is applied. */
+  /** When the sample is shown, in ticks, before the edit list is applied. */
   readonly time: number;
   readonly duration: number;
   readonly isSync: boolean;

@@ -1,4 +1,4 @@
-/** What the header of an MP4 (ISO 14496-12 §8) or of a QuickTime file says of a track. */
+/** Reads a track's description from the header of an MP4 (ISO 14496-12 §8) or a QuickTime file. */
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "../recording/boxes.ts";
 import { aacSettings } from "./aac.ts";

@@ -18,7 +18,7 @@ export function containerOf(head: Uint8Array): Video["container"] | undefined {
   return strideOf(head) === undefined ? undefined : "transport";
 }
 
-/** Undefined if the content is no video, or its header cannot be read. */
+/** Undefined if the content is not a video, or its header cannot be read. */
 export async function openVideo(read: Read): Promise<Video | undefined> {
   const head = await read(0, 1024);
   const [container, stride] = [containerOf(head), strideOf(head)];

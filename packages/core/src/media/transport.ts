@@ -15,7 +15,9 @@ const [lastReserved, padding] = [0x1f, 0x1fff];
 /** Milliseconds by which tracks may lag behind one another in the stream. */
 const lag = 10_000;
 
-/** The distance between packets; undefined if this is no transport stream. It may begin in the middle of a packet. */
+/**
+ * The distance between packets; undefined if this is not a transport stream. It may begin in the middle of a packet.
+ */
 export function strideOf(head: Uint8Array): number | undefined {
   return [packetLength, packetLength + 4].find((stride) =>
     head.subarray(0, stride).some((_, at) => [0, 1, 2, 3].every((next) => head[at + next * stride] === syncByte)),

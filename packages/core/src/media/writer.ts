@@ -1,4 +1,4 @@
-/** What the writers of MP4 and of transport streams share. */
+/** The interface shared by the writers of MP4 and of transport streams. */
 import type { Frame } from "./media.ts";
 
 /**

@@ -27,7 +27,7 @@ test("entries of every length are hashed, also those longer than a bundle holds"
   }
 });
 
-test("a hash that was given out does not change with later calls", () => {
+test("a returned hash does not change with later calls", () => {
   const first = leafHash(Uint8Array.of(1));
   const before = first.toHex();
   nodeHash(first, leafHash(Uint8Array.of(2)));

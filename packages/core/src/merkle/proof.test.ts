@@ -189,7 +189,7 @@ test("a failed inclusion proof shows what was expected and what was found", () =
   });
 });
 
-test("a failed consistency proof carries both tree heads and the path, in every way of failing", () => {
+test("a failed consistency proof reports both tree heads and the path, for every kind of failure", () => {
   const proof = consistency(3, 5);
   for (const bad of [{ root2: leaf(0) }, { path: [] }, { size1: 5 }, { size1: 6 }, { size1: 0 }]) {
     const shown = { ...proof, ...bad };

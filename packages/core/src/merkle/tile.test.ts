@@ -42,7 +42,7 @@ test("tiles have the paths that tlog-tiles gives", () => {
   assert.deepEqual(parseTilePath("tile/entries/x001/067"), { kind: "entries", level: 0, index: 1067, width: 256 });
 });
 
-test("every address has one path, which reads back as it", () => {
+test("every tile address has one path, which parses back to that address", () => {
   const address = fc.tuple(fc.nat(63), fc.maxSafeInteger().map(Math.abs), fc.integer({ min: 1, max: 256 }));
   fc.assert(
     fc.property(address, ([level, index, width]) => {

@@ -64,7 +64,7 @@ test("proofs read no node that the tree does not have yet", () => {
   }
 });
 
-test("trees larger than 2^32 leaves prove like small ones", () => {
+test("proofs work for trees larger than 2^32 leaves", () => {
   const all = [emptyRoot]; // every leaf the same, so a node depends on its level alone
   for (let level = 1; level <= 53; level++) all.push(nodeHash(all.at(-1) as Uint8Array, all.at(-1) as Uint8Array));
   const read: ReadNode = (level, index) => {

@@ -70,7 +70,7 @@ export function proveConsistency(size1: number, size2: number, read: ReadNode): 
 /** Called for each subtree that an appended leaf completes, starting with the leaf itself (level 0). */
 export type OnNode = (level: number, index: number, hash: Uint8Array) => void;
 
-/** The right edge of a growing tree: what it takes to append and to know the root, log₂ size hashes in all. */
+/** The right edge of a growing tree: the log₂ size hashes that are needed to append a leaf and to compute the root. */
 export interface Frontier {
   readonly size: number;
   /** The roots of the complete subtrees, left to right. Together with `size`, enough to resume later. */

@@ -47,7 +47,7 @@ const checkpoints = fc.record(
   { noNullPrototype: true },
 );
 
-test("a checkpoint reads back as it was", () => {
+test("a checkpoint round-trips", () => {
   fc.assert(
     fc.property(checkpoints, (checkpoint) =>
       assert.deepEqual(parseCheckpoint(encodeCheckpoint(checkpoint)), checkpoint),

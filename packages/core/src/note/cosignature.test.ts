@@ -68,7 +68,7 @@ test("a cosignature with its time, checkpoint or key changed fails", async () =>
   }
 });
 
-test("an ML-DSA-44 cosignature commits to the name of who made it", async () => {
+test("an ML-DSA-44 cosignature commits to its signer's name", async () => {
   const other = createVerifierKey("witness.example/w2", pq.publicKey, 6);
   const signature = await signCosignature(text, pqKey, pq, time);
   await assert.rejects(checkCosignature(text, other, signature), { code: "VERIFY_SIGNATURE" });

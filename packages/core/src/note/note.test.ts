@@ -40,7 +40,7 @@ const notes = fc
     signatures: signatures.map(([name, keyId, signature]) => ({ name, keyId, signature })),
   }));
 
-test("a note reads back as it was, as text and as bytes, empty lines in its text included", () => {
+test("a note round-trips as text and as bytes, including empty lines in its text", () => {
   fc.assert(
     fc.property(notes, (note) => {
       const encoded = encodeNote(note);

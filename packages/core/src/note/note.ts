@@ -105,7 +105,7 @@ function parseSignatureLine(line: string): NoteSignature {
   return { name, keyId: bytes.subarray(0, keyIdLength), signature: bytes.subarray(keyIdLength) };
 }
 
-/** What a note's signatures show under the keys that it was checked with. */
+/** The result of checking a note's signatures with the given keys. */
 export interface NoteCheck {
   /** The keys whose signature is good, each once; at least one. */
   readonly verified: readonly VerifierKey[];
@@ -122,7 +122,7 @@ export interface Cosignature {
  * Checks every signature that is by one of `keys`, as its type says, and ignores all others. The caller decides whether
  * the valid ones are enough: a quorum of witnesses does not replace the log's signature.
  * @throws VERIFY_SIGNATURE when a signature that names one of these keys is invalid, VERIFY_UNTRUSTED when none of the
- *   keys has signed, MALFORMED_CHECKPOINT when a key of a cosignature type has signed what is not a checkpoint.
+ *   keys has signed, MALFORMED_CHECKPOINT when a key of a cosignature type has signed a text that is not a checkpoint.
  */
 export function checkNote(note: Note, keys: readonly VerifierKey[]): Promise<NoteCheck> {
   return checkNoteWith(checkNoteSignature, note, keys);

@@ -1,4 +1,4 @@
-/** Which witnesses are enough: groups with thresholds, as in C2SP tlog-policy (https://c2sp.org/tlog-policy). */
+/** Witness quorums: groups with thresholds, as in C2SP tlog-policy (https://c2sp.org/tlog-policy). */
 import { encodeHex } from "../bytes.ts";
 import type { VerifierKey } from "./vkey.ts";
 
@@ -54,7 +54,7 @@ export function fewestFor({ threshold, members }: WitnessGroup): number {
   return costs.slice(0, threshold).reduce((sum, cost) => sum + cost, 0);
 }
 
-/** For people: "all of (2 of (a, b, c), 1 of (d, e))". */
+/** Describes the group as text: "all of (2 of (a, b, c), 1 of (d, e))". */
 export function describeGroup({ threshold, members }: WitnessGroup): string {
   const names = members.map((member) => (typeof member === "string" ? member : describeGroup(member))).join(", ");
   if (threshold === 0) return "none";

@@ -10,7 +10,7 @@ import { createVerifierKey, encodeVerifierKey, isKeyName, parseVerifierKey, type
 const ed = ed25519Signer(1).publicKey;
 const mlDsa = mlDsaSigner(1).publicKey;
 
-test("a verifier key reads back as it was, for every type and name", () => {
+test("a verifier key round-trips, for every type and name", () => {
   const name = fc.string({ unit: "binary", minLength: 1, maxLength: 60 }).filter(isKeyName);
   const kind = fc.constantFrom([1, ed] as const, [4, ed] as const, [6, mlDsa] as const);
   fc.assert(
@@ -97,7 +97,7 @@ test("names that are not allowed in a signature line are refused", () => {
   for (const name of ["a", "example.com/log", "é", "日本", "\u{1f511}", "a\u2014b", "a=b"]) assert.ok(isKeyName(name));
 });
 
-test("a key does not go with a type of another algorithm", () => {
+test("a key is refused with a signature type of another algorithm", () => {
   for (const [key, type] of [[ed, 6] as const, [mlDsa, 1] as const, [mlDsa, 4] as const]) {
     assert.throws(() => createVerifierKey("a", key, type as SignatureType), { code: "MALFORMED_KEY" });
   }

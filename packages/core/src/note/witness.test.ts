@@ -11,7 +11,7 @@ const checkpoint = await signNote(`example.com/log\n5\n${root}\n`, [logSigner("e
 const note = encodeNote(checkpoint);
 const hashes = fc.array(fc.uint8Array({ minLength: 32, maxLength: 32 }), { maxLength: 63 });
 
-test("a request reads back as it was", () => {
+test("a request round-trips", () => {
   fc.assert(
     fc.property(fc.maxSafeInteger().map(Math.abs), hashes, (oldSize, path) => {
       const request = { oldSize, path, checkpoint };

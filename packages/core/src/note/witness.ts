@@ -1,4 +1,7 @@
-/** What a log sends to a witness: C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), `POST …/add-checkpoint`. */
+/**
+ * A log's request to a witness: C2SP tlog-witness v1.0.0 (https://c2sp.org/tlog-witness@v1.0.0), `POST
+ * …/add-checkpoint`.
+ */
 import { decodeBase64, decodeUtf8, encodeBase64, encodeUtf8 } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";
 import { parseTreeSize } from "./checkpoint.ts";

@@ -1,4 +1,4 @@
-/** How a recording, or a file with a camera's signature, is read. */
+/** The interface for reading a recording, or a file with a camera's signature. */
 
 /** Random-access content, such as a file. */
 export interface Content {

@@ -9,11 +9,11 @@ export interface Span {
 }
 
 export interface SegmentsReport {
-  /** What `from` and `to` count. */
+  /** The unit of `from` and `to`. */
   readonly unit: "seconds" | "bytes";
   /** Segments that the proof holds. */
   readonly total: number;
-  /** Whether the content is all of these, in order, and nothing else. */
+  /** Whether the content consists of exactly these segments, in order. */
   readonly isIntact: boolean;
   readonly missing: readonly Span[];
   /** Replaced by other content. */
@@ -35,7 +35,10 @@ export interface SegmentsReport {
    * remux.
    */
   readonly isRemux?: boolean | undefined;
-  /** The tracks that the file's container has played otherwise than the recording's; absent if there are none. */
+  /**
+   * The tracks that the file's container tells players to play differently from the recording's; absent if there are
+   * none.
+   */
   readonly playback?: readonly PlaybackChange[] | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What the header of a fragmented MP4 and its fragments say of the tracks (ISO 14496-12 §8). */
+/** Reads the tracks from the header of a fragmented MP4 and from its fragments (ISO 14496-12 §8). */
 import { concatBytes, equalBytes } from "../bytes.ts";
 import { type Box, boxAt, boxesIn } from "./boxes.ts";
 
@@ -7,14 +7,14 @@ export interface Track {
   readonly timescale: number;
   /** The default duration of a sample in ticks, used if its fragment gives none (§8.8.3). */
   readonly usual: number;
-  /** All that the header says of it. */
+  /** The track's whole description in the header. */
   readonly description: Uint8Array;
 }
 
 export interface Movie {
   /** By their numbers (§8.3.2), in their order. */
   readonly tracks: ReadonlyMap<number, Track>;
-  /** What the header says of all tracks, such as the picture's rotation. */
+  /** The header fields that apply to all tracks, such as the picture's rotation. */
   readonly common: Uint8Array;
 }
 

@@ -1,7 +1,6 @@
 /**
  * A recording in a proof file: all of its marks, or some with the hashes that prove they belong to the same tree. The
- * statement signs the tree's size and root hash (RFC 9162 §2.1.1), so nothing here is believed that the issuer did not
- * sign.
+ * statement signs the tree's size and root hash (RFC 9162 §2.1.1), so only data that the issuer signed is trusted.
  */
 import { asArray, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";

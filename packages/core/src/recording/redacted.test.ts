@@ -43,7 +43,7 @@ test("original and changed channels are distinguished, with their seconds", asyn
   assert.deepEqual(added, []);
 });
 
-test("nothing that the redactor put into a channel passes as original", async () => {
+test("no content that the redactor put into a channel is reported as original", async () => {
   const channels = (spans: SegmentsReport["parts"] = []): (number | undefined)[] => [
     ...new Set(spans.map(({ channel }) => channel)),
   ];

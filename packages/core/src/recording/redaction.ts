@@ -1,4 +1,4 @@
-/** What the signer of a redacted file states about it (docs/format/recording.md, "Redacted file"). */
+/** The signer's claims about a redacted file (docs/format/recording.md, "Redacted file"). */
 import { asArray, asBytes, asText, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
 import type { SegmentsReport, Span } from "./differences.ts";

@@ -1,4 +1,4 @@
-/** Checks what a proof's renewals show by themselves: that each covers a proof of the same entry, and who signed it. */
+/** Checks a proof's renewals without a trust file: that each covers a proof of the same entry, and who signed it. */
 import { ml_dsa87 } from "@noble/post-quantum/ml-dsa.js";
 import { equalBytes } from "../bytes.ts";
 import { AttestryError } from "../errors.ts";

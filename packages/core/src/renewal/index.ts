@@ -1,4 +1,4 @@
-/** `@attestry/core/renewal`: what it takes to renew proofs. `verify()` follows renewals by itself. */
+/** `@attestry/core/renewal`: the functions for renewing proofs. `verify()` follows renewals by itself. */
 export { type CheckedRenewal, checkRenewals, checkSeal } from "./check.ts";
 export * from "./renewal.ts";
 export { asRenewalHash, type RenewalHash, renewalHashes } from "./rule.ts";

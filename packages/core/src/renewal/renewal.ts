@@ -10,7 +10,7 @@ import { parseStatement, withUnprotected } from "../statement/statement.ts";
 import type { Imprint } from "../timestamp/digest.ts";
 import { type Covered, hashFunctions } from "./tree.ts";
 
-/** What is signed and stamped. */
+/** The part of a renewal that is signed and time-stamped. */
 export interface RenewalHead {
   /** The hash algorithm. A string, since a later version may write names that `RenewalHash` lacks. */
   readonly hash: string;
@@ -25,7 +25,7 @@ export interface RenewalSignature {
   readonly signature: Uint8Array;
 }
 
-/** What all proofs of one renewal share. */
+/** The part that all proofs of one renewal share. */
 export interface Seal extends RenewalHead {
   readonly signatures: readonly RenewalSignature[];
   /** RFC 3161 tokens, DER. */

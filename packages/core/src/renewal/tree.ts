@@ -13,7 +13,7 @@ export const hashFunctions: Readonly<Record<RenewalHash, HashFunction & { create
   "SHA-512": sha512,
 };
 
-/** What a renewal covers of one record. */
+/** The data of one record that a renewal covers. */
 export interface Covered {
   /** The whole proof file, with its earlier renewals. */
   readonly proof: Uint8Array;
@@ -31,7 +31,7 @@ export function renewalRoot(hash: HashFunction, leaf: Uint8Array, path: readonly
 
 export interface RenewalTree {
   readonly root: Uint8Array;
-  /** From the sibling of that leaf up. */
+  /** The leaf's path, from its sibling up. */
   path(index: number): Uint8Array[];
 }
 

@@ -1,4 +1,4 @@
-/** `@attestry/core/row`: what a guard registers, and the proofs of its rows (docs/format/guard.md). */
+/** `@attestry/core/row`: the documents that a guard registers, and the proofs of its rows (docs/format/guard.md). */
 export {
   encodeRowProof,
   hashCell,

@@ -31,7 +31,7 @@ export function hashCell(salt: Uint8Array, text: string | null): Uint8Array {
   return sha256(concatBytes(Uint8Array.of(2), salt, Uint8Array.of(text === null ? 0 : 1), encodeUtf8(text ?? "")));
 }
 
-/** What the proof of a row says. */
+/** The contents of a row's proof. */
 export interface ShownRow {
   readonly guard: string;
   /** The scan's number, and its time by the guard's clock. */
@@ -80,7 +80,7 @@ export function isRowProof(text: string): boolean {
 }
 
 export interface ReadRowProof {
-  /** What the proof claims. It is proved only if `verify()` then accepts `proof` and `digest`. */
+  /** The row that the proof claims. It is proved only if `verify()` then accepts `proof` and `digest`. */
   readonly row: ShownRow & { readonly key: readonly string[]; readonly hidden: number };
   /** For `verify()`: the proof file, and a digest that is the statement's only if the row is as the scan had it. */
   readonly proof: Uint8Array;

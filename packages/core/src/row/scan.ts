@@ -22,7 +22,7 @@ export function hashDocument(text: string): string {
 
 export interface Scan {
   readonly guard: string;
-  /** From 1. */
+  /** The scan's number, starting at 1. */
   readonly number: number;
   /** `scan`: every row was read. `stream`: the changes of logical replication were applied to the previous state. */
   readonly kind: "scan" | "stream";
@@ -68,7 +68,7 @@ export function parseScan(text: string): Scan {
 
 export interface Column {
   readonly name: string;
-  /** As the source names it. */
+  /** The column's type, as the source names it. */
   readonly type: string;
 }
 

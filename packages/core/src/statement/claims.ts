@@ -1,4 +1,4 @@
-/** What a statement says of a file, and the bounds of each claim. `statement.ts` signs and reads them. */
+/** A statement's claims about a file, and the bounds of each claim. `statement.ts` signs and reads them. */
 import { asArray, asBytes, asInteger, asText, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";
 import type { QuotedCheckpoint } from "../note/quoted.ts";
@@ -8,7 +8,7 @@ import { isAllSeen } from "../unseen.ts";
 import type { StatedFact } from "./facts.ts";
 import type { MapRootClaim } from "./map-root.ts";
 
-/** What an issuer says of a file. */
+/** An issuer's claims about a file. */
 export interface StatementClaims {
   /** CWT `iss`: a URI of the issuer; 1 to 8,192 characters. */
   readonly issuer: string;
@@ -20,7 +20,7 @@ export interface StatementClaims {
   readonly digest: Uint8Array;
   /** Media type of the file (RFC 9995 label 259). */
   readonly contentType?: string;
-  /** What this statement does to an earlier one. */
+  /** Set if this statement supersedes or revokes an earlier one. */
   readonly relation?: Relation;
   /** A checkpoint that the issuer had seen: nobody knows a root hash before its tree exists, so it was signed after that. */
   readonly after?: QuotedCheckpoint;
@@ -32,7 +32,7 @@ export interface StatementClaims {
   readonly frames?: RecordingHead;
   /** For a redacted file: the recording that it was made from, and why. */
   readonly redaction?: Redaction;
-  /** For an event: what it adds to the map of current state (`map/`). */
+  /** For an event: the facts that it adds to the map of current state (`map/`). */
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */
   readonly also?: readonly string[];
@@ -40,7 +40,7 @@ export interface StatementClaims {
   readonly mapRoot?: MapRootClaim;
 }
 
-/** A record as an extract has it; the history beside the statement must lead to it. */
+/** The version of a record that an extract shows. The history beside the statement must lead to it. */
 export interface ExtractedRecord {
   /** "land"; 1 to 512 characters. */
   readonly register: string;
@@ -52,12 +52,12 @@ export interface ExtractedRecord {
   readonly step: Uint8Array;
 }
 
-/** A later statement that replaces or takes back an earlier one. */
+/** A later statement's link to the earlier one that it supersedes or revokes. */
 export interface Relation {
   readonly kind: "supersedes" | "revokes";
   /** Leaf hash of the earlier entry: 32 bytes. */
   readonly target: Uint8Array;
-  /** Why, for people; 1 to 512 characters, no personal data. */
+  /** The reason, as readable text; 1 to 512 characters, no personal data. */
   readonly reason: string;
 }
 

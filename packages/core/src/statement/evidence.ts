@@ -18,7 +18,7 @@ export interface Evidence {
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
-  /** For a recording: what hardware says of the code that had the key (`encodeEvidenceBundle`). */
+  /** For a recording: hardware evidence of the code that had the key (`encodeEvidenceBundle`). */
   readonly hardware?: Uint8Array;
   /**
    * A bundle of collateral for `hardware`, obtained at registration because the original collateral was missing or had

@@ -1,6 +1,6 @@
 /**
- * `@attestry/core/statement`: what reading a statement and checking its signature takes, without the verifier. A thread
- * that does only this needs 7 MiB less.
+ * `@attestry/core/statement`: the functions for reading a statement and checking its signature, without the verifier. A
+ * thread that does only this needs 7 MiB less.
  */
 export { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
 export { type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";

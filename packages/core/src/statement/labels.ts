@@ -11,7 +11,7 @@ export const label = {
   cwtClaims: 15,
   x5chain: 33,
   x5t: 34,
-  /** Hash envelope (RFC 9995): algorithm of the payload hash, content type of what was hashed, where it can be had. */
+  /** Hash envelope (RFC 9995): algorithm of the payload hash, content type of the hashed content, and its location. */
   payloadHashAlg: 258,
   preimageContentType: 259,
   payloadLocation: 260,
@@ -45,8 +45,8 @@ export const label = {
   /** In the statement's header, in a notary's answer: why the notary cannot rule out further later statements. */
   laterUnknown: -65_631,
   /**
-   * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. Of COSE's
-   * labels for private use, since older versions ignore unknown integers, and refuse unknown names.
+   * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. The label is a
+   * private-use integer, since older versions ignore unknown integers, and refuse unknown names.
    */
   history: -70_001,
   /** The tree of a recording's segments: [size, root hash]. Attestry's own; see docs/format/recording.md. */

@@ -1,7 +1,8 @@
 /**
  * The proof file (`deed.pdf.proof`): a SCITT Transparent Statement (RFC 9943 §7), that is the signed statement with its
- * receipts in the unprotected header. Beside them travel the issuer's key or certificates, and proof files of later
- * statements about the same entry. Everything needed to verify offline is in it, and nothing in it is trusted by itself.
+ * receipts in the unprotected header. That header also has the issuer's key or certificates, and proof files of later
+ * statements about the same entry. Everything needed to verify offline is in it, and nothing in it is trusted by
+ * itself.
  */
 import { equalBytes } from "../bytes.ts";
 import {
@@ -72,7 +73,7 @@ export interface ProofFileParts {
 
 export function encodeProofFile(parts: ProofFileParts): Uint8Array {
   const unprotected: CborMap = encodeEvidence(parts.evidence);
-  if (parts.statement.signedChain !== undefined) unprotected.delete(label.x5chain); // RFC 9052 §3: not in both
+  if (parts.statement.signedChain !== undefined) unprotected.delete(label.x5chain); // RFC 9052 §3: a label must not be in both headers
   // RFC 9942 §2: the label is left out when there is no receipt.
   if (parts.receipts.length > 0) unprotected.set(label.receipts, [...parts.receipts]);
   if (parts.later !== undefined && parts.later.length > 0) unprotected.set(label.later, [...parts.later]);

@@ -42,7 +42,7 @@ const maxPathLength = 64;
  */
 const maxProofsOfTime = 16;
 
-/** What the log signs beside the root. */
+/** The claims that the log signs together with the root. */
 export interface ReceiptClaims {
   /** CWT `iss` and `sub`: the log's origin, as its checkpoints name it. */
   readonly origin: string;
@@ -97,7 +97,7 @@ export function encodeReceiptHeader(claims: ReceiptClaims): Uint8Array {
   );
 }
 
-/** What the log signs, once per checkpoint: the detached payload is the root hash (RFC 9942 §5.2.1). */
+/** The bytes that the log signs, once per checkpoint: the detached payload is the root hash (RFC 9942 §5.2.1). */
 export function receiptToBeSigned(protectedBytes: Uint8Array, rootHash: Uint8Array): Uint8Array {
   return sigStructure(protectedBytes, rootHash);
 }
@@ -268,7 +268,10 @@ function parseTreeEvidence(unprotected: CborMap): TreeEvidence {
   };
 }
 
-/** The root hash that the receipt's inclusion proof gives for that leaf: what its signature must be over. @throws VERIFY_INCLUSION */
+/**
+ * The root hash that the receipt's inclusion proof gives for that leaf: the receipt's signature must be over this hash.
+ * @throws VERIFY_INCLUSION
+ */
 export function receiptRoot(receipt: Receipt, leafHash: Uint8Array): Uint8Array {
   return rootFromInclusion({ index: receipt.index, size: receipt.size, leafHash, path: receipt.path });
 }

@@ -63,7 +63,7 @@ export function parseKeyName(header: CborMap, leaf: Uint8Array | undefined): Key
       throw new AttestryError(code, "The x5t is not a SHA-256 hash.");
     return { kind: "x5t", thumbprint: asBytes(hash, "The x5t's hash", code, 32) };
   }
-  // Beside certificates, a kid that is no key thumbprint is only a hint (RFC 9052 §3.1).
+  // Beside certificates, a kid that is not a key thumbprint is only a hint (RFC 9052 §3.1).
   const isThumbprint = kid instanceof Uint8Array && kid.length === 32;
   if (leaf !== undefined && !isThumbprint) return { kind: "x5t", thumbprint: sha256(leaf) };
   return { kind: "kid", thumbprint: asBytes(kid, "The kid", code, 32) };

@@ -51,7 +51,7 @@ async function withHeader(change: (header: CborMap) => void): Promise<Uint8Array
   return encodeSign1({ ...sign1, protectedBytes: encodeCbor(sign1.protectedHeader) });
 }
 
-test("what is signed is what is read back", async () => {
+test("the signed claims are read back unchanged", async () => {
   const name = fc.string({ minLength: 1, maxLength: 100 }).filter((text) => text.trim().length > 0);
   const relation = fc.record(
     {
@@ -99,8 +99,8 @@ test("the entry is the statement with its unprotected header emptied, and nothin
   assert.deepEqual({ ...parseSign1(entry), unprotected: null }, { ...parseSign1(signed), unprotected: null });
 });
 
-test("a chain travels as x5chain, and its first certificate is named by x5t", async () => {
-  const chain = [encodeUtf8("leaf"), encodeUtf8("ca")]; // bytes are not looked into here
+test("a chain is stored as x5chain, and its first certificate is named by x5t", async () => {
+  const chain = [encodeUtf8("leaf"), encodeUtf8("ca")]; // the certificates' bytes are not parsed here
   for (const certificates of [chain, chain.slice(0, 1)]) {
     const statement = parseStatement(await signStatement(claims, signer, { chain: certificates }));
     assert.deepEqual(statement.key, { kind: "x5t", thumbprint: sha256(encodeUtf8("leaf")) });

@@ -164,7 +164,7 @@ test("a stamp of other data, or of another digest of it, is refused", async () =
   });
 });
 
-test("the nonce that was sent must come back", async () => {
+test("the token must repeat the nonce that was sent", async () => {
   const infoRest = [derInteger(0xcafe)];
   await accepts({ infoRest }, { nonce: Uint8Array.of(0, 0xca, 0xfe) });
   await accepts({ infoRest });
@@ -178,7 +178,7 @@ test("a stamp later than the given upper bound is refused", async () => {
   await refuses("time", {}, { at: Number.NaN, askOpenssl: false });
 });
 
-test("the chain must have been valid at the stamp's time, whatever came after", async () => {
+test("the chain must have been valid at the stamp's time, even if it expired later", async () => {
   const [start, end] = [noon("2026-05-01"), noon("2026-06-01")];
   const short = await issueAuthority({ by: root, notBefore: start, notAfter: end });
   await accepts({ authority: short, time: "20260520120000Z" }, { askOpenssl: false });
@@ -341,7 +341,7 @@ test("the signer's certificate must be included, and may be named by its key", a
   await refuses("signer", { certificates: [other.der] });
   await refuses("signer", { certificates: [] });
   const keyId = new Uint8Array(parseSubjectKeyId(authority.der));
-  await accepts({ signerVersion: 3, signerId: derElement(0x80, keyId) }, { askOpenssl: false }); // openssl's PKCS #7 lacks it
+  await accepts({ signerVersion: 3, signerId: derElement(0x80, keyId) }, { askOpenssl: false }); // openssl's PKCS #7 code does not support this
   await refuses("signer", { signerVersion: 3, signerId: derElement(0x80, keyId.toReversed()) });
   await refuses("malformed", { signerVersion: 1, signerId: derElement(0x80, keyId) });
   await refuses("malformed", { signerVersion: 3 }, { askOpenssl: false });

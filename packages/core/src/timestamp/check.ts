@@ -17,7 +17,7 @@ import { infoType, parseTimeStampToken, type TimeStampToken } from "./token.ts";
 export interface CheckTimeStampOptions {
   /** DER; with the authority's certificates in it, as `certReq` asks for. */
   readonly token: Uint8Array;
-  /** What it must be a stamp of. */
+  /** The imprint that the token must cover. */
   readonly imprint: Imprint;
   /** Trusted certificates, DER. */
   readonly roots: readonly Uint8Array[];
@@ -69,7 +69,7 @@ export async function checkTimeStamp(options: CheckTimeStampOptions): Promise<Ti
 function checkInfo(info: TimeStampInfo, { imprint, nonce, at }: CheckTimeStampOptions): void {
   if (info.imprint.algorithm !== imprint.algorithm || !equalBytes(info.imprint.digest, imprint.digest))
     throw fault("imprint", "The time stamp is of other data.");
-  // §2.4.2: a nonce that was sent must come back.
+  // §2.4.2: the token must repeat the nonce that was sent.
   if (nonce !== undefined && !(info.nonce !== undefined && equalBytes(info.nonce, integerContents(nonce))))
     throw fault("nonce", "The time stamp is not the answer to this request.");
   if (at !== undefined && !(info.time <= at)) throw fault("time", "The time stamp has a later time than possible.");
@@ -121,7 +121,7 @@ const rsaEncryption = "1.2.840.113549.1.1.1";
 function parseScheme({ signatureAlgorithm }: Signer, digest: DigestName, authority: Certificate): SignatureScheme {
   const reader = new DerReader(signatureAlgorithm).inside();
   if (reader.oid() === rsaEncryption) {
-    reader.optional(tag.null); // some leave it out
+    reader.optional(tag.null); // some authorities omit the NULL parameter
     reader.end();
     return { name: "RSASSA-PKCS1-v1_5", hash: digest };
   }

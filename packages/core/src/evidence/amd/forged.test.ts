@@ -1,4 +1,4 @@
-/** Each check of an SEV-SNP report, on a machine in software. */
+/** Tests each check of an SEV-SNP report, on a simulated machine. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { amdPlatform } from "../../../test-kit/amd-platform.ts";
@@ -19,7 +19,7 @@ const appraise = (bytes: Uint8Array, change: Partial<AmdCollateral> = {}) =>
   );
 const signedWith = (edit: (report: Buffer) => void) => () => appraise(own.report(data, { edit }));
 
-test("an SEV-SNP report counts only as it was signed by a chip that a trusted root certifies", async () => {
+test("an SEV-SNP report is accepted only if it is unchanged and signed by a chip that a trusted root certifies", async () => {
   await assertOutcomes({
     unchanged: ["accepted", () => appraise(report)],
     "other data": ["VERIFY_EVIDENCE_SIGNATURE", () => appraise(withChangedByte(report, 0x50))],

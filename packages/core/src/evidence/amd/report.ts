@@ -3,7 +3,7 @@ import { concatBytes } from "../../bytes.ts";
 import { malformed } from "../reader.ts";
 
 export interface SnpReport {
-  /** What the guest's owner allows; bit 18: a migration agent, bit 19: debugging. */
+  /** The guest's policy flags; bit 18: a migration agent, bit 19: debugging. */
   readonly policy: bigint;
   /** 0 is the most privileged level of the guest. */
   readonly vmpl: number;

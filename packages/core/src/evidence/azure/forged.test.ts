@@ -1,4 +1,4 @@
-/** Each check of an Azure confidential machine, on hardware and a virtual TPM in software. */
+/** Tests each check of an Azure confidential machine, on simulated hardware and a simulated virtual TPM. */
 import assert from "node:assert/strict";
 import { createHash, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { test } from "node:test";

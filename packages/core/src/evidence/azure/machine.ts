@@ -41,7 +41,7 @@ export async function appraiseAzureMachine(
 }
 
 /**
- * Adds what the virtual TPM says to what the hardware says of the paravisor.
+ * Adds the virtual TPM's measurements to the hardware's appraisal of the paravisor.
  * @param key the TPM's attestation key, which the hardware report binds
  */
 export async function withTpmQuote(

@@ -45,7 +45,7 @@ function tokenOf(service: Issued, claims: object, header: object = {}): Uint8Arr
   return encodeUtf8(`${text}.${encodeBase64Url(new Uint8Array(sign("sha256", Buffer.from(text), key)))}`);
 }
 
-/** A report in the form of Windows; its own signature is checked by the service alone. */
+/** A report in Windows' format. Only the service checks the report's own signature. */
 function vbsReport(imageId: Buffer, authorId: Buffer, flags = 0): Uint8Array {
   const bytes = Buffer.alloc(24 + 224 + 256);
   for (const [offset, value] of [bytes.length, 1, 1, 224, 256, 0, 224, 1].entries())

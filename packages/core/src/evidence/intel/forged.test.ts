@@ -26,7 +26,7 @@ for (const kind of ["sgx", "tdx"] as const) {
   const issuedWith = (change: CollateralOptions) => async () =>
     appraiseQuote(quote, await own.collateral(change), options);
 
-  test(`a ${kind} quote counts only as it was signed, by keys that lead to a trusted root`, async () => {
+  test(`a ${kind} quote is accepted only if it is unchanged and signed by keys that lead to a trusted root`, async () => {
     const { body, quotingEnclave } = parseQuote(quote);
     const changing = (part: Uint8Array) => () =>
       appraiseQuote(withChangedByte(quote, part.byteOffset - quote.byteOffset), undefined, options);

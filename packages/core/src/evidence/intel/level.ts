@@ -75,7 +75,7 @@ function none(what: string): never {
   throw new AttestryError("VERIFY_EVIDENCE_LEVEL", `The machine's ${what} is older than all of Intel's TCB levels.`);
 }
 
-/** A machine is no better than its worst component. */
+/** A machine's level is that of its worst component. */
 function worse(one: Ranked, other: Ranked): Ranked {
   return {
     level: worseLevel(one.level, other.level),

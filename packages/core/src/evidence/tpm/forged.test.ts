@@ -1,4 +1,4 @@
-/** Each check of a TPM's quote, on a TPM in software. */
+/** Tests each check of a TPM's quote, on a simulated TPM. */
 import assert from "node:assert/strict";
 import { KeyObject } from "node:crypto";
 import { test } from "node:test";
@@ -16,7 +16,7 @@ const root = await issue({ subject: "CN=fleet", ca: {} });
 const stranger = await issue({ subject: "CN=tpm" });
 
 for (const kind of ["P-256", "RSA 2048"] as const)
-  test(`a TPM's quote counts only as it was signed by a trusted ${kind} key, with the PCRs that it covers`, async () => {
+  test(`a TPM's quote is accepted only if it is unchanged and signed by a trusted ${kind} key, with the PCRs that it covers`, async () => {
     const tpm = await issue({ subject: "CN=tpm", by: root, kind });
     const bare = ({ der }: Issued) => ({ spki: parseCertificate(der).subjectKey.spki });
     const chain = (...all: Issued[]) => ({ certificates: encodeUtf8(pem(...all.map(({ der }) => der))) });

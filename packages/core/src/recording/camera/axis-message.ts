@@ -1,6 +1,6 @@
 /**
- * One message of Axis's signed video, the predecessor of ONVIF Media Signing. It has no specification but its source:
- * AxisCommunications/signed-video-framework (feature-description.md, sv_tlv.c, and legacy/ for the first format).
+ * One message of Axis's signed video, the predecessor of ONVIF Media Signing. Its only specification is its source
+ * code: AxisCommunications/signed-video-framework (feature-description.md, sv_tlv.c, and legacy/ for the first format).
  */
 import { encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { type GroupFacts, hashesIn, hashLength, type Layout, type Message, readFields, sizedAt } from "./message.ts";

@@ -1,4 +1,4 @@
-/** A camera's message in its video, as ONVIF Media Signing and Axis's signed video have it in common. */
+/** The common form of a camera's message in ONVIF Media Signing and in Axis's signed video. */
 
 export interface Message {
   readonly standard: "ONVIF Media Signing" | "Axis signed video";

@@ -6,7 +6,7 @@ export interface CameraSignature {
   readonly standard: "ONVIF Media Signing" | "Axis signed video" | "C2PA";
   /** `good`: all of the content is as it was signed; `open`: that cannot be checked here. */
   readonly status: "good" | "bad" | "open";
-  /** In words, for the report. */
+  /** The finding as text, for the report. */
   readonly detail: string;
 }
 

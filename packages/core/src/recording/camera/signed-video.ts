@@ -50,7 +50,7 @@ export interface SignedVideo {
 
 /** A slice or a message that no signature has covered yet. */
 interface Open {
-  /** Its position among all of them. */
+  /** Its position among all slices and messages. */
   readonly at: number;
   readonly hash: Uint8Array;
   /** SHA-256 of the unit itself. */

@@ -1,4 +1,4 @@
-/** The hash of an MP4 file's boxes (C2PA 2.2 §18.6.2), and what it leaves out. */
+/** The hash of an MP4 file's boxes (C2PA 2.2 §18.6.2), and the ranges that it excludes. */
 import type { CborValue } from "../../../cose/cbor.ts";
 import type { DigestName } from "../../../timestamp/digest.ts";
 import type { Content } from "../../content.ts";
@@ -17,7 +17,7 @@ export interface BoxRules {
 export interface BoxHash {
   readonly hash: Uint8Array;
   readonly roots: readonly BoxRange[];
-  /** What is left out and could change what a player shows. */
+  /** Excluded ranges that could change what a player shows. */
   readonly gaps: readonly Gap[];
 }
 
@@ -39,7 +39,7 @@ export async function hashBoxes(content: Content, { digest, exclusions, hasOffse
     if (hasOffsets) hasher.update(offset);
     await hashStretch(hasher, content, root, own);
   }
-  // what follows the last whole box
+  // the bytes after the last whole box
   await hashStretch(hasher, content, { from: roots.at(-1)?.to ?? 0, to: content.size }, []);
   return { hash: hasher.digest(), roots, gaps: gaps.flat() };
 }

@@ -83,7 +83,7 @@ function parseExclusion(item: CborValue): Exclusion {
   };
 }
 
-/** Some programs write null for what is absent. */
+/** Some programs write null for an absent member. */
 function isThere(map: CborMap, name: string): boolean {
   return (map.get(name) ?? null) !== null;
 }

@@ -18,11 +18,11 @@ export interface Manifest {
   readonly box: Superbox;
   /** Whether it is an update manifest: it only extends an earlier one, and only that one is bound to the content. */
   readonly isUpdate: boolean;
-  /** CBOR: what is signed. */
+  /** The signed claim, in CBOR. */
   readonly claim: Uint8Array;
   /** A COSE_Sign1. */
   readonly signature: Uint8Array;
-  /** The program that claims to have made it. */
+  /** The program that claims to have made the manifest. */
   readonly program: string | undefined;
   readonly assertions: readonly Assertion[];
   /** The addresses of its ingredients' assertions that its signer removed. */

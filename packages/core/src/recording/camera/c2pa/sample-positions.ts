@@ -1,7 +1,7 @@
 /**
  * Whether the positions of an MP4 file's samples follow from what is signed. Older signers leave the table of positions
- * out of the hash, since adding the credentials moves the samples (C2PA 1.2 §17.4). Whoever edits that table can make a
- * player show other bytes, such as those of the credentials' own box.
+ * out of the hash, since adding the credentials moves the samples (C2PA 1.2 §17.4). An attacker who edits that table
+ * can make a player show other bytes, such as those of the credentials' own box.
  */
 import type { Content } from "../../content.ts";
 import { samplesOfTracks } from "../video/mp4.ts";

@@ -73,7 +73,7 @@ function openStore(bytes: Uint8Array): Superbox {
   return store;
 }
 
-/** What is in each segment before its part of the box: marker, length, "JP", number of the box, number of the part. */
+/** The bytes in each segment before its part of the box: marker, length, "JP", box number, part number. */
 const segmentHeader = 12;
 
 /** Limit on JPEG segments. A store of the maximum size needs a thousand, and the file's other data only a few. */

@@ -94,7 +94,7 @@ async function* piecesOf(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
     }
     rest = bytes.subarray(from);
     if (rest.length > mostBytes) {
-      yield rest; // its hash is wrong, so it counts as changed
+      yield rest; // this unit's hash is wrong, so it counts as changed
       [rest, isInUnit] = [new Uint8Array(), false];
     }
   }
