@@ -38,6 +38,19 @@ export function fileError(error: unknown, path: string, action: string): Attestr
   return new AttestryError(code, `${path} cannot be ${action}: ${reason}.`, { data, cause: error });
 }
 
+/** Errors that a wrong path or wrong permissions cause. They do not pass by themselves. */
+const wrongPath = new Set(["ENOTDIR", "EISDIR", "EEXIST", "EACCES", "EPERM", "EROFS", "ENAMETOOLONG", "ELOOP"]);
+
+/**
+ * As `fileError`, for a service that tries again: every error is UNAVAILABLE_STORAGE, unless the path or its permissions
+ * are wrong.
+ */
+export function storageError(error: unknown, path: string, action: string): AttestryError {
+  const named = fileError(error, path, action);
+  if (isAttestryError(error) || wrongPath.has(errnoOf(error))) return named;
+  return new AttestryError("UNAVAILABLE_STORAGE", named.message, { data: { path }, cause: error });
+}
+
 /** Any thrown value as an AttestryError; FATAL_INTERNAL for unexpected ones. */
 export function asAttestryError(error: unknown): AttestryError {
   if (isAttestryError(error)) return error;

@@ -3,7 +3,7 @@ import { readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { dirname, extname, join, relative, resolve, sep } from "node:path";
 import type { MirrorStore } from "@attestry/core/mirror";
 import { writeAtomically } from "@attestry/files";
-import { fileError } from "../errors.ts";
+import { storageError } from "../errors.ts";
 
 /** The HTTP headers that an object store serves with a file. A web server in front of a folder sets its own. */
 export interface WebHeaders {
@@ -70,7 +70,7 @@ function folderStore(root: string): MirrorStore {
   const refuse =
     (name: string, action: string) =>
     (error: unknown): never => {
-      throw fileError(error, join(root, name), action);
+      throw storageError(error, join(root, name), action);
     };
   const unlessMissing = (name: string) => (error: NodeJS.ErrnoException) =>
     error.code === "ENOENT" ? undefined : refuse(name, "read")(error);
