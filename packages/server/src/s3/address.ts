@@ -50,6 +50,15 @@ export function parseEndpoint(text: string): URL {
 
 const bareHost = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");
 
+/** The endpoint that the environment names, if any. */
+export function namedEndpoint(env: Environment): string | undefined {
+  return env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"] || undefined;
+}
+
+export function isAmazon({ hostname }: URL): boolean {
+  return /\.amazonaws\.com(\.cn)?$/.test(hostname);
+}
+
 export function amazonEndpoint(service: "s3" | "sts", region: string): URL {
   return new URL(`https://${service}.${region}.amazonaws.com${region.startsWith("cn-") ? ".cn" : ""}`);
 }
@@ -60,7 +69,6 @@ export function amazonEndpoint(service: "s3" | "sts", region: string): URL {
  * servers take it in the path.
  */
 export function bucketUrl(bucket: string, region: string, endpoint: URL = amazonEndpoint("s3", region)): string {
-  if (/\.amazonaws\.com(\.cn)?$/.test(endpoint.hostname) && !bucket.includes("."))
-    return `https://${bucket}.${endpoint.host}`;
+  if (isAmazon(endpoint) && !bucket.includes(".")) return `https://${bucket}.${endpoint.host}`;
   return `${endpoint.href.replace(/\/+$/, "")}/${bucket}`;
 }

@@ -1,6 +1,6 @@
 /** `@attestry/server/s3`: a small client for one bucket of Amazon S3, or of a server that speaks its API (docs/s3.md). */
 import { AttestryError } from "@attestry/core";
-import { type Environment, isRegion, parseEndpoint, parseS3Address } from "./address.ts";
+import { type Environment, isRegion, namedEndpoint, parseEndpoint, parseS3Address } from "./address.ts";
 import { credentialSource } from "./credentials.ts";
 import { createListing, type Listing } from "./listing.ts";
 import { createRequests, maxFileSize, type S3Answer } from "./requests.ts";
@@ -63,7 +63,7 @@ export function openBucket(options: BucketOptions): Bucket {
   const { bucket, prefix } = parseS3Address(options.url);
   const region = options.region ?? (env["AWS_REGION"] || env["AWS_DEFAULT_REGION"] || "us-east-1");
   if (!isRegion(region)) throw new AttestryError("USAGE", "The region of S3 must be a name such as us-east-1.");
-  const named = options.endpoint ?? (env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"]);
+  const named = options.endpoint ?? namedEndpoint(env);
   const endpoint = named ? parseEndpoint(named) : undefined;
   const credentials = credentialSource(env, region, options.credentialsFile);
   const requests = createRequests({ bucket, region, endpoint, credentials, patience });

@@ -8,9 +8,11 @@ import { checkRestored, retire, retiredName, whyRetired } from "../../folder/fol
 import { noteBackup } from "../../folder/last-backup.ts";
 import { createFileSigner, listKeyFiles } from "../../keys/file-signer.ts";
 import { version } from "../../system/version.ts";
+import { readVaultConfig } from "../../vault/config.ts";
 import { fitOfKeyring, lackedByVault, lacksKey, vaultLacksKey } from "../../vault/keyring-fit.ts";
 import { openKeysToRead } from "../../vault/open-keys.ts";
 import { readAlarms } from "../alarms/stored.ts";
+import { checkApart } from "./apart.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { diskError } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
@@ -124,7 +126,13 @@ export async function backUp(options: BackupOptions): Promise<BackupResult> {
   };
 }
 
-async function checkOptions({ data, location, keysLocation = location, passphrase }: BackupOptions): Promise<void> {
+async function checkOptions({
+  data,
+  location,
+  keysLocation = location,
+  passphrase,
+  env,
+}: BackupOptions): Promise<void> {
   checkRestored(data);
   const real = (path: string): string =>
     existsSync(path) || path === dirname(path) ? realpathSync(path) : join(real(dirname(path)), basename(path));
@@ -134,6 +142,8 @@ async function checkOptions({ data, location, keysLocation = location, passphras
         "USAGE",
         `${one} is in the data folder, and would be lost with it. Choose another location.`,
       );
+  const { objects } = readVaultConfig(dataFolder(data).vaultConfig);
+  for (const one of [location, keysLocation]) checkApart(one, objects, env ?? process.env);
   // Tests the passphrase on a log key, since a backup encrypted with a mistyped passphrase could never be read.
   const keys = await listKeyFiles(dataFolder(data).keys);
   const key = keys.find(({ path, encrypted }) => encrypted && basename(path).startsWith("log-"));

@@ -94,6 +94,8 @@ test("under Object Lock, notary and backup report the files that an erasure left
   const [kept, erased] = [await server.store(randomContent(1_100_000)), await server.store(randomContent(100))];
   const where = { location: `${backups.url}/notary`, env: backups.env, passphrase: "a long passphrase" };
   await assert.rejects(backUp({ ...where, data, passphrase: undefined }), { code: "USAGE_PASSPHRASE" });
+  for (const inside of [{ location: `${records.url}/backup` }, { location: home, keysLocation: records.url }])
+    await assert.rejects(backUp({ ...where, ...inside, data, env: records.env }), /among the stored records/);
   await backUp({ ...where, data });
 
   const answer = await server.ask("POST", `/v1/objects/${erased.id}/erase`, {

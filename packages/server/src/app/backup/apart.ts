@@ -1,0 +1,45 @@
+/**
+ * Keeps a backup out of the object store's folder that has the stored records. The audit would report each of its files
+ * as tampering, and under a lock they could not be removed again.
+ */
+import { AttestryError } from "@attestry/core";
+import {
+  type Environment,
+  isAmazon,
+  isS3Address,
+  namedEndpoint,
+  parseEndpoint,
+  parseS3Address,
+} from "../../s3/address.ts";
+import type { ObjectsConfig } from "../../vault/named-store.ts";
+
+/** The folders of a backup (docs/format/backup.md). */
+const folders = ["chunks/", "keys/", "objects/", "snapshots/"];
+
+/** Compares addresses only, and sends no request. @throws USAGE */
+export function checkApart(location: string, objects: ObjectsConfig | undefined, env: Environment): void {
+  const records = objects && placeOfRecords(objects);
+  if (records === undefined) return;
+  const backup = isS3Address(location) ? placeOnS3(location, namedEndpoint(env)) : placeInBlobs(location);
+  if (!backup.startsWith(records) && !folders.some((folder) => records.startsWith(backup + folder))) return;
+  const message = `A backup in ${location} would be among the stored records that vault.json names. Choose another bucket or container.`;
+  throw new AttestryError("USAGE", message);
+}
+
+/** Undefined where the settings have no address to compare. */
+function placeOfRecords(objects: ObjectsConfig): string | undefined {
+  if (objects.kind === "s3") return placeOnS3(objects.url, objects.endpoint);
+  if (objects.kind !== "azure-blob" || !("endpoint" in objects)) return undefined;
+  return `${placeInBlobs(objects.endpoint)}${objects.container}/`;
+}
+
+/** At Amazon a bucket's name is unique, whichever endpoint leads to it. */
+function placeOnS3(url: string, endpoint: string | undefined): string {
+  const { bucket, prefix } = parseS3Address(url);
+  const server = endpoint === undefined ? undefined : parseEndpoint(endpoint);
+  return `s3://${server === undefined || isAmazon(server) ? "" : server.host}/${bucket}/${prefix}`;
+}
+
+function placeInBlobs(url: string): string {
+  return (URL.parse(url)?.href ?? url).replace(/\/*$/, "/");
+}
