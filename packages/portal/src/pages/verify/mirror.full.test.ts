@@ -1,9 +1,10 @@
 /** The verifying page of a mirror in a real Chromium: below a path of a plain web server, with the notary gone. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createNotaryClient } from "@attestry/core/client";
 import { serveFolder } from "../../../../cli/test-kit/mirror.ts";
 import { runJson } from "../../../../cli/test-kit/program.ts";
-import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { createIssuer, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { openPage, screenshot, startPortal } from "../../../test-kit/browser.ts";
 import { register, relationTo } from "../../../test-kit/records.ts";
 
@@ -11,6 +12,14 @@ test("a mirror's page gives verdicts, says how old the mirror is, and needs noth
   const server = await startPortal(t);
   const [good, revoked] = [await register(server), await register(server)];
   await register(server, { claims: { relation: relationTo(revoked, "revokes", "issued in error") } });
+  const issuer = createIssuer();
+  const { id } = await server.notary.issuers.addKey(issuer.signer.publicKey);
+  const stolen = await register(server, { issuer });
+  await createNotaryClient({ url: server.url, token: server.token }).revokeIssuer(
+    id,
+    "theft",
+    new Date(Date.now() - 60_000),
+  );
   const home = temporaryFolder(t);
   const [{ asOf }] = (await runJson(["mirror", server.url, "--to", "."], { home })).values;
   await server.close();
@@ -35,5 +44,10 @@ test("a mirror's page gives verdicts, says how old the mirror is, and needs noth
   await page.getByRole("button", { name: "Start over" }).click();
   await page.locator(".verify > .file-drop input").setInputFiles(good.file);
   await page.locator(".verdict", { hasText: "Current as of" }).waitFor();
+
+  await page.getByRole("button", { name: "Start over" }).click();
+  await page.locator(".verify > .file-drop input").setInputFiles([stolen.file, stolen.proof]);
+  const verdict = await page.locator(".verdict", { hasText: "Signer no longer accepted" }).innerText();
+  assert.doesNotMatch(verdict, /may lack some registrations/);
   assert.deepEqual(missing, []);
 });

@@ -137,7 +137,9 @@ function Row({ words, row }: { words: VerifyWords["row"]; row: NonNullable<Answe
 function Beside({ words, answer }: Pick<ResultProps, "words" | "answer">): VNode {
   const { outcome, obstacle, reason, contact, ended, ownEntry, report, others, withdrawn } = answer;
   const isOpen = report?.checks.some(({ name, status }) => name === "later" && status === "unknown") === true;
-  const isTold = ["verified", "registered", "issuer_revoked", "incomplete"].includes(outcome);
+  // A mirror gives no status proof for an entry whose issuer is revoked. That does not mean that it lacks entries.
+  const isSettled = outcome === "issuer_revoked" && answer.mirrorAsOf !== undefined;
+  const isTold = ["verified", "registered", "issuer_revoked", "incomplete"].includes(outcome) && !isSettled;
   return (
     <>
       {reason !== undefined && outcome !== "registered" && (
