@@ -70,7 +70,7 @@ async function mirror({ output, untilInterrupted }: Context, options: Options, a
   if (every === undefined) await pass();
   while (every !== undefined && !signal.aborted) {
     await pass().catch((thrown: unknown) => {
-      // As a service the mirror keeps running if the notary is down or the disk is full, but stops if the log fails a
+      // As a service the mirror keeps running if the notary is down or the disk fails, but stops if the log fails a
       // check.
       const error = asAttestryError(thrown);
       if (error.code.startsWith("VERIFY_") || error.code.startsWith("USAGE")) throw error;
@@ -85,8 +85,8 @@ async function copy(options: MirrorOptions, location: string, output: Output): P
   let [hasPage, noted] = [false, performance.now()];
   const { origin, size, asOf, entries, files } = await mirrorLog({
     ...options,
-    async beforePublishing() {
-      hasPage = await copyPage(portal, options.store);
+    async beforePublishing(isAnew) {
+      hasPage = await copyPage(portal, options.store, isAnew);
     },
     onProgress(done, all) {
       if (performance.now() - noted < progressEvery) return;

@@ -7,6 +7,7 @@ import {
   createNotaryClient,
   type GuardState,
   type NotaryStatus,
+  reachNotary,
   type WitnessSummary,
 } from "@attestry/core/client";
 import type { Command } from "commander";
@@ -17,6 +18,7 @@ import { type AdministratorOptions, addAdministratorOptions, administratorToken 
 import { isLoopback, serverUrl } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { count } from "../terminal/progress.ts";
+import { describeMirror } from "../verify/mirror-age.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
@@ -40,6 +42,7 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   const url = serverUrl(options.server);
   const notary = createNotaryClient({ url });
   const open = await notary.status();
+  if (open.mirror !== undefined) return showMirror(url, options, output);
   const token = open.repairNeeded || open.guardAlarm ? tokenFor(url, options) : undefined;
   const status = token === undefined ? open : await createNotaryClient({ url, token }).status();
   const problem = await notary.checkReady().then(() => undefined, messageOf);
@@ -51,6 +54,19 @@ async function showStatus({ output }: Context, options: Options): Promise<ExitCo
   if (status.repairNeeded) showAlarms(status, output);
   if (status.guardAlarm) showGuards(guards, output);
   return options.check === true && (status.repairNeeded || status.guardAlarm || problem !== undefined) ? 1 : 0;
+}
+
+/** A mirror's size and age come from what the log signed, not from the other members of its status. */
+async function showMirror(url: string, { check }: Options, output: Output): Promise<ExitCode> {
+  const reached = await reachNotary({ url });
+  if ("error" in reached) throw reached.error;
+  const { status, mirror } = reached;
+  const problem = "This is a mirror, which only verifies.";
+  output.value({ ...status, problem });
+  output.line(`log       ${plain(status.origin)}`);
+  output.line(`entries   ${count(status.treeSize)}`);
+  output.line(mirror === undefined ? problem : `${problem} ${describeMirror(mirror.asOf)}`);
+  return check === true ? 1 : 0;
 }
 
 /** The guards that have open alarms; undefined if the token is not allowed to list guards. */

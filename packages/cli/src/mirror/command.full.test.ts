@@ -1,7 +1,7 @@
 /** `attestry mirror`, and the commands that read a mirror with the notary gone. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { mirrorLog } from "@attestry/core/mirror";
@@ -33,7 +33,11 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   service.kill("SIGKILL");
   await once(service, "exit");
   await covered(notary.url, (await readStatus(notary.url)).treeSize);
+  // The cure for damaged files restores the page too, if the portal is built.
+  const assets = globSync("site/assets/*", { cwd: home });
+  for (const name of ["site/progress.json", ...assets.slice(0, 1)]) rmSync(join(home, name));
   const { asOf, code } = await json(`mirror ${notary.url} --to site`);
+  assert.equal(globSync("site/assets/*", { cwd: home }).length, assets.length);
   assert.deepEqual([code, (await json(`mirror ${notary.url} --to a`)).code], [0, 2]);
   const refused = await json(`mirror ${notary.url} --to .`);
   assert.deepEqual([refused.code, existsSync(join(home, "progress.json"))], [2, false], "a folder with other files");
@@ -78,7 +82,10 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   assert.equal((await json("verify b --offline")).verdict, "revoked");
   const report = await json(`monitor ${url} --state m.json`);
   assert.deepEqual([report.verdict, report.mirrorAsOf, report.anchors.length > 0], ["consistent", asOf, true]);
+  const status = await run(["status", "--server", url], { home });
+  assert.match(status.stdout, /This is a mirror, which only verifies. The mirror is \d+ \w+ old/);
   assert.deepEqual(missing, []);
+  assert.match((await run(["notarize", "unknown", "--server", url], { home })).stderr, /It may be a mirror/);
   for (const file of globSync("site/{data,log,v1}/**", { cwd: home, withFileTypes: true }).filter((one) =>
     one.isFile(),
   ))

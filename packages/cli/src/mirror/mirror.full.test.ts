@@ -334,6 +334,27 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
   await assert.rejects(copy(fifth, store), { code: "VERIFY_CONSISTENCY", message: /map of current state/ });
 });
 
+test("a source mirror that is old or damaged, and a notary without a map, are no alarm about the log", async (t) => {
+  const server = await startTestServer(t);
+  const [source, store] = [memoryStore(), memoryStore()];
+  const copyFrom = (files: MirrorStore): Promise<MirrorPass> =>
+    copy({ url: mirrorUrl }, store, { fetch: fetchFrom(files) });
+  await enter(server);
+  await copy(server, source);
+  const old = memoryStore(source.files);
+  await enter(server);
+  await copy(server, source);
+  const damaged = memoryStore(source.files);
+  for (const [name, bytes] of source.files)
+    if (name.startsWith("log/tile/0/")) damaged.files.set(name, bytes.toReversed());
+  await assert.rejects(copyFrom(damaged), { code: "UNAVAILABLE_SERVER", message: /tiles that do not fit/ });
+  await copyFrom(source);
+  await assert.rejects(copyFrom(old), { code: "UNAVAILABLE_SERVER", message: /older than this copy/ });
+
+  const withoutMap: typeof fetch = (url, init) => fetch(String(url).replace(/status\?/, "unknown?"), init);
+  await assert.rejects(copy(server, store, { fetch: withoutMap }), { code: "UNAVAILABLE_SERVER", message: /upgrade/ });
+});
+
 test("of many heads in one second only a few are fetched, and each entry keeps its own time", async (t) => {
   let time = Date.now();
   const server = await startTestServer(t, { clock: () => time });

@@ -29,12 +29,13 @@ const unused = /\.(br|gz)$|^assets\/(import-|sql-wasm)/;
 /**
  * Writes the page unless the mirror has this build already. Earlier builds' assets stay, for pages that are open.
  * @param portal the folder of the built portal
+ * @param isAnew writes it in any case, since the files there may be damaged
  * @returns false if there is no built portal
  */
-export async function copyPage(portal: string, store: MirrorStore): Promise<boolean> {
+export async function copyPage(portal: string, store: MirrorStore, isAnew: boolean): Promise<boolean> {
   if (!existsSync(join(portal, "index.html"))) return false;
   const document = encodeUtf8(forMirror(readFileSync(join(portal, "index.html"), "utf8")));
-  if (equalBytes((await store.get("index.html")) ?? new Uint8Array(), document)) return true;
+  if (!isAnew && equalBytes((await store.get("index.html")) ?? new Uint8Array(), document)) return true;
   const names = globSync(["assets/*", "icon*"], { cwd: portal })
     .map((name) => name.replaceAll(sep, "/"))
     .filter((name) => !unused.test(name));

@@ -183,7 +183,7 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
     // an answer to HEAD has no body
     if (isProblem && bytes.length === 0) return new AttestryError("NOT_FOUND", undefined, { data });
     const message =
-      "No notary answers at this address, or a proxy in front of it does not forward this path. Check the address.";
+      "No notary answers at this address. It may be a mirror, which only verifies, or a proxy that does not forward this path. Check the address.";
     return new AttestryError("UNAVAILABLE_SERVER", message, { data });
   }
   const code = status >= 500 || status === 429 ? "UNAVAILABLE_SERVER" : "MALFORMED_REQUEST";

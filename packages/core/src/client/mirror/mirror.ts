@@ -12,7 +12,7 @@ import { withinRate } from "../many.ts";
 import { indexKey, type Manifest, mirrorFormat, type SignedRoot } from "../mirror-layout.ts";
 import { checkKeys } from "../monitor/keys.ts";
 import { checkExtends, compareHeads, fetchHead, headOf, openLog, openSource, type Source } from "../monitor/log.ts";
-import { Alarm } from "../monitor/result.ts";
+import { Alarm, type MonitorFinding } from "../monitor/result.ts";
 import type { NotaryStatus } from "../resources.ts";
 import { copyEntries, type Pace } from "./copy-entries.ts";
 import { copyHeads } from "./copy-heads.ts";
@@ -32,8 +32,11 @@ export interface MirrorOptions extends Omit<HttpOptions, "token"> {
   /** Ends the pass with UNAVAILABLE_STOPPING. The next one continues from the last save. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((done: number, size: number) => void) | undefined;
-  /** Writes further files, such as a page. It is called when all checks have passed. */
-  readonly beforePublishing?: (() => Promise<void>) | undefined;
+  /**
+   * Writes further files, such as a page. It is called when all checks have passed.
+   * @param isAnew whether this pass copied everything, as the cure for damaged files does
+   */
+  readonly beforePublishing?: ((isAnew: boolean) => Promise<void>) | undefined;
 }
 
 export interface MirrorPass {
@@ -48,27 +51,40 @@ export interface MirrorPass {
 
 const whose = "The mirror's checkpoint";
 
+/** If the source is another mirror, these findings are no evidence against the log, and its next pass may end them. */
+const sourceFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
+  rollback: "is older than this copy. Try again later, or copy from the notary.",
+  tile: "has tiles that do not fit its checkpoint. Copy from the notary, or from another mirror.",
+};
+
 /**
  * After any failure, readers still get the earlier copy, whole.
  * @throws VERIFY_UNTRUSTED, VERIFY_CONSISTENCY if the log fails a check; UNAVAILABLE_*, CONFLICT_LOCKED, USAGE_FILE
  */
 export async function mirrorLog(options: MirrorOptions): Promise<MirrorPass> {
   const writer = await openWriter(options.store);
+  let source: Source | undefined;
   try {
-    return await copyLog(options, writer);
+    source = await openSource(options);
+    return await copyLog(options, source, writer);
   } catch (error) {
     await writer.abandon().catch(() => {}); // a later pass deletes what is left
     if (!(error instanceof Alarm)) throw error;
     const { kind, evidence } = error.finding;
+    const fault = source?.mirror && sourceFaults[kind];
+    if (fault) throw new AttestryError("UNAVAILABLE_SERVER", `The mirror at ${options.url} ${fault}`, { cause: error });
     const code = kind === "keys" || kind === "another_log" ? "VERIFY_UNTRUSTED" : "VERIFY_CONSISTENCY";
     throw new AttestryError(code, `${error.message} The mirror stays as it was.`, { data: { kind, evidence } });
   }
 }
 
-async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof openWriter>>): Promise<MirrorPass> {
+async function copyLog(
+  options: MirrorOptions,
+  source: Source,
+  writer: Awaited<ReturnType<typeof openWriter>>,
+): Promise<MirrorPass> {
   const { store, trust, signal, keep = 3600, stepLength = 131_072 } = options;
   const { seen, copied } = writer.progress;
-  const source = await openSource(options);
   const { status } = source;
   const { origin } = status;
   if (seen !== undefined && seen.keys.origin !== origin)
@@ -104,7 +120,7 @@ async function copyLog(options: MirrorOptions, writer: Awaited<ReturnType<typeof
   });
   const { generation } = writer.progress;
   await writer.commit({ ...changes, index }, made);
-  await options.beforePublishing?.();
+  await options.beforePublishing?.(copied === 0);
   const mirror = { format: mirrorFormat, generation, root: encodeBase64(root.proof), ...writer.progress.roots };
   await store.put(statusPath, encodeUtf8(JSON.stringify(statusOf(source, root, mirror))));
   await store.put("log/checkpoint", encodeUtf8(root.checkpoint));

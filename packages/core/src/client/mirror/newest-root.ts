@@ -12,14 +12,15 @@ const mostSeconds = 15;
 
 /**
  * @returns the root, and the revoked issuers that it names
- * @throws UNAVAILABLE_LOG from a notary that is behind; VERIFY_UNTRUSTED; the errors of `NotaryClient`
+ * @throws UNAVAILABLE_LOG from a notary that is behind, UNAVAILABLE_SERVER from one without a map; VERIFY_UNTRUSTED; the errors of `NotaryClient`
  */
 export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoot; revoked: EnrolledIssuer[] }> {
   const { notary, status, mirror } = source;
   const last = mirror === undefined ? (await findEnd(source)) - 1 : -1;
   // The root in an entry's status proof covers that entry. Some entries, such as root statements, have no status proof.
   // Any record has one, even a record that does not exist, but its root may be a few seconds old.
-  const ofRecord = (): Promise<Uint8Array> => notary.recordStatusProof({ register: "-", record: "-" });
+  const ofRecord = (): Promise<Uint8Array> =>
+    notary.recordStatusProof({ register: "-", record: "-" }).catch(explainNoMap);
   for (let waited = 0; waited <= mostSeconds; waited++) {
     const proof = await withinRate(() => (last < 0 ? ofRecord() : notary.statusProof(last).catch(ofRecord)));
     const root = await readSignedRoot(parseStatusProof(proof).root, status);
@@ -31,6 +32,13 @@ export async function fetchNewestRoot(source: Source): Promise<{ root: SignedRoo
     "UNAVAILABLE_LOG",
     "The notary states no root of its map that covers its newest entry and its revoked issuers.",
   );
+}
+
+function explainNoMap(error: unknown): never {
+  if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
+  const message =
+    "The notary gives no status proofs, which a mirror needs. Ask its operator to upgrade it to 0.2.0 or later.";
+  throw new AttestryError("UNAVAILABLE_SERVER", message, { cause: error });
 }
 
 /**
