@@ -26,7 +26,7 @@ export function parseJson(text: string): unknown {
   return value;
 }
 
-/** An object that has none but these members. */
+/** Parses an object that may have only these members. */
 export function asObject(value: unknown, jsonPath: string, members: readonly string[]): Record<string, unknown> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) refuse(jsonPath, "it is not an object");
   const unknown = Object.keys(value).find((member) => !members.includes(member));

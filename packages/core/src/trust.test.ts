@@ -92,7 +92,7 @@ test("code that may sign recordings is named by its measurement, and a misspelt 
   refuses({ evidence: [{ ...code, code: ["abc"] }] }, "evidence[0].code");
   refuses({ evidence: [{ ...code, code: [] }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, levels: ["Revoked"] }] }, "evidence[0].levels");
-  // These would accept too much, or nothing at all.
+  // These entries would accept too much, or nothing at all.
   refuses({ evidence: [{ ...code, platform: "sev-snp" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, platform: "tdx" }] }, "evidence[0]");
   refuses({ evidence: [{ ...code, platform: "vbs" }] }, "evidence[0]");

@@ -1,6 +1,6 @@
 /**
- * What a verifier relies on, as a trust file states it (JSON; docs/format/README.md). A verdict names the part of it that
- * each check rested on; what the file does not name is not trusted.
+ * A verifier's trust settings, as a trust file states them (JSON; docs/format/README.md). A verdict names the setting
+ * that each check relied on. Anything that the file does not name is not trusted.
  */
 
 import { parseEvmLedger } from "./anchor/evm/trusted.ts";
@@ -24,7 +24,7 @@ export interface TrustedLog {
   readonly verifierKeys: readonly VerifierKey[];
   /** RFC 9679 thumbprints (32 bytes each) of the keys that may sign its receipts. */
   readonly receiptKeys: readonly Uint8Array[];
-  /** What this trust rests on, as the end of a sentence: "the trust file". */
+  /** The source of this trust, as the end of a sentence: "the trust file". */
   readonly basis: string;
   /** True if the log's keys are known only from one of its proofs. Anyone can make keys and a proof to match. */
   readonly isNamedByProof?: boolean | undefined;
@@ -56,7 +56,10 @@ export interface Trust extends WitnessRule {
   readonly revokers: readonly string[];
   /** Contracts on ledgers that may vouch for checkpoints. */
   readonly ledgers: readonly TrustedLedger[];
-  /** Contracts on ledgers that keep registers. One that vouches for checkpoints vouches for no record, nor the other way round. */
+  /**
+   * Contracts on ledgers that keep registers. Trusting a contract for checkpoints does not trust it for records, and
+   * vice versa.
+   */
   readonly registers?: readonly TrustedLedger[] | undefined;
   /** DER certificates that time stamp authorities' chains may lead to. */
   readonly timeStampRoots: readonly Uint8Array[];

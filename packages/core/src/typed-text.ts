@@ -1,4 +1,7 @@
-/** Record numbers and names as people type and paste them: one spelling for what looks the same, so that it is found again. */
+/**
+ * Normalizes record numbers and names that people type or paste, so that texts which look the same are found as the
+ * same.
+ */
 
 /**
  * The text composed (Unicode's form NFC), with plain spaces and hyphens instead of non-breaking ones, and without
@@ -13,7 +16,10 @@ export function tidyText(text: string): string {
     .replace(/^[\s\u200b\u2060]+|[\s\u200b\u2060]+$/g, "");
 }
 
-/** The spellings of a text that registered entries may have, the usual one first: not every program tidies what it registers. */
+/**
+ * The spellings of a text that registered entries may have, the usual one first: not every program normalizes the texts
+ * that it registers.
+ */
 export function spellingsOf(text: string): readonly string[] {
   const tidy = tidyText(text);
   return [...new Set([tidy, text, tidy.normalize("NFD")])];

@@ -17,7 +17,7 @@ test("the published vectors are what `npm run vectors` writes", async () => {
   for (const [name, content] of await makeVectorFiles()) assert.equal(read(name), content, name);
 });
 
-test("published statements and proofs read as they say, and both good and bad ones are among them", async () => {
+test("published statements and proofs give their stated results, and include both valid and invalid ones", async () => {
   const statements: StatementVector[] = JSON.parse(read("statements.json"));
   for (const { name, statement, expect } of statements)
     assert.deepEqual(readStatement(Uint8Array.fromHex(statement)), expect, name);

@@ -15,7 +15,7 @@ export interface DemoOptions {
   readonly port?: number | undefined;
   /** The folder of the built portal. */
   readonly portal: string;
-  /** What starts `attestry` as a process: an executable and its first arguments. */
+  /** The command that starts `attestry` as a process: an executable and its first arguments. */
   readonly program: readonly string[];
   /** Runs a command of `attestry` in this process. */
   run(args: readonly string[]): Promise<Ran>;
@@ -45,7 +45,7 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   // Passkeys need a host name; they do not work with an IP address.
   const url = `http://localhost:${front.port}`;
   if (!folder.isFilled) options.onFilling();
-  // The server takes seconds to load, so the user first hears that the folder and the port are fine.
+  // The server takes seconds to load, so the folder and the port are checked first.
   const { openNotary } = await import("./stage/notary.ts");
   const notary = opening.use(await openNotary({ folder, publicUrl: url, portal: options.portal }));
   front.forwardTo(notary);

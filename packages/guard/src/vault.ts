@@ -106,7 +106,7 @@ export interface Erasure {
   readonly scan?: number | undefined;
   readonly order: string;
   readonly purpose: string;
-  /** If false, nothing is erased, and the result says what would be. */
+  /** If false, nothing is erased, and the result lists what would be erased. */
   readonly isConfirmed: boolean;
 }
 

@@ -24,7 +24,7 @@ export interface AnchorRecord extends AnchorTarget {
   readonly journal?: string;
   /** Set from `included` on. */
   readonly place?: BlockPosition;
-  /** Set for a final anchor: what core verifies. */
+  /** Set for a final anchor: the proof that core verifies. */
   readonly proof?: Uint8Array;
   readonly problem?: string;
   /** A notary's signature over the other members. The store only keeps it. */

@@ -24,8 +24,8 @@ export interface AnchorerOptions {
   /** …or this many entries were added. The first is made at once. */
   readonly everyEntries: number;
   /**
-   * For anchorers that share a store: whether this one may anchor now. The others only follow the store. If two have
-   * the turn at once, an anchor may be sent twice. Default: the store is this anchorer's alone.
+   * For anchorers that share a store: whether this one may anchor now. The others only follow the store. If two anchor
+   * at once, an anchor may be sent twice. Default: the store is this anchorer's alone.
    */
   hasTurn?(): boolean;
   /** Called with each record once it is stored. Must not throw. */
@@ -73,7 +73,7 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
         if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
         [failures, problem] = [0, undefined];
       } catch (error) {
-        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off when this anchorer next has the turn
+        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off when this anchorer may next anchor
         problem = { ...describe(error), since: problem?.since ?? Date.now() };
       }
       const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));
@@ -138,8 +138,8 @@ async function loadMemory(options: AnchorerOptions): Promise<Memory> {
 }
 
 /**
- * Takes over what other anchorers wrote. No anchorer deletes a record, so an unfinished one that has vanished is stored
- * again: otherwise whoever can write to the store could keep every anchor from becoming final.
+ * Loads the records that other anchorers wrote. No anchorer deletes a record, so an unfinished one that has vanished is
+ * stored again: otherwise anybody who can write to the store could keep every anchor from becoming final.
  */
 async function reload(options: AnchorerOptions, { unfinished }: Memory): Promise<Memory> {
   const { ledger, store, origin } = options;

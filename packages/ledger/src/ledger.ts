@@ -1,6 +1,6 @@
 /**
- * The `Ledger` port: what a notary needs of a ledger of any kind. A driver stores nothing itself: its state between
- * calls is in the journal, which the caller stores. Every driver passes `ledger.contract.ts`.
+ * The `Ledger` port: the operations that a notary needs from any kind of ledger. A driver stores nothing itself: its
+ * state between calls is in the journal, which the caller stores. Every driver passes `ledger.contract.ts`.
  */
 import type { Checkpoint, Signer } from "@attestry/core";
 
@@ -13,7 +13,7 @@ export interface BlockPosition {
   readonly block: number;
   /** Hash of the block, or the transaction's id on a ledger without blocks: lower-case hexadecimal. */
   readonly id: string;
-  /** The ledger's own time of it, whole seconds since 1970. */
+  /** The anchor's time by the ledger's own clock, in whole seconds since 1970. */
   readonly time: number;
 }
 
@@ -48,7 +48,7 @@ export interface LedgerHealth {
   /** The newest block and its time in whole seconds since 1970. */
   readonly block: number;
   readonly time: number;
-  /** What would prevent an anchor, one sentence each; empty without problems. */
+  /** The problems that would prevent an anchor, one sentence each; empty if there are none. */
   readonly problems: readonly string[];
 }
 

@@ -67,7 +67,7 @@ export interface NetworkKind extends Membership {
  * card (its public addresses or certificates) as its field `card`, and `accept` saves the card in `members/`.
  */
 export interface Membership {
-  /** What a newcomer needs beside the plan. No secrets. @throws UNAVAILABLE_LEDGER */
+  /** Returns the data that a newcomer needs besides the plan. It contains no secrets. @throws UNAVAILABLE_LEDGER */
   invite(network: NetworkFolder): Promise<Fields>;
 
   /**
@@ -153,9 +153,9 @@ export interface Observation {
   /** The node's address; null if the node does not run on this machine. */
   readonly url: string | null;
   readonly height?: number | undefined;
-  /** The hash of its first block. */
+  /** The hash of the node's first block. */
   readonly origin?: string | undefined;
-  /** Other nodes that it is connected to. */
+  /** The number of other nodes that this node is connected to. */
   readonly peers?: number | undefined;
   /** The problem and its fix: the node is not running, or does not answer. */
   readonly failure?: string | undefined;
@@ -213,7 +213,7 @@ export interface Ballot {
 }
 
 export interface VoteCount {
-  /** What is voted on: a node, a member. */
+  /** The subject of the vote: a node or a member. */
   readonly on: string;
   readonly given: number;
   readonly needed: number;

@@ -1,6 +1,6 @@
 /**
- * Members join and leave by a vote of the others. A newcomer makes its keys on its own machine and hands over a request
- * that holds none of them. Both files are untrusted: each kind parses its part of them strictly.
+ * Members join and leave by a vote of the others. A newcomer makes its keys on its own machine and sends a request that
+ * contains no private key. Both files are untrusted: each kind parses its part of them strictly.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

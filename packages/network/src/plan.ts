@@ -9,9 +9,11 @@ export interface PlannedNode {
   /** Its member's name and a number: `county-1`. */
   readonly name: string;
   readonly region: string;
-  /** Where the other members reach it, for nodes on machines of their own: a host name or an IP address. */
+  /** The host name or IP address at which other members reach the node, if it runs on a dedicated machine. */
   readonly host?: string | undefined;
-  /** The addresses that its own connections come from, where that is not `host`: behind NAT, or in a cluster. */
+  /**
+   * The source addresses of the node's outgoing connections, if they differ from `host`: behind NAT, or in a cluster.
+   */
   readonly outbound?: readonly string[] | undefined;
   /**
    * The address of the node's member-only API, as reached from this machine: Besu's JSON-RPC, Fabric's peer. Not passed
@@ -27,9 +29,9 @@ export type MemberNode = PlannedNode & { readonly member: string };
 export interface Member {
   readonly name: string;
   readonly nodes: readonly PlannedNode[];
-  /** Its private addresses on Azure are 10.RANGE.0.0/16. Default: its position among the members, from 0. */
+  /** The member's private addresses on Azure are 10.RANGE.0.0/16. Default: its position among the members, from 0. */
   readonly range?: number;
-  /** Its own copy of Docker Hub, which its containers are pulled from: a host, perhaps with a path. */
+  /** The member's mirror of Docker Hub, from which its images are pulled: a host, perhaps with a path. */
   readonly registry?: string;
 }
 
@@ -44,7 +46,7 @@ export interface Plan {
   readonly mayJoin?: readonly string[];
 }
 
-/** The region of nodes on this very machine. */
+/** The region name for nodes on this machine. */
 export const thisMachine = "local";
 
 /** One more member, all of its nodes in one region. @throws USAGE */

@@ -13,7 +13,7 @@ test("a process is found from its folder, even after a move, but not from a copy
     for (const path of [folder, moved]) await stopProcess(path);
     rmSync(home, { recursive: true, force: true });
   });
-  const script = 'console.log("at 127.0.0.1:1"); setInterval(() => {}, 1000)'; // it opens no port
+  const script = 'console.log("at 127.0.0.1:1"); setInterval(() => {}, 1000)'; // the script opens no port
   const program = { program: process.execPath, arguments: ["-e", script], listening: /at (\S+)/ };
   const { pid } = await startProcess({ folder, ...program });
   cpSync(folder, copy, { recursive: true });

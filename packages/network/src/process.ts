@@ -16,11 +16,11 @@ export interface ProcessRecord {
    * same id.
    */
   readonly started: string;
-  /** Where it was started. */
+  /** The folder in which the process was started. */
   readonly folder?: string;
   /** The node's JSON-RPC address. */
   readonly url: string;
-  /** Where it takes administrators' calls: a socket that its owner alone can open; empty if it has none. */
+  /** The socket for administrators' calls, which only its owner can open; empty if the process has none. */
   readonly ipc: string;
 }
 

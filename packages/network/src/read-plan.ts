@@ -66,7 +66,7 @@ export function makePlan(options: PlanOptions): Plan {
  * @throws USAGE_FILE with the line, if there is one
  */
 export function parsePlan(text: string, file: string): Plan {
-  const document = parseDocument(text.replace(/\r(?!\n)/g, "\n")); // the library takes no lone CR for a line end
+  const document = parseDocument(text.replace(/\r(?!\n)/g, "\n")); // the library does not treat a lone CR as a line end
   const [error] = document.errors;
   if (error !== undefined) {
     const line = error.linePos?.[0].line;

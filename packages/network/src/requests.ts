@@ -18,7 +18,7 @@ export interface Request {
   readonly member: Member;
   /** The fields that the requesting member wrote. */
   readonly fields: Fields;
-  /** What earlier voters have added. */
+  /** The data that earlier voters have added. */
   readonly carried: unknown;
   /** Milliseconds since 1970; 0 if the request has no time. */
   readonly made: number;

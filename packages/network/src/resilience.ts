@@ -1,4 +1,4 @@
-/** What a plan survives: the loss of one node, and of one region; and the smallest plan that would survive it. */
+/** Assesses whether a plan survives the loss of one node and of one region, and finds the smallest plan that would. */
 import type { FaultTolerance } from "./kind.ts";
 import { kindFor } from "./kinds.ts";
 import { nodesOf, type Plan, regionsOf } from "./plan.ts";
@@ -6,7 +6,7 @@ import { nodesOf, type Plan, regionsOf } from "./plan.ts";
 export interface Resilience {
   /** How many nodes can be lost at once while the network keeps running. */
   readonly spareNodes: number;
-  /** Whether it survives the loss of its largest region. Undefined if there is only one. */
+  /** Whether the network survives the loss of its largest region. Undefined if there is only one region. */
   readonly survivesRegion: boolean | undefined;
   /** What the plan does not survive, and the smallest plan that would; undefined if it survives both losses. */
   readonly warning: string | undefined;

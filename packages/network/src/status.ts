@@ -18,7 +18,7 @@ export interface NodeStatus {
   /** Blocks behind the highest node. */
   readonly behind: number | null;
   readonly peers: number | null;
-  /** Bytes of its folder. */
+  /** The size of the node's folder in bytes. */
   readonly disk: number;
   readonly healthy: boolean;
   readonly problem: string | null;

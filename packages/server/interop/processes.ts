@@ -14,7 +14,7 @@ export interface Outcome {
 export interface RunOptions {
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** Default 180. */
+  /** The time limit in seconds. Default 180. */
   readonly seconds?: number;
 }
 
@@ -37,7 +37,7 @@ function kill(child: Child): void {
   try {
     if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
   } catch {
-    // It has already ended.
+    // The process has already ended.
   }
 }
 
@@ -45,7 +45,7 @@ function launch([command = "", ...args]: readonly string[], { cwd, env }: RunOpt
   const child = spawn(command, args, { cwd, env: { ...process.env, ...env }, detached: true, stdio: "pipe" });
   running.add(child);
   child.once("close", () => running.delete(child));
-  child.stdin.on("error", () => {}); // it may end without reading its input
+  child.stdin.on("error", () => {}); // the program may end without reading its input
   return child;
 }
 

@@ -4,7 +4,7 @@ import type { CommandOf, Toolset } from "./tools.ts";
 export interface Report {
   /** Runs a check if its tools are installed. It returns what was checked, or throws the tool's objection. */
   check(tool: string, what: string, tools: Toolset, look: (commandOf: CommandOf) => Promise<string>): Promise<void>;
-  /** Prints the count. True when something was checked and nobody disagreed. */
+  /** Prints the count. Returns true if something was checked and no tool disagreed. */
   finish(): boolean;
 }
 

@@ -2,6 +2,6 @@
 import type { WitnessHello } from "./notary.ts";
 
 export interface TheirWitness extends WitnessHello {
-  /** Ends it, and returns the steps in which it saw the log grow, e.g. ["0 to 300", "300 to 640"]. */
+  /** Stops the witness, and returns the steps in which it saw the log grow, e.g. ["0 to 300", "300 to 640"]. */
   stop(): Promise<string[]>;
 }

@@ -1,4 +1,4 @@
-/** C2SP tlog-proof both ways: a library in Go verifies what we export, and we check what it writes. */
+/** Checks C2SP tlog-proof in both directions: a Go library verifies our exports, and we verify its output. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { attestry } from "./notary.ts";

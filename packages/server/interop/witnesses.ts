@@ -1,4 +1,7 @@
-/** tlog-witness both ways: a witness in Go cosigns our checkpoints, and our witness cosigns those of a Tessera log. */
+/**
+ * Checks tlog-witness in both directions: a witness in Go cosigns our checkpoints, and our witness cosigns those of a
+ * Tessera log.
+ */
 import { generateKeyPairSync, randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The digests that time stamps are made over and with (RFC 5754 §2). SHA-1 and MD5 are refused. */
+/** The digest algorithms for time stamps' imprints and signatures (RFC 5754 §2). SHA-1 and MD5 are refused. */
 import { sha1 } from "@noble/hashes/legacy.js";
 import { sha384, sha512 } from "@noble/hashes/sha2.js";
 import { sha256 } from "../crypto/index.ts";
@@ -8,7 +8,7 @@ import { fault } from "./fault.ts";
 
 export type DigestName = "SHA-256" | "SHA-384" | "SHA-512";
 
-/** What a time stamp is of: the digest of the data, never the data. */
+/** The imprint that a time stamp covers: the digest of the data, never the data itself. */
 export interface Imprint {
   readonly algorithm: DigestName;
   readonly digest: Uint8Array;

@@ -2,7 +2,7 @@
 import { AttestryError, isAttestryError } from "../errors.ts";
 import type { ChainFault } from "../x509/rules.ts";
 
-/** `data.reason` of VERIFY_TIME_STAMP. Those of a certificate come with `data.subject`. */
+/** `data.reason` of VERIFY_TIME_STAMP. Faults of a certificate come with `data.subject`. */
 export type TimeStampFault =
   | ChainFault
   | "imprint"
@@ -34,7 +34,7 @@ export function malformed(message: string, cause?: unknown): AttestryError {
   return new AttestryError("MALFORMED_TIME_STAMP", message, { cause });
 }
 
-/** Runs a parser that reads DER; what the reader refuses becomes MALFORMED_TIME_STAMP. */
+/** Runs a parser that reads DER, and converts the reader's errors to MALFORMED_TIME_STAMP. */
 export function reading<T>(parse: () => T): T {
   try {
     return parse();

@@ -1,4 +1,4 @@
-/** TSTInfo, what a time stamp says (RFC 3161 §2.4.2). */
+/** TSTInfo, the signed content of a time stamp (RFC 3161 §2.4.2). */
 import { encodeHex } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { checkDer, DerReader, tag } from "../x509/der.ts";
@@ -101,7 +101,7 @@ function parseAuthority(reader: DerReader): Uint8Array {
   return whole;
 }
 
-// Extensions that are not critical change nothing about the rest.
+// Extensions that are not critical are ignored.
 function checkExtensions(list: DerReader): void {
   do {
     const reader = list.inside();

@@ -64,7 +64,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       assert.equal(exact.accuracy, 1.5001);
     });
 
-    test("it reads our requests as they are meant: policy, nonce, certificates", async () => {
+    test("it parses our requests correctly: policy, nonce, certificates", async () => {
       assert.equal((await stamp({ imprint, policy: "1.2.3.5" })).policy, "1.2.3.5");
       openssl.write("ours.tsq", encodeTimeStampRequest({ imprint, nonce, policy: "1.2.3.5" }));
       const text = openssl.run("ts", "-query", "-in", "ours.tsq", "-text");

@@ -28,7 +28,7 @@ export interface Signer {
   readonly digestAlgorithm: string;
   /** The values of each signed attribute, by its type. */
   readonly attributes: ReadonlyMap<string, readonly DerElement[]>;
-  /** What the signature is over (§5.4): the signed attributes as a SET. */
+  /** The signed bytes (§5.4): the signed attributes as a SET. */
   readonly signed: Uint8Array;
   /** AlgorithmIdentifier, DER. */
   readonly signatureAlgorithm: Uint8Array;

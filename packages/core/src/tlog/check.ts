@@ -13,7 +13,7 @@ export interface CheckedTlogProof extends Checkpoint {
 }
 
 /**
- * Shows that the leaf is in the log, and nothing about what it means.
+ * Proves only that the leaf is in the log; its content is not interpreted.
  * @throws VERIFY_UNTRUSTED, VERIFY_SIGNATURE, VERIFY_INCLUSION, MALFORMED_CHECKPOINT
  */
 export async function checkTlogProof(

@@ -1,4 +1,7 @@
-/** Between proof files and `.tlog-proof` files. The line `extra` holds the proof file, so nothing is lost either way. */
+/**
+ * Converts between proof files and `.tlog-proof` files. The line `extra` holds the proof file, so nothing is lost
+ * either way.
+ */
 import { encodeUtf8 } from "../bytes.ts";
 import { asArray, asBytes } from "../cose/cbor.ts";
 import { encodeSign1, type Sign1 } from "../cose/sign1.ts";

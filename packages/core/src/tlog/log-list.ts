@@ -5,9 +5,9 @@ export interface ListedLog {
   /** Its verifier key, not parsed: one log with a key of an unknown type must not make the list useless. */
   readonly vkey: string;
   readonly origin: string;
-  /** The most requests a day that it sends to a witness. */
+  /** The most requests a day that the log sends to a witness. */
   readonly qpd: number;
-  /** How people reach its operator. */
+  /** The contact details of the log's operator. */
   readonly contact: string;
 }
 

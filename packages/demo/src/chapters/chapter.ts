@@ -23,7 +23,7 @@ export interface Scene<View> {
   readonly steps: Readonly<Record<string, readonly Line[] | false>>;
 }
 
-/** What the county publishes: the keys of its log, its witness and its offices. */
+/** The options for trusting the keys that the county publishes: those of its log, its witness and its offices. */
 export const trusted: readonly string[] = ["--trust", "trust.json"];
 
 /** @throws USAGE */

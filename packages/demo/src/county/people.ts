@@ -11,7 +11,7 @@ export interface Person {
   readonly party: Party;
 }
 
-/** Those whom a visitor can play. Their keys are files in `people/`. */
+/** The people whom a visitor can play. Their keys are files in `people/`. */
 export const cast = {
   maria: "Maria Alvarez",
   sam: "Sam Okafor",
@@ -51,7 +51,7 @@ export function nameOf(number: number): string {
   return `${givenNames[number % givenNames.length]} ${familyNames[(number * 7) % familyNames.length]}`;
 }
 
-/** Somebody whose key is forgotten once the county is made. */
+/** A resident whose key is discarded once the county is created. */
 export function resident(number: number): Person {
   const signer = createThreadSigner(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey);
   return { name: nameOf(number), signer, party: partyOf(signer.publicKey) };

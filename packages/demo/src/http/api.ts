@@ -77,7 +77,7 @@ async function readChapter(stage: Stage, chapter: Chapter, input: Input): Promis
   }
 }
 
-/** Runs every line, whatever the ones before have said, as a shell does with pasted lines. */
+/** Runs every command line, even if earlier ones failed, as a shell does with pasted lines. */
 async function takeStep({ steps }: Scene<unknown>, name: string): Promise<RanLine[]> {
   const lines = Object.hasOwn(steps, name) ? steps[name] : undefined;
   if (lines === undefined) return noSuchThing();

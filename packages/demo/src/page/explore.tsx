@@ -1,4 +1,4 @@
-/** After the chapters: the rest of the county in the portal, and the way to a notary of one's own. */
+/** After the chapters: the rest of the county in the portal, and how to start your own notary. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useTour } from "./parts/api.ts";

@@ -11,7 +11,7 @@ import {
 import type { DemoFolder } from "./folder.ts";
 
 export interface DemoNotary extends AsyncDisposable {
-  /** Undefined while it is stopped. */
+  /** Undefined while the notary is stopped. */
   running(): RunningServer | undefined;
   /** The address of the chain's node, once that runs; undefined if it cannot, or is stopped. */
   chain(): Promise<string | undefined>;

@@ -1,11 +1,11 @@
-/** What the tour's page and the demo's server say to each other. Types only, so that the page can import it. */
+/** The messages between the tour's page and the demo's server. Types only, so that the page can import this file. */
 
 /** The result of one command line. */
 export interface Ran {
   readonly code: number;
-  /** What it prints in a terminal. */
+  /** The command's terminal output. */
   readonly printed: string;
-  /** What it prints with `--json`. */
+  /** The command's output with `--json`. */
   readonly value?: unknown;
 }
 
@@ -26,7 +26,7 @@ export interface ChapterState<View = unknown> {
 export interface DemoState {
   /** The name of the county's log; each new county has another. */
   readonly county: string;
-  /** The command that enters the demo's folder, where all others are run. */
+  /** The command that enters the demo's folder, where all other commands are run. */
   readonly enter: string;
   readonly isRunning: boolean;
 }

@@ -1,4 +1,4 @@
-/** What chapters act on: the demo's folder, its notary, and command lines that are both shown and run. */
+/** The environment of the chapters: the demo's folder, its notary, and command lines that are both shown and run. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";

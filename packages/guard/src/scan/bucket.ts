@@ -15,7 +15,7 @@ export interface Bucket {
   readonly keep: boolean;
   /** The rows of the previous scan. Undefined if the table is new. */
   readonly stored: Packed | undefined;
-  /** Whether those have the same columns, so that their cells can be compared one by one. */
+  /** Whether the stored rows have the same columns, so that their cells can be compared one by one. */
   readonly isSameLayout: boolean;
 }
 

@@ -9,7 +9,7 @@ import { readScan } from "../state/scans.ts";
 import type { State } from "../state/state.ts";
 import type { Matcher } from "../vouch/match.ts";
 
-/** What all tables of a step share. */
+/** The state that all tables of a step share. */
 export interface Step {
   readonly state: State;
   readonly number: number;

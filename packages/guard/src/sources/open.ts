@@ -1,4 +1,4 @@
-/** Chooses the source by its address. The program that embeds the guard brings the drivers. */
+/** Chooses the source by its address. The program that embeds the guard supplies the drivers. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";

@@ -66,7 +66,7 @@ export function encodePosition(position: bigint): string {
 }
 
 export interface Visibility {
-  /** No transaction from this one on had finished. */
+  /** No transaction with this id or a higher one had finished. */
   readonly xmax: bigint;
   /** Whether a committed transaction's changes are visible in the snapshot. */
   has(xid: number): boolean;

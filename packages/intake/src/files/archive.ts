@@ -1,4 +1,4 @@
-/** ZIP archives (PKWARE's APPNOTE), with limits on what they unpack to. */
+/** Reads ZIP archives (PKWARE's APPNOTE), with limits on their unpacked size. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type UnzipFileInfo, unzipSync, ZipPassThrough } from "fflate";
 import { damaged } from "./kinds.ts";
@@ -8,7 +8,7 @@ const mostFiles = 10_000;
 const mostUnpacked = 500_000_000;
 
 export interface Archive {
-  /** Without folders, and without what macOS adds. */
+  /** The file names, without folders and without the metadata files that macOS adds. */
   readonly names: readonly string[];
   /** @throws USAGE_FILE */
   unpack(names: readonly string[]): Record<string, Uint8Array>;

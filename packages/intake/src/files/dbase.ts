@@ -14,7 +14,7 @@ interface Field {
 }
 
 export interface CodePage {
-  /** The user's choice. */
+  /** The encoding that the user chose. */
   readonly encoding?: string | undefined;
   /** The text of the .cpg file. */
   readonly declared?: string | undefined;

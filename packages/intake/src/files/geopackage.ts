@@ -31,7 +31,7 @@ function readLayer({ rows: select }: Database, named: string | undefined): Table
   if (!["gpkg_contents", "gpkg_spatial_ref_sys"].every((name) => tables.includes(name)))
     throw unreadKind("an SQLite database, but not a GeoPackage");
   const layers = firsts("SELECT table_name FROM gpkg_contents WHERE data_type IN ('features', 'attributes')").filter(
-    (name) => tables.includes(name) && name !== "layer_styles", // QGIS keeps its colours there
+    (name) => tables.includes(name) && name !== "layer_styles", // QGIS stores its styles in this table
   );
   if (layers.length === 0) throw unreadKind("a GeoPackage without a table of features");
   const layer = chooseOne("layer", layers, named);

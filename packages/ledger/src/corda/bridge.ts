@@ -21,7 +21,7 @@ export interface Party {
   readonly key: string;
 }
 
-/** What identifies a network, and its node's time. */
+/** A network's identity, and its node's time. */
 export interface CordaNetwork {
   readonly notary: Party;
   /** The bridge's own member comes first. */

@@ -1,4 +1,4 @@
-/** What a trust file says of a network: docs/format/README.md. */
+/** Builds a network's entry for a trust file (docs/format/README.md). */
 import type { CordaNetwork, Party } from "./bridge.ts";
 
 export interface TrustEntry {

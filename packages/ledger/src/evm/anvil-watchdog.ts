@@ -29,7 +29,7 @@ export interface SaveRequest {
 }
 
 export interface SaveAnswer extends SaveRequest {
-  /** Why it is not saved. */
+  /** Why the chain was not saved. */
   readonly failure?: string | undefined;
 }
 
@@ -39,7 +39,7 @@ if (file !== "") {
   process.on("exit", () => rmSync(`${file}.keeper`, { force: true }));
 }
 const child = spawn(program, programArguments, { stdio: ["ignore", "pipe", "ignore"], windowsHide: true });
-process.on("exit", () => child.kill("SIGKILL")); // however this process ends
+process.on("exit", () => child.kill("SIGKILL")); // kills the node however this process ends
 child.on("error", () => process.exit(127));
 child.on("exit", (code) => process.exit(code ?? 1));
 

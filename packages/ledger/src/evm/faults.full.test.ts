@@ -336,7 +336,7 @@ test("a transaction below the base fee is sent again with a higher fee and the s
 test("a gap in the account's nonces is filled", async (t) => {
   const { setting, chain, notary } = await begin(t);
   const nonce = await nonceOf(chain, setting.account.address);
-  await sendForeign(setting, nonce + 1, 50n); // this one waits for a nonce that nobody has used
+  await sendForeign(setting, nonce + 1, 50n); // this transaction waits for a nonce that nobody has used
   notary.size = 5;
   await notary.reaches(5, "final");
   await eventually(
@@ -438,7 +438,7 @@ test("an anchor overtaken by a larger one is marked as lost, and the next checkp
   notary.size = 5;
   await notary.reaches(5, "submitted");
   const ours = await firstWaiting(setting);
-  await notary.close(); // otherwise it would send it again
+  await notary.close(); // otherwise the notary would send the anchor again
   await chain.control("anvil_dropTransaction", ours.hash);
   await chain.control("evm_setAutomine", true);
   const other = await startNotary(setting.ledger({ finality: 0 }), createMemoryAnchorStore());

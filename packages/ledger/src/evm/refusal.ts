@@ -68,6 +68,6 @@ function decode(revert: string | undefined) {
   try {
     return revert === undefined ? undefined : decodeErrorResult({ abi, data: revert as Hex });
   } catch {
-    return undefined; // of another contract, or not a Solidity error
+    return undefined; // the error is from another contract, or is not a Solidity error
   }
 }

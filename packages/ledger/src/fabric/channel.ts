@@ -29,7 +29,7 @@ export interface ChannelOptions {
 
 /** All throw UNAVAILABLE_LEDGER when the peer cannot answer, and POLICY_LEDGER when somebody must act first (`data.reason`). */
 export interface Channel {
-  /** The peer's address, for people. */
+  /** The peer's address, for messages. */
   readonly peer: string;
   /** Queries the chaincode without changing state. */
   ask(name: string, args: readonly string[]): Promise<Uint8Array>;
@@ -109,7 +109,7 @@ function connect(options: ChannelOptions, host: string, isPlain: boolean): { gat
   if (tlsKey !== undefined || tlsCertificate !== undefined) readKey(tlsKey, tlsCertificate, "TLS");
   const tls = [tlsRoots, tlsKey, tlsCertificate].map((text) => (text === undefined ? undefined : Buffer.from(text)));
   const client = new Client(host, isPlain ? credentials.createInsecure() : credentials.createSsl(...tls), {
-    "grpc.max_receive_message_length": 32 * 1024 * 1024, // blocks
+    "grpc.max_receive_message_length": 32 * 1024 * 1024, // allows large blocks
   });
   const gateway = libraries.gateway.connect({
     client,

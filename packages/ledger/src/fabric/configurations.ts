@@ -64,5 +64,5 @@ async function findFurthest(blocks: readonly FabricBlock[]): Promise<FabricBlock
     const signed = await signedByQuorum(block, configuration);
     if (signed !== undefined) return signed;
   }
-  return later[0]; // the proof's own check then says what is wrong with it
+  return later[0]; // the proof's own check then reports the problem
 }

@@ -1,4 +1,4 @@
-/** Whether an anchor could be made now. */
+/** Checks whether an anchor could be made now. */
 import { X509Certificate } from "node:crypto";
 import { isAttestryError, type PublicKey } from "@attestry/core";
 import { readChannelHeader } from "@attestry/core/fabric";

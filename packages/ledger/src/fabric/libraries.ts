@@ -1,6 +1,6 @@
 /**
- * What the driver uses of Fabric's and gRPC's libraries. They are larger than the rest of a notary, so `attestry
- * install fabric` installs them, and whoever creates a ledger passes them in.
+ * The parts of Fabric's and gRPC's libraries that the driver uses. They are larger than the rest of a notary, so
+ * `attestry install fabric` installs them, and the caller that creates a ledger passes them in.
  */
 import type { KeyObject } from "node:crypto";
 
@@ -35,7 +35,7 @@ export interface GatewayContract {
 }
 
 export interface GatewayTransaction {
-  /** Resolves when the orderers have it, not when it is in a block. */
+  /** Resolves when the orderers have the transaction, not when it is in a block. */
   submit(options: CallOptions): Promise<unknown>;
 }
 

@@ -1,4 +1,4 @@
-/** What the chaincode stores of a log. */
+/** Reads a log's anchors from the chaincode. */
 import { AttestryError, encodeHex, type PublicKey } from "@attestry/core";
 import type { AnchorTarget } from "../ledger.ts";
 import type { Channel } from "./channel.ts";

@@ -1,4 +1,4 @@
-/** Explains what a peer's gateway refuses, to the notary's operator. */
+/** Explains a gateway's refusals to the notary's operator. */
 import { AttestryError } from "@attestry/core";
 
 /** gRPC status codes (grpc.github.io, "Status codes and their use in gRPC"). */
@@ -26,10 +26,7 @@ export function isAnswer(error: unknown): boolean {
   return isGatewayError(error) && error.code === status.unknown;
 }
 
-/**
- * @param what was asked for: "endorse the anchor"
- * @param peer its address, for people
- */
+/** @param what the requested action, such as "endorse the anchor" @param peer the peer's address, for messages */
 export function explain(error: unknown, what: string, peer: string): unknown {
   if (!isGatewayError(error)) return error;
   const said = (error.details ?? []).map(({ mspId, message }) => `${mspId}: ${message}`).join("; ");

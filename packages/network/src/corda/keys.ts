@@ -19,7 +19,7 @@ import {
 import { findPorts, type NamedNode, notaryName, type Site } from "./nodes.ts";
 
 export interface Secrets {
-  /** The password of the node's RPC user, which the bridge signs in as. */
+  /** The password of the node's RPC user, with which the bridge signs in. */
   readonly password: string;
   /** The bridge's access token. */
   readonly token: string;

@@ -92,7 +92,7 @@ test("any member but the notary's can leave, and the members who must also remov
   );
 });
 
-test("status warns of certificates that end soon", async (t) => {
+test("status warns of certificates that expire soon", async (t) => {
   const { founders } = await setUp(t);
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600 * 86_400_000 });
   assert.match(String((await readStatus(founders))[0]?.problem), /valid until .* attestry network renew/);

@@ -1,5 +1,5 @@
 /**
- * Membership of a Corda network. There is no central service: each member's nodes deal with the members whose cards it
+ * Membership of a Corda network. There is no central service: each member's nodes connect to the members whose cards it
  * has accepted. An anchor needs more than half of the members, so a newcomer can anchor once that many have accepted
  * it.
  */

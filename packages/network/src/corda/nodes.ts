@@ -21,7 +21,7 @@ export interface NamedNode {
   readonly name: string;
   /** Its port in a trial. */
   readonly port: number;
-  /** The node whose machine it shares. Only Corda's notary node has this. */
+  /** The node whose machine this node shares. Only Corda's notary node has this. */
   readonly beside?: string | undefined;
 }
 

@@ -45,7 +45,7 @@ export async function observe(network: NetworkFolder, { name, member, host }: Me
   return { url, failure: `It runs with an outdated network map. Restart it: ${up}` };
 }
 
-/** Whether its peer-to-peer port accepts connections. */
+/** Whether the node's peer-to-peer port accepts connections. */
 async function answers({ plan }: NetworkFolder, card: NodeCard | undefined): Promise<boolean> {
   if (card === undefined) return false;
   const host = nodesOf(plan).find(({ name }) => name === (card.beside ?? card.name))?.host;

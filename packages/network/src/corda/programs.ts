@@ -1,4 +1,7 @@
-/** Corda's node, Java, and the CorDapp with its bridge, as `attestry install corda` or scripts/get-corda.sh puts them together. */
+/**
+ * Corda's node, Java, and the CorDapp with its bridge, as installed by `attestry install corda` or
+ * scripts/get-corda.sh.
+ */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -18,10 +21,13 @@ export interface Programs {
   readonly bridge: string;
 }
 
-/** Where scripts/get-corda.sh puts it, in a clone. */
+/** The folder into which scripts/get-corda.sh installs Corda in a clone. */
 const built = join(import.meta.dirname, "../../../../.nodes/corda");
 
-/** In $ATTESTRY_CORDA, in this clone, or in the cache. @throws UNAVAILABLE_LEDGER with how to get them */
+/**
+ * Finds the programs in $ATTESTRY_CORDA, in this clone, or in the cache.
+ * @throws UNAVAILABLE_LEDGER saying how to install them
+ */
 export async function findPrograms(): Promise<Programs> {
   const named = process.env["ATTESTRY_CORDA"];
   const folder = named ?? built;

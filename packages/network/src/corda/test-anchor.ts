@@ -30,7 +30,7 @@ export async function sendTestAnchor(network: NetworkFolder, node: MemberNode, p
     if ((await readSize()) >= target.size) return true;
     if (performance.now() - sentAt < resendMs) return false;
     sentAt = performance.now();
-    // The bridge reports the previous attempt's failure here, and begins a new attempt all the same.
+    // The bridge reports the previous attempt's failure here, and begins a new attempt anyway.
     await ledger.submitAnchor(target, { signForLedger: signer, save: async () => {} }).catch((error: unknown) => {
       if (!isAttestryError(error)) throw error;
     });

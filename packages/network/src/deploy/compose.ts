@@ -108,7 +108,7 @@ function serviceOf(program: Program): object {
     }),
     restart: "unless-stopped",
     stop_grace_period: "1m",
-    logging: { driver: "local" }, // this driver rotates logs; the default one fills the disk
+    logging: { driver: "local" }, // this logging driver rotates logs; the default one fills the disk
     volumes: [
       `${hasOwnUser(program) ? `${name}-config` : `./${name}`}:${layout.config}:ro`,
       `${name}-data:${layout.data}`,

@@ -77,7 +77,7 @@ export interface Distribution {
   /** Its SHA-256, or the address where the vendor publishes it. If absent, the operator has to supply the checksum. */
   readonly checksum?: string;
   readonly folder: string;
-  /** Whether the archive has one folder around everything. */
+  /** Whether all of the archive's files are in one top-level folder. */
   readonly isWrapped?: boolean;
 }
 
@@ -85,7 +85,7 @@ export interface Port {
   /** Up to 11 lower-case letters. Prometheus scrapes the port named `metrics`. */
   readonly name: string;
   readonly number: number;
-  /** Who reaches it: all members, the node's own member, or the programs of the same node. */
+  /** Who may connect to the port: all members, the node's own member, or the programs of the same node. */
   readonly reach: "members" | "own" | "node";
   /** Whether the program admits connections by the address that they come from, which a load balancer must then keep. */
   readonly checksSource?: boolean;

@@ -17,7 +17,7 @@ import { formatKeystore, keystorePassword } from "./keystore.ts";
 
 const run = promisify(execFile);
 
-/** Where scripts/get-geth.sh puts it, in a clone. */
+/** The path at which scripts/get-geth.sh installs geth in a clone. */
 const built = join(import.meta.dirname, "../../../../.nodes/geth");
 
 /**

@@ -1,4 +1,4 @@
-/** What a member's notary needs to anchor on a chain, and how its log is registered there. */
+/** Gives a member's notary access to a chain, and registers its log there. */
 import { existsSync } from "node:fs";
 import { AttestryError, isAttestryError, type PublicKey } from "@attestry/core";
 import {

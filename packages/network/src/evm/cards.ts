@@ -19,7 +19,10 @@ export interface NodeCard {
   readonly name: string;
   /** Signs blocks. */
   readonly validator: string;
-  /** The uncompressed public key without its first byte, 128 hexadecimal digits: the node's name among nodes. */
+  /**
+   * The uncompressed public key without its first byte, 128 hexadecimal digits: the id by which other nodes know this
+   * node.
+   */
   readonly id: string;
 }
 

@@ -7,7 +7,7 @@ import type { Fields } from "../kind.ts";
 import type { Member, Plan } from "../plan.ts";
 import type { MemberCard } from "./cards.ts";
 
-/** What a newcomer is given. */
+/** The data that a newcomer receives. */
 export interface Invitation {
   /** The genesis block, passed unchanged to the node's program. */
   readonly genesis: object;
@@ -17,7 +17,7 @@ export interface Invitation {
   readonly peers: readonly string[];
 }
 
-/** What a newcomer sends back to the members. */
+/** The data that a newcomer sends back to the members. */
 export interface JoinRequest {
   readonly chainId: number;
   readonly card: MemberCard;

@@ -10,7 +10,7 @@ export interface Voter {
   newest(): Promise<number>;
   /** The validator that made a block. */
   makerOf(block: number): Promise<string>;
-  /** Ids of the nodes that it is connected to. @throws UNAVAILABLE_LEDGER */
+  /** Ids of the nodes that this node is connected to. @throws UNAVAILABLE_LEDGER */
   peers(): Promise<string[]>;
 }
 

@@ -1,4 +1,4 @@
-/** Where a node's programs listen, and how the channel names them. */
+/** The ports of a node's programs, and their host names in the channel. */
 
 export const portNames = ["orderer", "peer", "callback", "admin", "ordererHealth", "peerHealth", "chaincode"] as const;
 

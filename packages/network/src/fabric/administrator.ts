@@ -1,4 +1,7 @@
-/** What a member's administrator signs: calls of a peer's own chaincodes, and changes of the channel (`common/common.proto`). */
+/**
+ * The messages that a member's administrator signs: calls of a peer's own chaincodes, and changes of the channel
+ * (`common/common.proto`).
+ */
 import { randomBytes, verify, X509Certificate } from "node:crypto";
 import { concatBytes } from "@attestry/core";
 import type { ChannelConfiguration } from "@attestry/core/fabric";

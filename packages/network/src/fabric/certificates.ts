@@ -1,4 +1,7 @@
-/** A member's own certificate authorities and what they issue (RFC 5280), with P-256 keys, as Fabric's programs take them. */
+/**
+ * A member's own certificate authorities and the certificates that they issue (RFC 5280), with P-256 keys, in the form
+ * that Fabric's programs accept.
+ */
 import { createPublicKey, generateKeyPairSync, type KeyObject, sign, X509Certificate } from "node:crypto";
 import {
   attachSignature,

@@ -1,6 +1,7 @@
 /**
  * The updates that add a member to a channel, change its certificates, or remove it. Orderers change one at a time, so
- * that the others keep running. Each member computes the updates itself, and so signs nothing that somebody else wrote.
+ * that the others keep running. Each member computes the updates itself, and so never signs an update that somebody
+ * else wrote.
  */
 import { decodeUtf8, equalBytes } from "@attestry/core";
 import { channelValues, decode } from "@attestry/ledger/fabric-messages";

@@ -1,6 +1,6 @@
 /**
- * Deployment files for Fabric on real machines, and what a member's staff need besides the nodes: the administrator's
- * folder, the notary's file.
+ * Deployment files for Fabric on real machines, plus the administrator's folder and the notary's file for a member's
+ * staff.
  */
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Deployment, NotaryAccess, PlacedNode } from "../deploy/deployment.ts";
@@ -66,7 +66,7 @@ function peopleFiles(network: FabricNetwork, { name, member }: FabricNode, port:
   );
 }
 
-/** What `attestry up --fabric` reads. */
+/** The files that `attestry up --fabric` reads. */
 function notaryFiles(
   { channel, plan }: FabricNetwork,
   { organisation, tlsAuthority, notary }: FabricCard,

@@ -1,4 +1,4 @@
-/** What a Fabric network has in its folder beside the plan: the members' cards, and the blocks that nodes join with. */
+/** The files in a Fabric network's folder besides the plan: the members' cards, and the blocks that nodes join with. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -21,7 +21,7 @@ export async function installChaincode(client: Client, chaincode: Chaincode): Pr
 
 /**
  * Approves the chaincode for each of these members, and commits it once more than half of all members have approved it.
- * @returns what is left to do, if anything
+ * @returns the remaining steps, if any
  */
 export async function approveChaincode(
   clients: readonly [Client, ...Client[]],

@@ -1,4 +1,7 @@
-/** Fabric collects no votes: signatures go from member to member, and whoever completes a majority sends the update. */
+/**
+ * Fabric collects no votes: signatures go from member to member, and the member that completes a majority sends the
+ * update.
+ */
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, equalBytes, sha256 } from "@attestry/core";
 import { type ChannelConfiguration, parseConfiguration, parseFabricBlock } from "@attestry/core/fabric";
 import { asList, asObject, match } from "../fields.ts";

@@ -1,4 +1,4 @@
-/** Tests installation against a loopback server that stands in for the maker's. */
+/** Tests installation against a loopback server that stands in for the vendor's download site. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
@@ -100,7 +100,7 @@ test("a complete leftover download is used, and one that the server cannot resum
   await install({ name: "other" });
 });
 
-test("a wrong checksum, a missing file and a file that is no archive leave nothing", async () => {
+test("a wrong checksum, a missing file and a file that is not an archive leave nothing behind", async () => {
   await assert.rejects(install({ checksum: "00".repeat(32) }), { code: "VERIFY_DIGEST", message: /was not installed/ });
   await assert.rejects(install({ url: `${origin}/other.tar.gz` }), {
     code: "UNAVAILABLE_SERVER",

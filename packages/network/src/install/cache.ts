@@ -12,7 +12,7 @@ import type { Release } from "./releases.ts";
 const cacheFolder = (): string =>
   resolve(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "attestry", "programs");
 
-/** Where something of that name is, or would be, installed. */
+/** The folder in which a release of that name is, or would be, installed. */
 export const folderOf = ({ name }: Pick<Release, "name">): string => join(cacheFolder(), name);
 
 /**

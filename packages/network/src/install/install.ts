@@ -33,7 +33,7 @@ const installers: Readonly<Record<ProgramName, (options: DownloadOptions) => Pro
 };
 
 /**
- * Installs the program in the user's cache, with Java where it needs that. What is there already is kept.
+ * Installs the program in the user's cache, with Java if it needs that. Parts that are already installed are kept.
  * @returns its folder
  * @throws UNAVAILABLE_SERVER, NOT_FOUND, VERIFY_DIGEST, USAGE, USAGE_FILE
  */

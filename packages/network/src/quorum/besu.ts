@@ -1,4 +1,7 @@
-/** What every node of a QBFT network needs, whatever runs it: Besu's genesis block, settings, peers and allow list. */
+/**
+ * The files that every node of a QBFT network needs, on any target: Besu's genesis block, settings, peers and allow
+ * list.
+ */
 import { isIP } from "node:net";
 import type { Layout } from "../deploy/deployment.ts";
 import { json } from "../deploy/machines.ts";
@@ -15,10 +18,10 @@ export function enode(id: string, host: string, port: number): string {
 }
 
 export interface BesuNode {
-  /** Where the other nodes reach it. */
+  /** The host at which the other nodes reach this node. */
   readonly host: string;
   readonly ports: BesuPorts;
-  /** The file of its private key. */
+  /** The file with the node's private key. */
   readonly key: string;
   readonly genesis: object;
   /** All nodes, including this one, as `enode` URLs. */

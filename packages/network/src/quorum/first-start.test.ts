@@ -18,7 +18,7 @@ import { makePlan, parsePlan } from "../read-plan.ts";
 import { describeBesu } from "./deployment.ts";
 import { makeGenesis } from "./genesis.ts";
 
-/** county-1 and county-3 are in Virginia, county-2 is in Texas; court's nodes the other way round. */
+/** county-1 and county-3 are in Virginia, county-2 is in Texas; for court's nodes the regions are swapped. */
 const plan = makePlan({ kind: "quorum", members: ["county", "court"], nodes: 3, regions: ["usgovvirginia", "usgovtexas"] }); // biome-ignore format: one line
 const cards = plan.members.map(({ name, nodes }) => ({
   name,
@@ -88,7 +88,7 @@ test("a version of Besu that cannot run this chain is refused", () => {
 });
 
 // EnodeURLImpl.Builder.ipAddress replaces a name that does not resolve with 127.0.0.1, and forgets the name.
-test("Besu is stopped, to be started again, when a name that was unknown at its start resolves", {
+test("Besu is stopped for a restart when a name that was unknown at its start begins to resolve", {
   timeout: 60_000,
 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "attestry-names-"));

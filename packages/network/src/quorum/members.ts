@@ -1,4 +1,4 @@
-/** What a member does with its own nodes: deploys the contract, votes, and sees who makes blocks. */
+/** A member's operations on its own nodes: deploying the contract, voting, and listing the validators. */
 import { existsSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { openRpc } from "@attestry/ledger/rpc";

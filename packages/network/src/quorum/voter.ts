@@ -39,7 +39,7 @@ function blamingNode({ node }: Rpc, voter: QbftVoter): QbftVoter {
 }
 
 function besuVoter(rpc: Rpc): QbftVoter {
-  const blocks = new Map<number, Promise<BlockVote>>(); // final, so each is read once
+  const blocks = new Map<number, Promise<BlockVote>>(); // blocks are final, so each is read once
   const voteIn = (number: number): Promise<BlockVote> => {
     const vote = blocks.get(number) ?? readVote(rpc, number);
     blocks.set(number, vote);

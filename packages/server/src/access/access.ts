@@ -61,7 +61,7 @@ export interface Access {
    * rejects; a failure is logged.
    */
   start(): Promise<void>;
-  /** What the operator must know about this start. */
+  /** Warnings for the operator about this start. */
   readonly warnings: readonly string[];
   close(): Promise<void>;
 }

@@ -17,7 +17,7 @@ export interface AdminTokenParts {
   readonly token: string;
   readonly issuer: { readonly state: OwnState };
   readonly late: Pick<LateEndings, "has">;
-  /** Reads what other notaries have recorded. */
+  /** Reads the actions that other notaries have recorded. */
   readonly catchUp: () => Promise<unknown>;
   readonly peers: Pick<Peers, "tell" | "heard" | "onBeat"> | undefined;
   readonly logger: Pick<Logger, "warn">;
@@ -25,7 +25,7 @@ export interface AdminTokenParts {
 
 export interface AdminTokens {
   accepts(token: string): Promise<boolean>;
-  /** What the operator must know about this start. */
+  /** Warnings for the operator about this start. */
   readonly warnings: readonly string[];
 }
 

@@ -18,7 +18,7 @@ import type { ActionLog } from "./record-action.ts";
 import type { Principal } from "./roles.ts";
 import { type Ended, readEnding, stateEnding } from "./state/endings.ts";
 
-/** What has ended, and the action that records it. */
+/** A revocation, and the action that records it. */
 export interface LateEnding {
   readonly what: Ended;
   readonly action: ActionName;
@@ -29,7 +29,7 @@ export interface LateEnding {
 }
 
 export interface LateEndings {
-  /** Whether it has ended, although the log may not say so yet. */
+  /** Whether the session, link or token has ended, although the log may not say so yet. */
   has(what: Ended): boolean;
   /** Whether any ending waits for the log. */
   readonly isWaiting: boolean;

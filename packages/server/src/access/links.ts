@@ -1,4 +1,4 @@
-/** One-time links to the portal, for whoever has the data folder's token. Each works once, within ten minutes. */
+/** One-time links to the portal, for the holder of the data folder's token. Each works once, within ten minutes. */
 import type { Logger } from "pino";
 import type { Invitations } from "./invitations.ts";
 import type { LateEndings } from "./late-endings.ts";

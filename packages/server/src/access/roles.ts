@@ -95,7 +95,7 @@ export function isRole(text: unknown): text is Role {
 }
 
 /**
- * Whoever has the data folder has its keys, so the local administrator has every role: refusing some would protect
- * nothing, and the first run on a local machine needs no configuration.
+ * Anybody with access to the data folder has its keys, so the local administrator has every role: refusing some would
+ * protect nothing, and the first run on a local machine needs no configuration.
  */
 export const localPrincipal: Principal = { name: "administrator", kind: "local", roles: new Set(roles) };

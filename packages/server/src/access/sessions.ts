@@ -27,7 +27,7 @@ export interface LiveSession {
   /** The token that state-changing requests must send in `x-attestry-csrf`. */
   readonly csrf: string;
   readonly provider: string | undefined;
-  /** When it ends even if it is used; seconds of Unix time. */
+  /** When the session ends even if it is in use; seconds of Unix time. */
   readonly endsAt: number;
 }
 

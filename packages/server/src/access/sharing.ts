@@ -1,4 +1,4 @@
-/** What access control needs in addition when several notaries share its tables. */
+/** The extra checks that access control needs when several notaries share its tables. */
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { namesOf } from "../keys/own-keys.ts";

@@ -8,7 +8,7 @@ import { type TSchema, Type } from "typebox";
 import { type Role, roles } from "./roles.ts";
 
 export interface ProviderConfig {
-  /** Its id in addresses and in principals' names. */
+  /** The provider's id in addresses and in principals' names. */
   readonly id: string;
   /** The label of the portal's button. */
   readonly label: string;

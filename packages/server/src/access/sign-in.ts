@@ -1,7 +1,7 @@
 /**
- * Signing in: through an OpenID provider, or with the one-time link for whoever has the data folder. A sign-in in
- * progress is not stored: it travels with the browser, under the notary's seal, so any notary of the log can finish it.
- * It works once, in the same browser, within ten minutes.
+ * Signing in: through an OpenID provider, or with the one-time link for the owner of the data folder. A sign-in in
+ * progress is not stored: the browser carries it, signed by the notary, so any notary of the log can finish it. It
+ * works once, in the same browser, within ten minutes.
  */
 import { AttestryError } from "@attestry/core";
 import type { Links } from "./links.ts";
@@ -40,7 +40,7 @@ export interface SignIn {
   endUrl(provider: string, returnTo: string): Promise<string | undefined>;
 }
 
-/** What the parameter `state` carries. The provider sees it, so it has no secret. */
+/** The content of the parameter `state`. The provider sees it, so it has no secret. */
 interface PendingSignIn {
   readonly id: string;
   readonly provider: string;

@@ -26,7 +26,7 @@ export async function openAccessStore(storage: Storage, options?: OpenOptions): 
   return accessStore(await openTables(currentStorage(storage, accessSchema), accessSchema, options));
 }
 
-/** The store on open tables, which it closes. */
+/** Builds the store on open tables. Closing the store closes them. */
 export function accessStore(on: Tables<AccessTables>): AccessStore {
   const { db, close } = on;
   return { ...credentialMethods(on), ...sessionMethods(db), ...invitationMethods(db), ...actionMethods(on), close };

@@ -85,7 +85,7 @@ for (const [driver, open] of [
     assert.equal((await store.findCredential("certificate", "CN=c"))?.id, "d", "the newest counts");
   });
 
-  test(`${driver}: sessions are kept until they end, are removed, or grow old`, async (t) => {
+  test(`${driver}: sessions are stored until they end, are removed, or expire`, async (t) => {
     const { store, reopen } = await withStore(t);
     await store.addSession(session("a"));
     await store.addSession(session("b", { provider: undefined, roles: [] }));

@@ -31,7 +31,7 @@ export interface Session {
   readonly provider: string | undefined;
   readonly startedAt: number;
   readonly seenAt: number;
-  /** The notary's seal over the rest. */
+  /** The notary's seal over the other fields. */
   readonly seal?: string;
 }
 
@@ -41,11 +41,11 @@ export interface Invitation {
   readonly key: string;
   /** The device's name. */
   readonly name: string;
-  /** Who invited it: name and kind of the principal. */
+  /** The administrator who invited the device: name and kind of the principal. */
   readonly by: string;
   readonly as: Principal["kind"];
   readonly expiresAt: number;
-  /** The notary's seal over the rest. */
+  /** The notary's seal over the other fields. */
   readonly seal?: string;
 }
 
@@ -72,7 +72,7 @@ export interface AccessStore {
   findCredential(kind: Credential["kind"], key: string): Promise<Credential | undefined>;
   /** All, in the order they were added. */
   listCredentials(): Promise<Credential[]>;
-  /** Records its use. Need not be durable. */
+  /** Records the credential's use. Need not be durable. */
   useCredential(id: string, at: number): Promise<void>;
   /** Durable when it resolves. @throws NOT_FOUND when the id does not exist, or was revoked before */
   revokeCredential(id: string, at: number): Promise<void>;
@@ -82,9 +82,9 @@ export interface AccessStore {
   useSession(key: string, at: number, seal?: string): Promise<void>;
   /** All, oldest first, including ended ones that are not removed yet. */
   listSessions(): Promise<Session[]>;
-  /** Removes one. Idempotent; durable when it resolves. */
+  /** Removes a session. Idempotent; durable when it resolves. */
   removeSession(key: string): Promise<void>;
-  /** Removes those that were last used, or started, before these times. */
+  /** Removes the sessions that were last used, or started, before these times. */
   removeOldSessions(seenBefore: number, startedBefore: number): Promise<void>;
 
   /** Durable when it resolves; removes those that expired before `now`. */
@@ -93,19 +93,19 @@ export interface AccessStore {
   /** All, including expired ones that are not removed yet. */
   listInvitations(): Promise<Invitation[]>;
   /**
-   * Removes one, and returns whether it existed, so that only one of two requests with the same code succeeds. Durable
-   * when it resolves.
+   * Removes an invitation, and returns whether it existed, so that only one of two requests with the same code
+   * succeeds. Durable when it resolves.
    */
   removeInvitation(key: string): Promise<boolean>;
 
   /** Stores an event, and returns its sequence number. Durable when it resolves. */
   addAction(event: Uint8Array): Promise<number>;
   setActionEntry(sequence: number, entryIndex: number): Promise<void>;
-  /** Deletes one that never reached the log. */
+  /** Deletes an action that never reached the log. */
   removeAction(sequence: number): Promise<void>;
-  /** Those in the log, newest first, before the given sequence number. */
+  /** The actions that are in the log, newest first, before the given sequence number. */
   listActions(before: number | undefined, limit: number): Promise<Action[]>;
-  /** Those whose entry is not known, oldest first. */
+  /** The actions whose log entry is not known, oldest first. */
   listPendingActions(): Promise<Action[]>;
   /** The highest entry of any action; -1 if there is none. */
   newestActionEntry(): Promise<number>;

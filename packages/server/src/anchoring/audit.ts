@@ -69,7 +69,7 @@ export async function* auditAnchors(options: AnchorAuditOptions): AsyncGenerator
 
 interface Opened {
   readonly store: AnchorStore;
-  /** Of all logs that have anchors in the store. */
+  /** The origins of all logs that have anchors in the store. */
   readonly origins: readonly string[];
   readonly needsSeals: boolean;
 }

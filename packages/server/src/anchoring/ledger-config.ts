@@ -19,7 +19,7 @@ export interface AnchoredLog {
 }
 
 /**
- * What identifies a ledger for people: chain id, contract and account, or the authority's address. It contains no
+ * A ledger's identifiers for display: chain id, contract and account, or the authority's address. It contains no
  * secret.
  */
 export type LedgerDetails = Readonly<Record<string, string | number>>;
@@ -30,7 +30,7 @@ export interface LedgerConfig extends Schedule {
   readonly kind: LedgerKind;
   /** Milliseconds beyond `everyMs` after which a missing anchor is reported. Default: an hour. */
   readonly overdueAfterMs?: number;
-  /** Its node, whose clock the notary's can be compared with. */
+  /** The address of the ledger's node, with whose clock the notary's can be compared. */
   readonly url?: string;
   /**
    * True if the ledger is stored in the data folder. It then cannot know a newer head of the log than `anchors.db`
@@ -39,7 +39,7 @@ export interface LedgerConfig extends Schedule {
   readonly isLocal?: boolean;
   /** The ledger as a host for registers; resolves once it is open. */
   readonly registers?: Promise<RegisterHost>;
-  /** Opens it. Retried with growing pauses while it fails. */
+  /** Opens the ledger. Retried with growing pauses while it fails. */
   open(log: AnchoredLog): Promise<OpenLedger>;
 }
 

@@ -1,4 +1,4 @@
-/** What the settings of all ledgers share: the schedule, and an address. */
+/** The settings that all ledgers share: the schedule, and an address. */
 import { AttestryError } from "@attestry/core";
 import type { Schedule } from "./ledger-config.ts";
 

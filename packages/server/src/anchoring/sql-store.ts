@@ -7,7 +7,10 @@ import type { AnchorTables } from "./schema.ts";
 
 type Row = AnchorTables["anchor"];
 
-/** The store on open tables, which it closes. A final anchor is never replaced, even by a notary that lags behind. */
+/**
+ * Builds the store on open tables; closing the store closes them. A final anchor is never replaced, even by a notary
+ * that lags behind.
+ */
 export function sharedAnchors({ db, dialect, close }: Tables<AnchorTables>): AnchorStore {
   const of = (ledger: string, origin: string) =>
     db.selectFrom("anchor").where("ledger", "=", ledger).where("origin", "=", origin);

@@ -67,7 +67,7 @@ export interface AppOptions extends HttpOptions {
   readonly noRegisters?: string | undefined;
   /** Audits on request; without it their route does not exist. */
   readonly auditing?: Auditing;
-  /** What is wrong with the stored data; the status shows it. */
+  /** The alarms about stored data, which the status shows. */
   readonly alarms?: Alarms;
   /** The guards that report to this notary; without it their routes do not exist. */
   readonly guards?: Guards;

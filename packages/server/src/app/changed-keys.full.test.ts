@@ -7,7 +7,7 @@ import { startTestServer, type TestServer, trustIn } from "../../test-kit/notary
 
 interface Endpoint {
   readonly notary: NotaryClient;
-  /** What the client asked for so far. */
+  /** The client's requests so far. */
   readonly asked: string[];
   /** From now on another notary is behind the address. */
   moveTo(server: TestServer): void;

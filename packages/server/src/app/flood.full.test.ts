@@ -55,7 +55,7 @@ async function startHooks(t: TestContext) {
   return { port: (server.address() as AddressInfo).port, told: told.promise, counts };
 }
 
-/** How often each error code came; `ok` counts the successes. */
+/** Counts how often each error code occurred; `ok` counts the successes. */
 async function repeat(count: number, act: (at: number) => Promise<unknown>): Promise<Record<string, number>> {
   const results: Record<string, number> = {};
   for (let at = 0; at < count; at++) {

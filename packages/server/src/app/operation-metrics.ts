@@ -96,6 +96,6 @@ function firstExpiry(pem: string | undefined): number | undefined {
   try {
     return Math.min(...parsePemCertificates(pem).map((der) => new X509Certificate(der).validToDate.getTime() / 1000));
   } catch {
-    return undefined; // a damaged file must not take the other metrics away
+    return undefined; // a damaged file must not hide the other metrics
   }
 }

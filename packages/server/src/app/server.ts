@@ -94,7 +94,7 @@ export interface RunningServer {
   readonly notary: Notary;
   /** Why the notary has no registers; undefined if it has them. */
   readonly noRegisters: string | undefined;
-  /** What the operator must know about this start. */
+  /** Warnings for the operator about this start. */
   readonly warnings: readonly string[];
   /** Creates a link that opens the portal as the local administrator; valid once, for ten minutes. */
   makePortalLink(): string;
@@ -128,7 +128,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   checkRestored(folder.folder);
   await using opening = new AsyncDisposableStack();
   await adjustReserve(folder.folder);
-  let pdfSigning: PdfSigning | undefined; // set later: it needs the time stamp authority, named after the log
+  let pdfSigning: PdfSigning | undefined; // set later: PDF signing needs the time stamp authority, named after the log
   const signPdf = async (pdf: Uint8Array): Promise<Uint8Array> => pdfSigning?.sign(pdf) ?? pdf;
   const notary = opening.adopt(await createNotary({ ...options, agency, signPdf }), (one) => one.close());
   const { peers } = notary;

@@ -1,9 +1,9 @@
 /** Shared by the repairs of all features: rows are saved as evidence before they are replaced. */
 
 export interface Repaired {
-  /** What was repaired, for people: `the stored record 4f…`. */
+  /** The repaired items, as readable text: `the stored record 4f…`. */
   readonly mended: string[];
-  /** What neither the log nor the older copy can bring back. */
+  /** The items that neither the log nor the older copy can restore. */
   readonly needsBackup: string[];
 }
 

@@ -24,7 +24,7 @@ export async function openStorage(folder: DataFolder, url?: string | undefined):
   return storageOf(folder, url === undefined ? undefined : await openSharedDatabase(url));
 }
 
-/** The storage on an open database, which it closes, or on the folder's files. */
+/** Builds the storage on an open database, or on the folder's files. Closing the storage closes the database. */
 export function storageOf(folder: DataFolder, database?: Database | undefined): Storage {
   return { folder, database, isShared: database !== undefined, close: async () => database?.close() };
 }

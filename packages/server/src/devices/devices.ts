@@ -15,7 +15,7 @@ import type { SealedRows } from "../peers/sealed-rows.ts";
 
 export interface Device {
   readonly credential: Credential;
-  /** Its last status report, and when it arrived: whole seconds of Unix time. */
+  /** The device's last status report, and when it arrived: whole seconds of Unix time. */
   readonly said: { readonly report: DeviceReport; readonly at: number } | undefined;
 }
 
@@ -39,7 +39,7 @@ const noteOf = (name: string): string => `device ${name}`;
 export interface DevicesParts {
   readonly access: Pick<Access, "credentials" | "enrollment" | "invitations">;
   readonly issuers: Issuers;
-  /** What the notaries of a database share. */
+  /** The rows that the notaries of a database share. */
   readonly notes?: SealedRows | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;

@@ -1,13 +1,16 @@
-/** What an extract's QR code holds: the address of its page, and after the "#" its main facts (docs/format/paper.md). */
+/**
+ * The content of an extract's QR code: the address of its page, and after the "#" its main facts
+ * (docs/format/paper.md).
+ */
 import type { RegisterRecord } from "@attestry/core/client";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import { extractWords } from "./extract-words.ts";
 import type { CertificateLanguage } from "./words.ts";
 
-/** What a QR code of version 25 holds at level M. A larger one would take too much of the page. */
+/** The capacity of a QR code of version 25 at level M. A larger one would take too much of the page. */
 const maxCodeLength = 997;
 
-/** @param base where people reach the notary, without a slash at the end */
+/** @param base the notary's public address, without a slash at the end */
 export function extractLink(
   base: string,
   { register, number, version }: Pick<RegisterRecord, "register" | "number" | "version">,

@@ -22,7 +22,7 @@ export interface ExtractOptions {
   /** The log's origin. */
   readonly origin: string;
   readonly language: CertificateLanguage;
-  /** Where people reach the notary, without a slash at the end. */
+  /** The notary's public address, without a trailing slash. */
   readonly base: string;
   /** The signed facts, which the QR code holds after the address. */
   readonly fragment?: string | undefined;

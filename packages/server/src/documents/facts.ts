@@ -68,7 +68,7 @@ export interface IssuerCertificate {
 
 export interface AnchorFact {
   /**
-   * What identifies the ledger, and where on it the anchor is, with core's field names: `{ chainId: 1, contract: "0x…",
+   * The ledger's identity and the anchor's location on it, with core's field names: `{ chainId: 1, contract: "0x…",
    * block: 12 }`.
    */
   readonly facts: Readonly<Record<string, string | number>>;

@@ -49,7 +49,7 @@ export interface DataFolder {
   readonly failedAudit: string;
   /** The mismatches that are not repaired yet. */
   readonly alarms: string;
-  /** A cache of what guards have reported. If it is lost, the guards send their reports again. */
+  /** A cache of the guards' reports. If it is lost, the guards send them again. */
   readonly guardReports: string;
   /** How the people on duty are reached; written by the operator. */
   readonly notices: string;

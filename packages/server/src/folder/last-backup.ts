@@ -5,7 +5,7 @@ import { replacePrivateFile } from "../system/private-file.ts";
 
 export const lastBackupName = "backup.time";
 
-/** Never rejects: the backup of a full or read-only disk is complete without it. @param time RFC 3339 */
+/** Never rejects: the backup of a full or read-only disk is complete without this note. @param time RFC 3339 */
 export function noteBackup(folder: string, time: string): Promise<void> {
   return replacePrivateFile(join(folder, lastBackupName), `${time}\n`).catch(() => {});
 }

@@ -117,7 +117,7 @@ test("a guard's alarms reach the people on duty, and are checked against the log
     await stranger().reportScans(reports);
   });
 
-  await t.test("alarms outlast a restart, and edited summaries are asked for again", async () => {
+  await t.test("alarms survive a restart, and edited summaries are requested again", async () => {
     const before = await county();
     await server.close();
     server = await startTestServer(t, options);

@@ -1,4 +1,4 @@
-/** What every group of routes gets. Each feature adds its own parts. */
+/** The context of every group of routes. Each feature adds its own parts. */
 import type { Intake } from "./body.ts";
 import type { RateLimiter } from "./rate-limit.ts";
 

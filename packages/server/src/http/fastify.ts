@@ -1,5 +1,5 @@
 /**
- * The HTTP server of the notary and the witness, and what applies to every request: limits of rate, size and time,
+ * The HTTP server of the notary and the witness, with the rules for every request: limits of rate, size and time,
  * errors as problem documents, one log line without bodies or secrets, and refusal while stopping.
  */
 import { X509Certificate } from "node:crypto";
@@ -27,7 +27,7 @@ import { type Tls, tlsOptions } from "./tls.ts";
 const { STATUS_CODES } = process.getBuiltinModule("node:http");
 
 export interface HttpOptions {
-  /** With it the server accepts HTTPS only. */
+  /** If set, the server accepts HTTPS only. */
   readonly tls?: Tls;
   /** The proxies whose X-Forwarded-For header is trusted, by IP address or CIDR range; true: any. Default false. */
   readonly trustProxy?: boolean | string[];

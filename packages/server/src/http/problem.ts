@@ -27,8 +27,8 @@ export interface Problem {
   /** Seconds. */
   readonly retryAfter: number | undefined;
   /**
-   * What prevents an action on a record. This reveals nothing new: whoever may request the action may also read the
-   * record.
+   * The obstacle to an action on a record. This reveals nothing new: anybody who may request the action may also read
+   * the record.
    */
   readonly data?: Readonly<Record<string, unknown>>;
 }

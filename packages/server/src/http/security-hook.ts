@@ -1,4 +1,4 @@
-/** What requests write to the security log. */
+/** Writes requests' sign-ins and refusals to the security log. */
 import { isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { SecurityEvent, SecurityLog } from "./security-log.ts";

@@ -23,7 +23,7 @@ export function tlsOptions({ cert, key, clientCa }: Tls): TlsOptions {
     throw new AttestryError("USAGE", message, { cause });
   }
   if (clientCa === undefined) return { cert, key, minVersion: "TLSv1.2" };
-  // OpenSSL ignores what is not a certificate: no client would be accepted, without any message
+  // OpenSSL ignores data that is not a certificate, so no client would be accepted, without any message
   parsePemCertificates(clientCa);
   return { cert, key, minVersion: "TLSv1.2", ca: clientCa, requestCert: true, rejectUnauthorized: false };
 }

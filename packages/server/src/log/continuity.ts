@@ -19,7 +19,7 @@ export interface Continuity {
   /** Why the log may have entries that this copy lacks: `refusal` without the advice. */
   readonly behind: string | undefined;
   /**
-   * Compares the log with what somebody has seen of it. The caller must know that the log published that head.
+   * Compares the log with a head that somebody has seen. The caller must know that the log published that head.
    * @param who subject of a sentence: "The ledger X"
    * @returns whether the log has it
    */
@@ -31,7 +31,7 @@ export interface Continuity {
    */
   checkNote(note: Uint8Array, who: string): Promise<boolean>;
   /**
-   * Stops registration because of what others report, when there is no head to compare.
+   * Stops registration because of others' reports, when there is no head to compare.
    * @param next what to do; default: the advice for an older copy
    */
   refuse(what: string, next?: string): void;

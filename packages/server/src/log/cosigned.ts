@@ -70,7 +70,7 @@ async function holds(note: Note, keys: readonly VerifierKey[]): Promise<boolean>
     return true;
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    return error.code === "VERIFY_UNTRUSTED"; // by an unknown key
+    return error.code === "VERIFY_UNTRUSTED"; // the signature is by an unknown key
   }
 }
 

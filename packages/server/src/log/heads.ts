@@ -1,6 +1,6 @@
 /**
- * The log's three keys, and what they sign of each tree head: a C2SP checkpoint, with Ed25519 and with ML-DSA-44 (which
- * resists quantum computers), and the root for COSE receipts, with ES256.
+ * The log's three keys, and their signatures on each tree head: a C2SP checkpoint, with Ed25519 and with ML-DSA-44
+ * (which resists quantum computers), and the root for COSE receipts, with ES256.
  */
 
 import { join } from "node:path";

@@ -81,7 +81,7 @@ export async function finishKeyChange(folder: string, store: LogStore): Promise<
   return true;
 }
 
-/** Call it only after `finishKeyChange`, which ensures that the log does not have the prepared change. */
+/** Call this only after `finishKeyChange`, which ensures that the log does not have the prepared change. */
 export async function discardPrepared(folder: string): Promise<void> {
   for (const name of changedFiles.toReversed()) await rm(preparedPath(folder, name), { force: true });
 }

@@ -63,7 +63,7 @@ function parseAnswer(line: string): Answer {
   return { index: Number(index), leafHash, size: Number(size) };
 }
 
-/** Every answer is provable, nothing else is wrong, and each published head is a prefix of the next. */
+/** Checks that every answer is provable, nothing else is wrong, and each published head is a prefix of the next. */
 async function checkAfterKills(folder: string, answers: readonly Answer[]): Promise<void> {
   const store = openSqliteStore({ folder });
   const leaves = await checkWholeLog(store);

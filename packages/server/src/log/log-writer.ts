@@ -15,7 +15,7 @@ import { growTree, type LoadedTree, loadTree, type Tree } from "./tree.ts";
 export interface Sequenced {
   readonly index: number;
   readonly leafHash: Uint8Array;
-  /** False when the log already had the entry: `index` is then the first one's. */
+  /** False when the log already had the entry: `index` is then that of the earlier entry. */
   readonly isNew: boolean;
   /** A durable head that covers the entry; the same object for all entries of a batch. */
   readonly head: CurrentHead;
@@ -185,7 +185,7 @@ function untilNoConflict<T>(attempt: () => Promise<T>): Promise<T> {
 
 type Assigned = Pick<Sequenced, "index" | "isNew">;
 
-/** Gives each entry its index; a duplicate, in the log or in the batch, gets the first one's. */
+/** Gives each entry its index; a duplicate, in the log or in the batch, gets the index of its first occurrence. */
 function assignIndexes(entries: readonly AdmittedEntry[], seen: readonly (number | undefined)[], size: number) {
   const fresh: AdmittedEntry[] = [];
   const indexes = new Map<string, number>();

@@ -111,7 +111,8 @@ for (const [what, table, column, where, index] of [
     const { server, db, logged } = await startWithTwo(t);
     const row = db.prepare(`SELECT ${column} AS value FROM ${table} WHERE ${where}`).get();
     const value = row?.["value"] as Uint8Array;
-    // The server reads a tile only once, so only one byte is tried: in the first hash, which entry 1's proof needs.
+    // The server reads a tile only once, so the test changes only one byte, in the first hash, which entry 1's proof
+    // needs.
     for (const at of table === "tile" ? [0] : [0, value.length >> 1, value.length - 1]) {
       const damaged = value.with(at, (value[at] as number) ^ 1);
       db.prepare(`UPDATE ${table} SET ${column} = ? WHERE ${where}`).run(damaged);

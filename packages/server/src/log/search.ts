@@ -16,7 +16,7 @@ export interface EntryQuery {
   readonly subject?: string | undefined;
   /** Leaf hash of the earlier entry. */
   readonly relatesTo?: Uint8Array | undefined;
-  /** Registered from (included) and to (not included), whole seconds of Unix time. */
+  /** Registered between `from` (included) and `to` (not included), in whole seconds of Unix time. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   readonly limit: number;

@@ -125,7 +125,7 @@ test("entries of one turn of the event loop are one batch", async (t) => {
   assert.deepEqual([...new Set(answers.flat().map(({ head }) => head.size))], [30]);
 });
 
-test("a request waits for others that are being checked, to share their head, but not for refused ones", async (t) => {
+test("a request waits for others that are being checked, so that they share a head, but not for refused ones", async (t) => {
   const sequencer = await openSequencer(openStore(t), { maxGathering: 600_000 }); // the test's time limit comes first
   const checking = Promise.withResolvers<readonly AdmittedEntry[]>();
   const refusing = Promise.withResolvers<readonly AdmittedEntry[]>();

@@ -5,7 +5,7 @@ import { startTestServer } from "../../test-kit/notary.ts";
 import type { CoveringAnchor } from "../anchoring/covering.ts";
 import { createHistory, type HistoryParts } from "./history.ts";
 
-const start = 1_789_999_200; // a full hour
+const start = 1_789_999_200; // the start of an hour
 
 /**
  * A simulated log that has the given size at each of those times, and one ledger that anchors everything after `delay`

@@ -5,7 +5,7 @@ import { type TestContext, test } from "node:test";
 import { temporaryFolder } from "../../test-kit/notary.ts";
 import { type Latency, openLatency } from "./latency.ts";
 
-const start = 1_789_999_200; // a full hour, and a full minute
+const start = 1_789_999_200; // the start of an hour, and so of a minute
 const minute = 60;
 const hour = 3600;
 

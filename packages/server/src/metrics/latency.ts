@@ -11,7 +11,7 @@ import { writeAtomically } from "@attestry/files";
 export interface Latency {
   /** Records that a registration was answered after this many milliseconds. */
   observe(milliseconds: number): void;
-  /** The registrations answered from (included) and to (not included), whole seconds of Unix time. */
+  /** The registrations answered between `from` (included) and `to` (not included), in whole seconds of Unix time. */
   between(from: number, to: number): LatencySummary;
   close(): Promise<void>;
 }

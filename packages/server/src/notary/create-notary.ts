@@ -288,7 +288,7 @@ function checkOfClock(folder: DataFolder, { shared }: LogStore, options: NotaryO
   return createClockCheck({ others, path: folder.clock, isRight: clockIsRight, logger });
 }
 
-/** The trust that the notary checks with: its own keys, and its witnesses'. */
+/** The trust that the notary verifies with: its own keys and its witnesses' keys. */
 function ownTrust({ origin, verifierKeys, receiptKeyThumbprint }: HeadSigner, options: NotaryOptions): Trust {
   const log = { origin, verifierKeys, receiptKeys: [receiptKeyThumbprint], basis: "the notary's own keys" };
   return {

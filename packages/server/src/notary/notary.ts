@@ -46,7 +46,10 @@ export interface NotaryOptions {
    * Default: the data folder.
    */
   readonly database?: string;
-  /** How often the notaries of a database show that they run, and when one counts as ended. Default: 1 s and 6 s. */
+  /**
+   * The heartbeat interval of a database's notaries, and the time after which a silent notary counts as ended. Default:
+   * 1 s and 6 s.
+   */
   readonly peerTimes?: PeerTimes;
   /** The passphrase of the keys. */
   readonly passphrase?: string;
@@ -106,9 +109,9 @@ export interface Notary
   /** The changes that led to these keys, oldest first. */
   readonly keyChanges: readonly KeyChange[];
   readonly issuers: Issuers;
-  /** Where its tables are. It is closed with the notary. */
+  /** The storage of the notary's tables. It is closed with the notary. */
   readonly storage: Storage;
-  /** The notaries of its database; undefined on embedded storage. */
+  /** The notaries that share the database; undefined on embedded storage. */
   readonly peers: Peers | undefined;
   /** The current state as derived from the log, even if the storage was edited. */
   readonly state: LogState;
@@ -142,7 +145,7 @@ export interface Notary
 
   /**
    * Registers signed statements. When it resolves, each is durable in the log or refused for its own reason.
-   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*: then none has a result, and sending all again is safe
+   * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*: then no statement has a result, and sending all again is safe
    */
   register(statements: readonly Uint8Array[], origin?: Origin): Promise<Registered>;
   /**

@@ -7,11 +7,11 @@ export type Channel = "mail" | "webhook";
 export interface Message {
   /** Contains only the product's own text and the log's name. */
   readonly subject: string;
-  /** What happened. The lines may contain text that users wrote. */
+  /** The events, one per line. The lines may contain text that users wrote. */
   readonly lines: readonly string[];
   /** How many further lines were left out. */
   readonly more: number;
-  /** What to do about it. */
+  /** Advice on what to do. */
   readonly advice: string;
   /** A mail address to send to instead of the people on duty. */
   readonly to?: string | undefined;

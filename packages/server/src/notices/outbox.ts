@@ -1,6 +1,6 @@
 /**
- * Notices on their way: those with one subject and recipient are bundled into one message, kept on the disk, and sent
- * again until the receiver accepts them. A crash can repeat a message; it does not lose one.
+ * The queue of outgoing notices. Notices with one subject and recipient are bundled into one message, stored on the
+ * disk, and sent again until the receiver accepts them. A crash can repeat a message; it does not lose one.
  */
 import { backOff } from "@attestry/core/retry";
 import type { Logger } from "pino";
@@ -22,18 +22,18 @@ export interface OutboxTimes {
 
 export interface Bundle extends Message {
   readonly channel: Channel;
-  /** When its first notice came, milliseconds of Unix time. */
+  /** When the bundle's first notice came, in milliseconds of Unix time. */
   readonly since: number;
   /** Why the last attempt failed. */
   readonly problem?: string;
 }
 
 export interface Outbox {
-  /** Resolves when it is on the disk. Never rejects. */
+  /** Resolves when the notice is on the disk. Never rejects. */
   add(channel: Channel, message: Message): Promise<void>;
   /**
    * Takes over the notices that another notary could not deliver, except lines that were already queued here. Resolves
-   * when it is on the disk.
+   * when they are on the disk.
    */
   adopt(bundles: readonly Bundle[]): Promise<void>;
   waiting(): Bundle[];
@@ -69,7 +69,7 @@ const schema: TSchema = Type.Array(
   }),
 );
 
-/** What waits in an outbox's file. */
+/** Reads the waiting bundles from an outbox's file. */
 export const readOutbox = (path: string): Bundle[] => readSaved<Bundle[]>(path, schema) ?? [];
 
 const keyOf = ({ channel, subject, to }: Bundle): string => JSON.stringify([channel, subject, to]);

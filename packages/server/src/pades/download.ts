@@ -1,4 +1,6 @@
-/** Fetches what certificate authorities publish. It is signed, so the connection needs no protection. */
+/**
+ * Downloads revocation data from certificate authorities. The data is signed, so the connection needs no protection.
+ */
 import { AttestryError } from "@attestry/core";
 
 const longestAnswer = 8 * 1024 * 1024;

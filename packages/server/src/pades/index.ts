@@ -1,4 +1,4 @@
-/** `@attestry/server/pades`: what is added to a PDF before it is registered and sealed (docs/format/sealed-pdf.md). */
+/** `@attestry/server/pades`: the additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md). */
 import { encodeHex } from "@attestry/core";
 import { openEditor } from "./pdf/editor.ts";
 import { isSigned } from "./signature-field.ts";

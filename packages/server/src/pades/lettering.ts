@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import PDFDocument from "pdfkit";
 
-/** As much of fontkit's glyph as is used here. */
+/** The part of fontkit's glyph that is used here. */
 interface Glyph {
   readonly advanceWidth: number;
   readonly path: { readonly commands: readonly { readonly command: string; readonly args: readonly number[] }[] };

@@ -6,7 +6,7 @@ import { download } from "./download.ts";
 import { type CertificateStatus, checkStatusResponse, encodeStatusRequest } from "./ocsp.ts";
 
 export interface RevocationData extends CertificateStatus {
-  /** Its array in the document security store. */
+  /** The data's array in the document security store. */
   readonly kind: "/CRLs" | "/OCSPs";
   readonly der: Uint8Array;
 }
@@ -16,7 +16,7 @@ export type ListSource = () => Promise<Uint8Array>;
 
 /**
  * @param lists are tried before the addresses in the certificate
- * @throws VERIFY_CERTIFICATE when it is revoked; UNAVAILABLE_SERVER with what each source did wrong
+ * @throws VERIFY_CERTIFICATE when it is revoked; UNAVAILABLE_SERVER with each source's error
  */
 export type FindRevocationData = (
   certificate: Certificate,

@@ -35,7 +35,7 @@ export function addAppearance(pdf: PdfEditor): Reference {
   return pdf.addStream(new Uint8Array(), dictionaryOf({ Subtype: "/Form", BBox: nothing }));
 }
 
-/** Appends a revision with the signature and all unsaved changes. @throws USAGE_FILE, and what `sign` throws */
+/** Appends a revision with the signature and all unsaved changes. @throws USAGE_FILE, and the errors of `sign` */
 export async function addSignature(pdf: PdfEditor, wanted: Signature): Promise<void> {
   const { entries, hash, room, sign } = wanted;
   const blank = `<${"0".repeat(2 * room)}>`;
@@ -59,7 +59,7 @@ export async function addSignature(pdf: PdfEditor, wanted: Signature): Promise<v
 function addField(pdf: PdfEditor, { label, appearance }: Signature, signature: Readonly<Record<string, Value>>): void {
   const page = firstPage(pdf);
   const form = pdf.child(pdf.catalog, "/AcroForm");
-  // PDF/UA wants a tab order on a page with annotations, but after a signature that would be a forbidden change.
+  // PDF/UA requires a tab order on a page with annotations, but after a signature that would be a forbidden change.
   if (!page.entries.has("/Tabs") && pdf.catalog.entries.has("/StructTreeRoot") && !isSigned(pdf))
     pdf.set(page, "/Tabs", "/S");
   const value = pdf.add(dictionaryOf(signature));
@@ -79,5 +79,5 @@ function addField(pdf: PdfEditor, { label, appearance }: Signature, signature: R
   );
   pdf.append(page, "/Annots", [field]);
   pdf.append(form, "/Fields", [field]);
-  pdf.set(form, "/SigFlags", "3"); // it has signatures, and may only be appended to
+  pdf.set(form, "/SigFlags", "3"); // the PDF has signatures, and may only be appended to
 }

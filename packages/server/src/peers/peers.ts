@@ -70,7 +70,7 @@ export interface PeersParts {
   readonly logger: Pick<Logger, "warn">;
 }
 
-/** What a notary writes. */
+/** A notary's heartbeat. */
 interface Beat {
   /** The notary's display name. */
   readonly name: string;
@@ -79,7 +79,7 @@ interface Beat {
   /** Milliseconds of Unix time; it grows with each beat. */
   readonly time: number;
   readonly duties: readonly string[];
-  /** Whether it knows that it leads. With delayed beats, each notary could take another for the leader. */
+  /** Whether the notary knows that it leads. With delayed beats, each notary could take another for the leader. */
   readonly leads: boolean;
   readonly topics: Readonly<Record<string, unknown>>;
   readonly hasLeft?: true;
@@ -92,7 +92,7 @@ interface Peer extends Beat {
 }
 
 const usualTimes: PeerTimes = { beat: 1000, lease: 6000 };
-/** Clocks differ by less than a minute. So an older beat is of a notary that has ended, or was put back. */
+/** Clocks differ by less than a minute. So an older beat either comes from a notary that has ended, or was replayed. */
 const oldestBeat = 120_000;
 /**
  * How many lease periods may pass without a leader: a minute, which is twice as long as a database failover may take.
@@ -108,7 +108,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
   const topics = new Map<string, () => unknown>();
   const heirs: ((topics: Beat["topics"]) => unknown)[] = [];
   const tasks = [alone(buryEnded)];
-  /** The newest beat of each notary. An older one that is put back is ignored. */
+  /** The newest beat of each notary. An older beat that is replayed is ignored. */
   const others = new Map<string, Peer>();
   /** When each ended notary's values were taken over, in milliseconds of Unix time. */
   const buriedAt = new Map<string, number>();
@@ -133,7 +133,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
   const standsIn = (): boolean => vacancy.isLong && isVacant();
 
   async function read(): Promise<void> {
-    // Old rows are expected at a start, after all notaries were down. One that appears later was put back.
+    // Old rows are expected at a start, after all notaries were down. An old row that appears later was replayed.
     const oldest = stored === undefined ? 0 : Date.now() - oldestBeat;
     stored = await rows.list<Beat>();
     stored.delete(id);
@@ -161,7 +161,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     lock.run(async () => {
       if (hasLeft) return;
       await read();
-      // A notary that was cut off or frozen comes last, so that it takes no duty back.
+      // A notary that was cut off or frozen is ranked last, so that it takes no duty back.
       await write(self()[0]?.rank ?? 1 + Math.max(0, ...running().map(({ rank }) => rank)));
     });
 

@@ -1,7 +1,7 @@
 /**
- * Named values in a table of the shared database. A row counts only if it has the seal of the log's present key, since a
- * replaced one may have been stolen. A seal does not show that a row is the newest, so readers merge what they read with
- * what they know, and write again what is missing.
+ * Named values in a table of the shared database. A row counts only if it has the seal of the log's present key, since
+ * a replaced one may have been stolen. A seal does not show that a row is the newest, so readers merge the rows with
+ * their own state, and rewrite missing values.
  */
 import { isAttestryError, type PublicKey, type Signer } from "@attestry/core";
 import type { Sql } from "../db/sql/schema.ts";

@@ -23,7 +23,7 @@ import { noApplication, type RegisterContext } from "./state/context.ts";
 import { type Relation, relationTo } from "./view/application.ts";
 import { type Shown, viewFor } from "./view/view.ts";
 
-/** Who asks about which application. */
+/** The viewer, and the application that they ask about. */
 export interface Case {
   readonly register: string;
   readonly number: number;

@@ -30,7 +30,7 @@ import { createWordIndex } from "./state/word-index.ts";
 import { openRegisterStore } from "./store.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
-  /** Address of a database for them; default: the data folder. */
+  /** Address of a database for the registers; default: the data folder. */
   readonly database?: string | undefined;
   readonly notary: Notary;
   readonly issuer: NotaryIssuer;

@@ -42,9 +42,9 @@ export type Answered = Promise<Shown<ApplicationState>>;
 export type Answer = (register: string, number: number, answer: SignedAnswer, viewer: Viewer) => Answered;
 
 /**
- * Every method throws NOT_FOUND for an unknown register, and for what is unknown or hidden from the viewer. Those that
- * change a register also throw the errors of `RegisterContext.transact`. For a signed request, the signer's key is
- * added to the viewer's keys.
+ * Every method throws NOT_FOUND for an unknown register, and for anything that is unknown or hidden from the viewer.
+ * Those that change a register also throw the errors of `RegisterContext.transact`. For a signed request, the signer's
+ * key is added to the viewer's keys.
  */
 export interface Registers extends OwnRecords {
   /**

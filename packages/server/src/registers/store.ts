@@ -59,13 +59,13 @@ type BoundFunctions = {
  * within `withWriteLock`. All methods throw UNAVAILABLE_STORAGE, FATAL_CORRUPT.
  */
 export interface RegisterStore extends StoreMethods, Pick<Tables<RegisterTables>, "durably" | "purge" | "close"> {
-  /** Where it is, for messages: "registers.db". */
+  /** The store's location, for messages: "registers.db". */
   readonly location: string;
-  /** Whether other notaries may use it too. */
+  /** Whether other notaries may use the store too. */
   readonly isShared: boolean;
   /**
-   * Runs a change while no other notary makes one; several of this one may run at the same time.
-   * @param catchUp runs first when another notary may have written since this one's last change
+   * Runs a change while no other notary makes one; several changes of this notary may run at the same time.
+   * @param catchUp runs first when another notary may have written since this notary's last change
    */
   withWriteLock<T>(change: () => Promise<T>, catchUp: () => Promise<void>): Promise<T>;
 }
@@ -75,7 +75,7 @@ export async function openRegisterStore(storage: Storage, options: OpenOptions =
   const tables = await openTables(storage, registersSchema, options);
   if (storage.database === undefined) return embeddedStore(tables);
   try {
-    // The tables may be there before their privileges are: then the notary continues without registers.
+    // The tables may exist before their privileges are granted: then the notary continues without registers.
     if (options.readOnly !== true) await checkMayChange(tables);
   } catch (error) {
     await tables.close();

@@ -61,7 +61,7 @@ test("the audit names each kind of tampering in a renewal", async (t) => {
   });
 });
 
-test("the audit names each kind of tampering in what a successor keeps of its predecessor", async (t) => {
+test("the audit names each kind of tampering in a successor's copy of its predecessor's heads", async (t) => {
   const { data, batch, issuer } = await startTestServer(t);
   for (let count = 0; count < 2; count++) await batch([await issuer.statement()]);
   const home = temporaryFolder(t);

@@ -10,7 +10,7 @@ const cure = "Run attestry repair --from BACKUP.";
 
 /**
  * Reports only the first flaw of each renewal file, since a file is restored as a whole.
- * @returns what was not checked, as sentences
+ * @returns a sentence for each thing that was not checked
  */
 export async function* auditRenewals(data: string, store: LogStore): AsyncGenerator<Finding, string[]> {
   const folder = renewalsFolder(data);

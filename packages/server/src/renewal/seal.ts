@@ -15,7 +15,7 @@ import { requestTimeStamp } from "../tsa/client.ts";
 
 export interface Sealer {
   readonly hash: RenewalHash;
-  /** As trust files name them. */
+  /** The keys, as trust files name them. */
   readonly keys: readonly string[];
   /**
    * @returns the encoded seal

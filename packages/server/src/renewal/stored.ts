@@ -44,7 +44,7 @@ export function blockTree(name: RenewalHash, block: readonly Covered[]): Renewal
   );
 }
 
-/** Their numbers, the oldest first. */
+/** The renewals' numbers, oldest first. */
 export function listRenewals(folder: string): number[] {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => /^[1-9]\d*\.db$/.test(name)) : [];
   return names.map((name) => Number.parseInt(name, 10)).sort((one, other) => one - other);

@@ -146,7 +146,7 @@ test("throttling, an error after 200 OK and a truncated list are retried; a refu
   await assert.rejects(open(s3, { patience: 300 }).get("file"), { code: "UNAVAILABLE_STORAGE" });
 });
 
-test("it learns the bucket's region and the service's time, and follows no redirect's address", async (t) => {
+test("the client learns the bucket's region and the service's time, and follows no redirect's address", async (t) => {
   const [s3, elsewhere] = [await startMockS3(t, { region: "eu-west-1", ahead: -3_600_000 }), await startMockS3(t)];
   const bucket = open(s3);
   assert.ok(await bucket.put("file", bytes));

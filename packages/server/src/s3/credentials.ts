@@ -14,7 +14,7 @@ export interface Credentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
   readonly sessionToken?: string | undefined;
-  /** When to look for them again, in milliseconds of Unix time. */
+  /** When to look up the credentials again, in milliseconds of Unix time. */
   readonly renewAt: number;
 }
 

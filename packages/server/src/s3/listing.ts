@@ -6,7 +6,7 @@ import { elementsOf, textOf } from "./xml.ts";
 export interface ListOptions {
   /** Only names that sort after this one. */
   readonly after?: string | undefined;
-  /** How many to ask for at once. S3 sends at most 1,000, and may send fewer or none. */
+  /** How many names to ask for at once. S3 sends at most 1,000, and may send fewer or none. */
   readonly pageSize?: number;
 }
 

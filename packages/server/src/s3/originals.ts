@@ -1,14 +1,14 @@
 /**
- * The files of a bucket as they were first written. Object Lock protects versions, not names: whoever may write can put
- * a new version or a delete marker on top of a locked file ("Object Lock considerations"). So a file here is the oldest
- * version of its name, and is read by that version's id. Replacing a file deletes its earlier versions, which a lock
- * refuses.
+ * The files of a bucket as they were first written. Object Lock protects versions, not names: anybody who may write can
+ * put a new version or a delete marker on top of a locked file ("Object Lock considerations"). So a file here is the
+ * oldest version of its name, and is read by that version's id. Replacing a file deletes its earlier versions, which a
+ * lock refuses.
  */
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
 import type { Bucket } from "./bucket.ts";
 import type { Listed, ListOptions } from "./listing.ts";
 
-/** All that a bucket has under one name. */
+/** All versions that a bucket has under one name. */
 export interface History {
   readonly name: string;
   /** With the delete markers; the newest first. */

@@ -41,7 +41,7 @@ export interface Requests {
    * @throws UNAVAILABLE_STORAGE, and the errors of the credential source
    */
   send(request: S3Request): Promise<S3Answer>;
-  /** The error for an answer that the caller cannot use: UNAVAILABLE_STORAGE, with the cure. */
+  /** The error for an answer that the caller cannot use: UNAVAILABLE_STORAGE, with the remedy. */
   refusal(answer: S3Answer): AttestryError;
 }
 
@@ -150,7 +150,10 @@ function defined(values: S3Request["query"] = {}): [string, string][] {
   return Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined);
 }
 
-/** The signature covers the content. Object Lock needs a checksum too; MD5, the other choice, is not there in FIPS mode. */
+/**
+ * The signature covers the content. Object Lock needs a checksum too; MD5, the other choice, is not available in FIPS
+ * mode.
+ */
 function checksums(body: Uint8Array | undefined): [string, string][] {
   const digest = createHash("sha256")
     .update(body ?? "")

@@ -2,7 +2,7 @@
 
 export interface XmlElement {
   readonly name: string;
-  /** The XML inside it. */
+  /** The XML inside the element. */
   readonly content: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Many values on their way to another thread. Their byte arrays travel in one buffer, since allocating a buffer for
- * each would take longer than most work that is done with them.
+ * Packs many values for another thread. Their byte arrays travel in one buffer, since allocating a buffer for each
+ * would take longer than most work that is done with them.
  */
 
 export interface Packed<T> {

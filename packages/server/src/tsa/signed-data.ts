@@ -52,7 +52,7 @@ export function hashOf(signer: Signer): "SHA-256" | "SHA-384" {
   return schemeOf(signer).hash;
 }
 
-/** ContentInfo, DER. @throws as `hashOf`, and what the signer throws */
+/** ContentInfo, DER. @throws as `hashOf`, and the signer's errors */
 export async function encodeSignedData(content: Content, options: SignedDataOptions): Promise<Uint8Array> {
   const { signer, certificate, chain, unsigned } = options;
   const { hash, identifier } = schemeOf(signer);
@@ -81,7 +81,7 @@ export async function encodeSignedData(content: Content, options: SignedDataOpti
     derInteger(isEnclosed ? 3 : 1),
     derSet(encodeDigestAlgorithm(hash)),
     derSequence(type, isEnclosed ? derContext(0, derOctets(content.bytes)) : absent),
-    chain.length === 0 ? absent : derContext(0, ...chain.toSorted(compareElements)), // a SET OF, sorted as DER has it
+    chain.length === 0 ? absent : derContext(0, ...chain.toSorted(compareElements)), // a SET OF, sorted as DER requires
     derSet(signerInfo),
   );
   return derSequence(derOid("1.2.840.113549.1.7.2"), derContext(0, signedData));

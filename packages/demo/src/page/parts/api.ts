@@ -1,4 +1,4 @@
-/** Asks the demo's server, and asks again whenever something may have changed. */
+/** Fetches data from the demo's server, and reloads it whenever it may have changed. */
 import { type Context, createContext } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
 import type { DemoState } from "../../stage/protocol.ts";
@@ -36,7 +36,7 @@ export async function ask<T>(path: string, method: "GET" | "POST" = "GET"): Prom
 }
 
 export interface Remote<T> {
-  /** The last answer; it stays while the next is on its way. */
+  /** The last answer; it stays while the next one is loading. */
   readonly value?: T | undefined;
   readonly error?: unknown;
 }

@@ -1,4 +1,4 @@
-/** What a step showed: a symbol, a colour and a sentence. Verdicts come from `attestry verify`, by their codes. */
+/** A step's result: a symbol, a colour and a sentence. Verdicts come from `attestry verify`, by their codes. */
 import type { Check, SegmentsReport } from "@attestry/core";
 import type { ComponentChildren, VNode } from "preact";
 import type { RanLine } from "../../stage/protocol.ts";

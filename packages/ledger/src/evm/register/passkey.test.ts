@@ -52,7 +52,7 @@ test("seller and buyer approve with their phones, whatever their browsers add", 
 test("a sale with four approvals, two of them by passkeys, takes at most 170,000 gas", async (t) => {
   const { chain, deploy, open } = started;
   const rules = rulesFor("land", { chainId: chain.chainId, contract: await deploy() }, page);
-  const engine = ledgerEngine(await open(rules)); // which compares the contract with the rules engine
+  const engine = ledgerEngine(await open(rules)); // this engine compares the contract with the rules engine
   const decide: RegisterEngine["decide"] = (application) =>
     engine.decide({ ...application, approvals: byPhone(application.approvals, stepHash(application.step)) });
   const stage = new Stage({ name: "phones", decide }, rules);

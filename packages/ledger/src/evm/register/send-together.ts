@@ -43,7 +43,7 @@ export function createSender(sender: Sender): SendTogether {
       const gas = await estimate(sender, call);
       gasPerByte = gas && (2 * gas) / lengthOf([call]);
     }
-    if (gasPerByte === undefined) return; // the contract refuses them all
+    if (gasPerByte === undefined) return; // the contract refuses all of these calls
     await Promise.all(split(calls, Math.min(mostBytes, mostGas / gasPerByte)).map(sendBatch));
   };
 }

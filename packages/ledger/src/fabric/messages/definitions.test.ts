@@ -9,6 +9,6 @@ test("the Fabric add-on has the same versions of the message libraries, since th
     assert.equal(addOn.packages[`node_modules/${name}`].version, manifest.dependencies[name], name);
 });
 
-test("an answer that is no message counts as a fault of the ledger", () => {
+test("an answer that is not a valid message counts as a fault of the ledger", () => {
   assert.throws(() => decode(common.Envelope, Uint8Array.of(0x0f, 0xff)), { code: "UNAVAILABLE_LEDGER" });
 });

@@ -14,10 +14,10 @@ export interface VirtualMachine {
   readonly name: string;
   readonly region: string;
   readonly subnet: string;
-  /** The first part of its public name. */
+  /** The first label of the machine's public DNS name. */
   readonly label: string;
   readonly privateAddress?: string | undefined;
-  /** Its security group, where its subnet has none. */
+  /** The machine's security group, if its subnet has none. */
   readonly group?: string;
   readonly identity: string;
   /** GiB */

@@ -1,4 +1,4 @@
-/** The parts of a template that the nodes and the notary both have. An `id` is an expression without its brackets. */
+/** The template parts that the nodes and the notary share. An `id` is an expression without its brackets. */
 
 /** The oldest API versions that Microsoft's checks still accept, because Azure Government gets new versions late. */
 export const api = {

@@ -1,4 +1,4 @@
-/** When each node is backed up: once a day, at a time that no other node of the network has. */
+/** Each node's backup time: once a day, at a time that no other node of the network has. */
 import { encodeUtf8, sha256 } from "@attestry/core";
 
 /** Daily backups that a node keeps. */

@@ -7,12 +7,12 @@ import { AttestryError } from "@attestry/core";
 import { readJson, writeJson, writeWhole } from "../../folder.ts";
 import { logFile, type ProcessRecord, startProcess } from "../../process.ts";
 
-/** Where scripts/get-lodestar.sh puts it, in a clone. */
+/** The folder into which scripts/get-lodestar.sh installs Lodestar in a clone. */
 const installed = join(import.meta.dirname, "../../../../../.nodes/lodestar");
 
 const packageIn = (home: string): string => join(home, "node_modules/@chainsafe/lodestar");
 
-/** $ATTESTRY_LODESTAR_HOME, or the folder of this clone. @throws UNAVAILABLE_LEDGER with how to get one */
+/** $ATTESTRY_LODESTAR_HOME, or the folder of this clone. @throws UNAVAILABLE_LEDGER saying how to install Lodestar */
 export async function findLodestar(): Promise<string> {
   const home = resolve(process.env["ATTESTRY_LODESTAR_HOME"] || installed);
   const manifest = join(packageIn(home), "package.json");
@@ -25,7 +25,7 @@ export async function findLodestar(): Promise<string> {
   throw new AttestryError("UNAVAILABLE_LEDGER", `${found} A trial with proof of stake runs version 1.5.1: ${how}`);
 }
 
-/** What all beacon nodes of a chain must agree on. Their first state follows from it. */
+/** The settings that all beacon nodes of a chain must share. Their first state is derived from them. */
 export interface BeaconChain {
   /** Seconds since 1970. */
   readonly time: number;
@@ -87,7 +87,7 @@ export async function runBeacon(node: BeaconNode, chain: BeaconChain): Promise<v
     "rest.address": "127.0.0.1",
     "rest.port": ports.rest,
     "rest.namespace": "*",
-    "rest.cors": "http://127.0.0.1", // By default, any web page open in a browser on this machine could call it
+    "rest.cors": "http://127.0.0.1", // By default, any web page open in a browser on this machine could call this API
     beaconNodes: `http://127.0.0.1:${ports.rest}`,
     listenAddress: "127.0.0.1",
     port: ports.peers,

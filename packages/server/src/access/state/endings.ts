@@ -8,21 +8,22 @@ import type { StatedFact } from "@attestry/core/map";
 import { nextFact, type OwnState } from "../../log/map/own-state.ts";
 
 /**
- * What can end. Tokens, certificates and issuers are identified by their ids; sessions and enrollment codes by their
- * keys; an `admin.token` by its hash. `unrecorded ID` is for a token whose hash was not in the log at first. This state ends when the notary records
- * the hash (`adoptTokens`), and the hash is stored as the ending's reason. `unshared DIGEST` is for an action whose event
- * may be only in one notary's folder. This state ends when the event is in the shared database.
+ * The things that can be revoked or ended. Tokens, certificates and issuers are identified by their ids; sessions and
+ * enrollment codes by their keys; an `admin.token` by its hash. `unrecorded ID` is for a token whose hash was not in
+ * the log at first. This state ends when the notary records the hash (`adoptTokens`), and the hash is stored as the
+ * ending's reason. `unshared DIGEST` is for an action whose event may be only in one notary's folder. This state ends
+ * when the event is in the shared database.
  */
 export type Ended = `${"token" | "issuer" | "session" | "code" | "admin" | "unrecorded" | "unshared"} ${string}`;
 
-/** What ends when an action's event is stored in a shared database. */
+/** The `Ended` value that records that an action's event is now stored in a shared database. */
 export const sharedEnding = (event: Uint8Array): Ended => unshared(sha256(event));
 export const unshared = (digest: Uint8Array): Ended => `unshared ${encodeHex(digest)}`;
 
 export interface Ending {
   /** The entry of the action. */
   readonly index: number;
-  /** When it takes effect, in whole seconds of Unix time. */
+  /** When the ending takes effect, in whole seconds of Unix time. */
   readonly at: number;
   hasReason(reason: string): boolean;
 }

@@ -1,4 +1,4 @@
-/** What the seal of each kind of row covers. */
+/** Defines the fields that the seal covers for each kind of row. */
 
 import type { SealedContent } from "../../keys/seal.ts";
 import type { Issuer } from "../../log/issuers/issuer-store.ts";

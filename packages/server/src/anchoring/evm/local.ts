@@ -22,7 +22,7 @@ export interface LocalLedgerSettings {
 }
 
 /**
- * An Ethereum chain of one node on this machine, with the contract deployed. It shows how anchoring works; it is no
+ * An Ethereum chain of one node on this machine, with the contract deployed. It shows how anchoring works; it is not
  * independent evidence.
  */
 export function localLedger({ folder, everyMs = 30_000 }: LocalLedgerSettings): LedgerConfig {

@@ -29,7 +29,7 @@ async function audit({ url, token }: TestServer): Promise<void> {
   while ((await access.audit()).running !== undefined) await pause(50);
 }
 
-test("administrators and auditors see what a mismatch concerns, and others only that there is one", async (t) => {
+test("administrators and auditors see which data a mismatch concerns, and others only that there is one", async (t) => {
   const server = await startVaultServer(t);
   const metrics = async (): Promise<string> => (await server.fetch("/metrics")).text();
   assert.equal((await statusOf(server)).repairNeeded, undefined);

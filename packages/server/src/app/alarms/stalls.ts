@@ -1,6 +1,6 @@
 /**
  * Tells the people on duty when periodic work has stopped: no notary leads, or an anchor is overdue. Each notary tells
- * them itself, since whoever can write to the database can keep the notaries from agreeing on who does.
+ * them itself, since an attacker with write access to the database could keep the notaries from agreeing on a sender.
  */
 import type { Logger } from "pino";
 import { describeSource } from "../../anchoring/ledger-worker.ts";

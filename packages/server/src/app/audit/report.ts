@@ -6,7 +6,7 @@ import { resource } from "../../http/resource.ts";
 import type { Finding } from "../../log/audit/finding.ts";
 import type { VaultAuditSummary } from "../../vault/audit/audit.ts";
 
-/** What was audited. */
+/** The scope of an audit. */
 export interface AuditScope {
   readonly treeSize: number;
   /** Hexadecimal; absent for an empty log, as is `checkpointTime`. */
@@ -21,13 +21,13 @@ export interface AuditScope {
 export interface AuditReport {
   readonly startedAt: string;
   readonly endedAt: string;
-  /** Who started it. */
+  /** The principal who started the audit. */
   readonly by: string;
   /** Absent when the audit did not finish. */
   readonly scope?: AuditScope;
   /** Number of inconsistencies. */
   readonly findings: number;
-  /** The first of them, at most 1,000: `attestry audit` prints all. */
+  /** The first findings, at most 1,000: `attestry audit` prints all. */
   readonly named: readonly Finding[];
   /** What the audit did not or cannot check, as sentences. */
   readonly limits: readonly string[];
@@ -36,7 +36,7 @@ export interface AuditReport {
    * versions.
    */
   readonly unknown?: readonly string[];
-  /** Why it did not finish: a code of the error catalogue, and its meaning. */
+  /** Why the audit did not finish: a code of the error catalogue, and its meaning. */
   readonly problem?: { readonly code: string; readonly message: string };
 }
 

@@ -18,7 +18,7 @@ import { type AuditReport, mendedNote, readReport } from "./report.ts";
 export interface AuditState {
   /** The running audit. */
   readonly running?: AuditProgress & { readonly startedAt: string; readonly by: string };
-  /** The last finished one; absent when there was none. */
+  /** The last finished audit; absent if there was none. */
   readonly last?: AuditReport;
   /** When the next scheduled audit starts, ISO 8601; absent without a schedule. */
   readonly next?: string;
@@ -60,8 +60,8 @@ const patience = 600;
  */
 const longestWait = 3_600_000;
 /**
- * Seconds after which any notary starts an audit that is overdue. Otherwise whoever can edit the database could stop all
- * audits, by keeping every notary from leading.
+ * Seconds after which any notary starts an audit that is overdue. Otherwise anybody who can edit the database could
+ * stop all audits, by keeping every notary from leading.
  */
 const leadersTime = 3600;
 const lastAuditNote = "last audit";
@@ -246,6 +246,6 @@ function lowerPriority(pid: number): void {
   try {
     setPriority(pid, Math.min(getPriority() + steps, constants.priority.PRIORITY_LOW));
   } catch {
-    // the priority cannot be lowered: then it competes with the notary
+    // the priority cannot be lowered, so the audit competes with the notary
   }
 }

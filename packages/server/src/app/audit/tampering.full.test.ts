@@ -137,7 +137,7 @@ const tamperings: Readonly<Record<string, readonly Tampering[]>> = {
 
 test("the audit names each kind of tampering in each database file", async (t) => {
   const data = await usedNotary(t);
-  rmSync(join(data, "map.db")); // checked whenever it is read, and built again from the log
+  rmSync(join(data, "map.db")); // the map is checked whenever it is read, and is rebuilt from the log
   assert.deepEqual(globSync("**/*.db", { cwd: data }).sort(), Object.keys(tamperings).sort());
   rmSync(join(data, "keys/vault.passphrase")); // an auditor needs no secret for any of these
   await testTamperings(t, data, tamperings);

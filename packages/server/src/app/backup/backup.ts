@@ -35,7 +35,7 @@ export interface BackupOptions extends BackupLocation {
   readonly scratch?: string | undefined;
   /** How many snapshots to keep. Default: all. */
   readonly keep?: number | undefined;
-  /** Reads what earlier backups wrote, and replaces what is damaged. */
+  /** Rereads the files that earlier backups wrote, and replaces damaged ones. */
   readonly reread?: boolean | undefined;
   /** Marks the last backup of a stopped notary, which must never register from this folder again. */
   readonly isFinal?: boolean | undefined;
@@ -203,7 +203,7 @@ async function copyWithRecords(options: BackupOptions, copy: string, writer: Wri
   }
 }
 
-/** What is wrong with the copy's databases, as sentences. */
+/** The problems in the copy's databases, as sentences. */
 async function checkCopy(copy: string, log: StoredLog): Promise<string[]> {
   const problems: string[] = [];
   for (const path of listFiles(copy).filter((one) => isDatabase(copy, one)))

@@ -1,6 +1,6 @@
 /**
- * Finds what a restored copy lacks by asking those who have seen the log: the backup, witnesses, ledgers, and clients'
- * proofs.
+ * Finds the entries that a restored copy lacks, by asking the sources that have seen the log: the backup, witnesses,
+ * ledgers, and clients' proofs.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -21,7 +21,7 @@ export interface Sources {
   readonly proofs?: HeldProofs | undefined;
 }
 
-/** What one source has seen, or why that is unknown. */
+/** The head that one source has seen, or why that is unknown. */
 export type Answer = { readonly who: string } & (
   | { readonly treeSize: number; readonly isHeld: boolean }
   | { readonly problem: string }
@@ -29,7 +29,7 @@ export type Answer = { readonly who: string } & (
 
 export interface Missing {
   readonly answers: readonly Answer[];
-  /** Whether anybody but the backup itself was asked. */
+  /** Whether any source besides the backup itself was asked. */
   readonly hasAskedOthers: boolean;
   /** The largest head that the copy lacks; undefined when nobody knows one. */
   readonly lacked: Seen | undefined;

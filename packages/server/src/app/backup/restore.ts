@@ -44,9 +44,9 @@ export interface RestoreResult {
   readonly snapshot: Snapshot;
   /** Up to when erasures are known: the time of the newest snapshot. */
   readonly erasuresUntil: string;
-  /** Left out, because they were erased after the snapshot. */
+  /** The data that was left out, because it was erased after the snapshot. */
   readonly erased: readonly LaterErasure[];
-  /** What could not be restored, as sentences. */
+  /** The data that could not be restored, as sentences. */
   readonly problems: readonly string[];
   /** Whether `vault.json` named an object store, and no longer does. */
   readonly hasLeftObjectStore: boolean;

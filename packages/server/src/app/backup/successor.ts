@@ -1,6 +1,6 @@
 /**
- * Turns a restored copy into a successor log (docs/format/backup.md). The successor has a new origin, so that it is no
- * fork of the old log. It has the same entries at the same indexes, so that stored records, registers and
+ * Turns a restored copy into a successor log (docs/format/backup.md). The successor has a new origin, so that it is not
+ * a fork of the old log. It has the same entries at the same indexes, so that stored records, registers and
  * administrative actions stay valid.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";

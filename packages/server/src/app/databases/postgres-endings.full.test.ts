@@ -50,7 +50,7 @@ async function setScene(t: TestContext) {
   };
 }
 
-test("a sign-out and a used link that could not be logged hold on all notaries, and are logged later", {
+test("a sign-out and a used link that could not be logged take effect on all notaries, and are logged later", {
   skip,
 }, async (t) => {
   const { data, database, sql, first, cookie, sessionAt, startJoined, keep } = await setScene(t);

@@ -50,7 +50,7 @@ test("after failover to a lagging standby every notary refuses to write", skip, 
   await until(async () => (await standby.sql(database, received))[0]?.[0] === "3");
   await standby.cutOff();
   await register(one, 4);
-  await until(() => reader.notary.status.head.size === 7); // it registers nothing itself
+  await until(() => reader.notary.status.head.size === 7); // the reading notary registers nothing itself
   await Promise.all([one.close(), reader.close()]);
   await primary.kill();
   await standby.promote();

@@ -37,7 +37,7 @@ interface Writer {
 /** A process that waits for a line of input before it opens the log. */
 async function loadWriter(url: string, word: string): Promise<Writer> {
   const process_ = spawn(process.execPath, [...nodeOptions, child, url, word]);
-  await once(process_.stdout, "data"); // it has loaded
+  await once(process_.stdout, "data"); // the process has loaded
   let rest = "";
   let silence = 0;
   let last: number | undefined;

@@ -1,15 +1,15 @@
 /** The results of `attestry doctor`. Its limits are those of the alerts in `deploy/prometheus/rules.yml`. */
 
 export interface Result {
-  /** `warn`: it works today. `unknown`: it could not be checked. */
+  /** `warn`: it works today, but needs attention. `unknown`: it could not be checked. */
   readonly result: "pass" | "warn" | "fail" | "unknown";
   readonly message: string;
-  /** What to do. */
+  /** The remedy. */
   readonly cure?: string;
 }
 
 export interface Diagnosis extends Result {
-  /** Its stable name, for scripts. */
+  /** The check's stable name, for scripts. */
   readonly check: string;
 }
 
@@ -20,7 +20,7 @@ export const fail = (message: string, cure: string): Result => ({ result: "fail"
 type Results = Result | readonly Result[];
 export type Checks<Subject> = Readonly<Record<string, (subject: Subject) => Results | Promise<Results>>>;
 
-/** Runs them in order. One that throws is `unknown`, and does not stop the others. */
+/** Runs the checks in order. A check that throws is `unknown`, and does not stop the others. */
 export async function runChecks<Subject>(checks: Checks<Subject>, subject: Subject): Promise<Diagnosis[]> {
   const diagnoses: Diagnosis[] = [];
   for (const [check, run] of Object.entries(checks)) {

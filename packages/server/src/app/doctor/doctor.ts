@@ -1,4 +1,4 @@
-/** `@attestry/server/doctor`: examines how a notary is operated, by its data folder and its address. */
+/** `@attestry/server/doctor`: checks a notary's operation through its data folder and its address. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The doctor's checks of a running notary, from where its clients are: through the proxy, if there is one. */
+/** The doctor's checks of a running notary, from the clients' side: through the proxy, if there is one. */
 import { once } from "node:events";
 import http, { type IncomingMessage } from "node:http";
 import https from "node:https";
@@ -160,7 +160,7 @@ async function ask(url: string, timeout: number, options: http.RequestOptions = 
     agent: new client.Agent({ proxyEnv }),
     signal: AbortSignal.timeout(timeout),
   });
-  request.on("error", () => {}); // also after the answer
+  request.on("error", () => {}); // errors after the answer are ignored too
   if (options.method === undefined) request.end();
   else request.write(new Uint8Array(8192));
   try {

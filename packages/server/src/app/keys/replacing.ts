@@ -1,4 +1,6 @@
-/** `@attestry/server/replace-keys`: what an operator does to the keys of a stopped notary (docs/keys.md). */
+/**
+ * `@attestry/server/replace-keys`: an operator's functions for replacing the keys of a stopped notary (docs/keys.md).
+ */
 
 export { changePassphrase } from "./change-passphrase.ts";
 export { replaceAdminToken, retireCustodyKey, retireTimeStampKeys } from "./replace.ts";

@@ -22,7 +22,7 @@ const curves = new Map([
 
 /**
  * @param uri RFC 7512
- * @param askPin called once, after the address and the library were found good; a wrong PIN is not tried again
+ * @param askPin called once, after the address and the library were found valid; a wrong PIN is not tried again
  * @throws USAGE, USAGE_PASSPHRASE (the PIN), UNAVAILABLE_KEYS, MALFORMED_KEY
  */
 export async function openTokenSigner(uri: string, askPin: () => Promise<string>): Promise<Signer> {
@@ -35,7 +35,7 @@ export async function openTokenSigner(uri: string, askPin: () => Promise<string>
   const isRsa = key.algorithm === "RS256";
   let refused: AttestryError | undefined;
 
-  /** The signing key of a PIV card wants the PIN for each signature (§4.9). */
+  /** The signing key of a PIV card requires the PIN for each signature (§4.9). */
   function confirm(session: Handle, object: Handle): void {
     if (!needsPinEachTime(library, session, object)) return;
     try {

@@ -17,7 +17,7 @@ export interface Older extends Disposable {
   readonly snapshot: number;
   /** The snapshots that were skipped, the newest first. */
   readonly newer: readonly number[];
-  /** Its tables. */
+  /** The snapshot's tables. */
   readonly storage: Storage;
   /** The backup itself. The content of stored records is read from it only when needed. */
   readonly repository: Repository;

@@ -1,4 +1,7 @@
-/** Repairs a stopped notary: first the log, then everything that follows from it; an audit says what is left (docs/repair.md). */
+/**
+ * Repairs a stopped notary: first the log, then everything that follows from it; an audit reports the remaining
+ * problems (docs/repair.md).
+ */
 import { existsSync, rmSync } from "node:fs";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type Logger, pino } from "pino";

@@ -1,4 +1,4 @@
-/** What one client may send without a sign-in: the limits of size and rate of every open route (docs/limits.md). */
+/** The size and rate limits of every route that needs no sign-in (docs/limits.md). */
 import type { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { createMeter, type Meter, type MeterLimits } from "../../http/meter.ts";

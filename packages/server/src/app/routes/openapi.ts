@@ -11,7 +11,7 @@ import { version } from "../../system/version.ts";
 
 declare module "fastify" {
   interface FastifySchema {
-    /** Statuses and headers that the handler deals with by itself. They are documented, but not validated. */
+    /** Statuses and headers that the handler handles itself. They are documented, but not validated. */
     manual?: {
       /** The statuses of success. Default: 200. */
       readonly statuses?: readonly number[];

@@ -172,7 +172,7 @@ test("a proof file verifies, and is refreshed with later statements of its issue
   assert.ok(parseProofFile(proof).later.length <= 16);
 });
 
-test("whoever registers a mirrored copy of a revoked statement gets a proof that says it is revoked", async (t) => {
+test("registering the ECDSA twin of a revoked statement gives a proof that says it is revoked", async (t) => {
   const server = await startTestServer(t);
   const digest = randomDigest();
   const statement = await server.issuer.statement({ digest });

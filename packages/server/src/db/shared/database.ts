@@ -27,7 +27,7 @@ export interface Connection {
   begin(): Promise<unknown>;
   commit(): Promise<unknown>;
   rollBack(): Promise<unknown>;
-  /** Returns it to the pool, or closes it if its state is unknown. */
+  /** Returns the connection to the pool, or closes it if its state is unknown. */
   release(isGood: boolean): void;
 }
 
@@ -40,7 +40,7 @@ export interface Answer {
   readonly affected: number;
 }
 
-/** What the errors of a kind of database mean. */
+/** Interprets the errors of one kind of database. */
 export interface DatabaseErrors {
   /** Converts a statement's error to an `AttestryError`. */
   translate(error: unknown): AttestryError;

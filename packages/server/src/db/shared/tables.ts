@@ -65,7 +65,7 @@ export function sharedTables<DB>(database: Database, schema: Schema<DB>, timeout
     transaction,
     bulkTransaction: transaction,
     durably: (act) => act(), // each write resolves once it is durable
-    purge: async () => {}, // docs/databases.md says what becomes of overwritten data
+    purge: async () => {}, // docs/databases.md says how the server handles overwritten data
     check: async () => [],
     close: () => database.close(),
   };

@@ -37,7 +37,7 @@ export function createWriteGroup<DB>({ transaction }: Tables<DB>, hooks?: WriteH
     const tell: (() => void)[] = [];
     try {
       await transaction(async (tables) => {
-        tell.length = 0; // it may run more than once
+        tell.length = 0; // the transaction may run more than once
         await hooks?.begin(tables);
         for (const one of group) tell.push(await one.run(tables));
       });

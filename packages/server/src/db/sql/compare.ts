@@ -66,7 +66,10 @@ export interface Alignment extends Keyed {
   stays?(row: AnyRow): boolean;
 }
 
-/** Deletes, replaces and inserts rows until the table is as its model. Call it in a transaction. @returns how many */
+/**
+ * Deletes, replaces and inserts rows until the table equals the model table. Call it in a transaction.
+ * @returns the number of changed rows
+ */
 export async function alignRows(on: Sql<AnyTables>, model: Sql<AnyTables>, alignment: Alignment): Promise<number> {
   const { table, key, saveEvidence, stays } = alignment;
   const [wrong, lacking]: [AnyRow[], AnyRow[]] = [[], []];

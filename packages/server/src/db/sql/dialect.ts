@@ -1,4 +1,4 @@
-/** What differs between SQLite, PostgreSQL and SQL Server, for statements that are written once. */
+/** The differences between SQLite, PostgreSQL and SQL Server, so that statements can be written once. */
 import { type RawBuilder, type SelectQueryBuilder, sql } from "kysely";
 
 /**

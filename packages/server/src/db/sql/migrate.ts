@@ -42,7 +42,7 @@ export function migrate(
   return tables.transaction(async (on) => {
     await lock?.(on);
     const found = await readVersion(schema, on);
-    if (found >= version) return; // another process was first
+    if (found >= version) return; // another process migrated first
     const migrator = createMigrator(schema, on);
     for (const migration of schema.migrations.slice(found, version)) await migration.up(migrator);
     await writeVersion(schema, on, found, version);

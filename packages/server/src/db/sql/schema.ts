@@ -9,13 +9,13 @@ import type { ColumnType, Dialect } from "./dialect.ts";
 export type AnyTables = Record<string, Record<string, unknown>>;
 
 export interface Schema<DB = AnyTables> {
-  /** Its row in a shared database's table of versions. */
+  /** The name of the schema's row in a shared database's table of versions. */
   readonly name: string;
-  /** Its name for users, at the start of a sentence: "The access store". */
+  /** The schema's name for users, at the start of a sentence: "The access store". */
   readonly title: string;
-  /** Its SQLite file in a data folder; omitted if it exists only in shared databases. */
+  /** The schema's SQLite file in a data folder; omitted if it exists only in shared databases. */
   readonly file?: SqliteFile;
-  /** It stays in the data folder even when the notary has a shared database. */
+  /** Set if the schema stays in the data folder even when the notary has a shared database. */
   readonly isLocal?: true;
   /** By the names that statements and SQLite use. */
   readonly tables: { readonly [T in keyof DB]: TableFacts };
@@ -35,9 +35,9 @@ export interface SqliteFile {
   readonly settings?: string;
   /** Concurrent transactions share one sync. They are then durable only when `Tables.durably` resolves. */
   readonly hasGroupCommit?: true;
-  /** Only one process may have it open. */
+  /** Set if only one process may have the file open. */
   readonly isExclusive?: true;
-  /** Its store checks the pages itself, so that the audit of files need not. */
+  /** Set if the store checks the file's pages itself, so that the audit of files need not. */
   readonly hasOwnCheck?: true;
   /** Triggers that files of earlier versions have: the SHA-256 of each one's text, in hexadecimal. */
   readonly formerTriggers?: readonly string[];
@@ -46,7 +46,7 @@ export interface SqliteFile {
 export interface TableFacts {
   /** What a notary's database user may do besides SELECT and INSERT. */
   readonly may: readonly ("UPDATE" | "DELETE")[];
-  /** Its name in a shared database, if that differs. */
+  /** The table's name in a shared database, if that differs. */
   readonly sharedName?: string;
   /** The names of its columns in a shared database, where they differ. Select such a column with an alias. */
   readonly sharedColumns?: Readonly<Record<string, string>>;
@@ -54,7 +54,7 @@ export interface TableFacts {
   readonly emptyForNull?: readonly string[];
   /** Columns that only a shared database has, each as an expression of SQLite, for a move into such a database. */
   readonly sharedOnly?: Readonly<Record<string, string>>;
-  /** Its key is `serial`, so a shared database numbers its rows itself. */
+  /** The table's key is `serial`, so a shared database numbers its rows itself. */
   readonly isNumbered?: true;
   /** The table may be missing: earlier releases did not create it, and the schema's version does not show that. */
   readonly isOptional?: true;
@@ -77,7 +77,7 @@ export interface TableShape {
   readonly indexes?: readonly (readonly string[])[];
   /** Conditions that every row meets, in SQL that all databases accept. */
   readonly checks?: readonly string[];
-  /** Its rows are short and found by their key: SQLite then stores them in the key's index. */
+  /** The table's rows are short and found by their key: SQLite then stores them in the key's index. */
   readonly isCompact?: true;
 }
 

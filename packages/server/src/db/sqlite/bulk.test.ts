@@ -23,7 +23,7 @@ const schema: Schema<One> = {
 const rowOf = (id: number): One["one"] => ({
   id,
   name: id % 2 === 0 ? null : `née ${id}`,
-  bytes: new Uint8Array(id - 1).fill(id), // the first is empty
+  bytes: new Uint8Array(id - 1).fill(id), // the first row's bytes are empty
 });
 
 test("bulk writes are committed atomically, and in order with other writes", async (t) => {

@@ -73,7 +73,7 @@ export function groupedTransactions(database: DatabaseSync, translate: (error: u
 
   return {
     begin() {
-      if (group !== undefined && !database.isTransaction) flush(); // it was rolled back: this reports the loss
+      if (group !== undefined && !database.isTransaction) flush(); // the group was rolled back: this reports the loss
       isFirst = group === undefined;
       if (isFirst) {
         database.exec("BEGIN IMMEDIATE");

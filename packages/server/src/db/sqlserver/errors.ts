@@ -100,7 +100,7 @@ function isDuplicate(error: unknown): boolean {
 
 /** Whether the connection was closed, as opposed to an unreachable or slow server. */
 export function isDeadConnection(error: unknown): boolean {
-  if (isAttestryError(error)) return false; // no connection could be had
+  if (isAttestryError(error)) return false; // no connection was available
   const { code } = (error ?? {}) as ConnectionError;
   // 596: the session was killed. 6005: the server is shutting down.
   return (

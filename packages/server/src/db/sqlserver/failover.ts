@@ -10,7 +10,7 @@ export interface FailoverOptions {
   readonly signal: AbortSignal;
 }
 
-/** "Cannot open database": it is missing, or has not arrived on this machine yet. */
+/** "Cannot open database": the database is missing, or has not arrived on this machine yet. */
 const cannotOpen = 4060;
 const azureHost = /\.database\.(windows\.net|usgovcloudapi\.net|chinacloudapi\.cn)$/i;
 

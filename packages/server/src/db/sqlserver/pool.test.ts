@@ -6,7 +6,7 @@ import { createPool, type Pool } from "./pool.ts";
 
 interface Counted {
   readonly pool: Pool;
-  /** How many were opened in all, and how many of them are open now. */
+  /** How many connections were opened in all, and how many of them are open now. */
   readonly count: { opened: number; open: number; most: number };
 }
 

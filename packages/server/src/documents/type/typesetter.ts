@@ -35,9 +35,9 @@ const notoSans = fileURLToPath(import.meta.resolve("@expo-google-fonts/noto-sans
 
 /** The characters of the page's own fonts: those of Western and Central European languages. */
 export const ownCharacters: RegExp = /^[\n\u0020-\u007e\u00a0-\u0131\u0134-\u0148\u014a-\u017e–—‘’“”…•]*$/u;
-/** Noto Sans has Devanagari too, which takes HarfBuzz to shape. */
+/** Noto Sans has Devanagari too, but shaping it needs HarfBuzz. */
 const builtInScripts = /^[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Common}\p{sc=Inherited}]*$/u;
-/** They select or join the forms of their neighbors, and need no glyph. */
+/** These characters select or join the forms of their neighbors, and need no glyph. */
 const selectors = /[\p{Variation_Selector}\p{Join_Control}]/gu;
 const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 const ofNames = /[\p{L}\p{M}\p{Nd}\p{Co}]/u;
@@ -69,7 +69,7 @@ export function createTypesetter(open: (path: string) => Font, addOn: FontsAddOn
     return parts.join("");
   }
 
-  /** A word is set in one font where one has it all. */
+  /** A word is set in one font if one font has all its characters. */
   function runsOf(text: string, level: number): Run[] {
     if (ownCharacters.test(text) && (level % 2 === 0 || text.trim() === "")) return [{ font: undefined, text, level }];
     const font = fontFor(text);

@@ -7,8 +7,8 @@ export interface Finding {
    * the `head` of a batch; the `checkpoint` that is served; a `cosigned` checkpoint; an `anchor` or time stamp. Vault:
    * a stored `segment`; a whole `object`; an object's `row`; a custody `event`; an `upload`; a `label`. Settings: an
    * `act`, an `issuer`, a `token` or certificate, a `session`, an enrollment `code`, a record `class`. Registers: a
-   * `step` or rule file; a `record`; `casework`, such as an application. A `mark` records how far things had come.
-   * `storage`: whole files or tables.
+   * `step` or rule file; a `record`; `casework`, such as an application. A `mark` is a file that records the log's
+   * progress. `storage`: whole files or tables.
    */
   readonly record:
     | "entry"
@@ -38,11 +38,12 @@ export interface Finding {
     | "storage";
   readonly problem: "changed" | "missing" | "extra" | "signature" | "moved" | "older" | "unreadable";
   /**
-   * Which one: `index` of an entry, `level` and `index` of a tile, `size` of a head, `object` and `segment`, and so on.
+   * The item's location: `index` of an entry, `level` and `index` of a tile, `size` of a head, `object` and `segment`,
+   * and so on.
    */
   readonly at: Readonly<Record<string, number | string>>;
   readonly expected?: string;
   readonly found?: string;
-  /** One line for people. */
+  /** A readable one-line description. */
   readonly message: string;
 }

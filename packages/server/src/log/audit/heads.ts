@@ -122,7 +122,7 @@ async function checkCheckpoint(context: AuditContext, newest: NonNullable<AuditC
 interface CosignedChecker {
   /** Checks the cosigned checkpoints up to this size, with the derived root hash. */
   checkAt(size: number, rootHash: Uint8Array): Promise<void>;
-  /** Reports those beyond the audited size. */
+  /** Reports the cosigned checkpoints beyond the audited size. */
   finish(): Promise<void>;
 }
 

@@ -13,7 +13,7 @@ import type { LogStore } from "../store/log-store.ts";
 
 /** A log that was already audited. */
 export interface AuditedLog {
-  /** Its size now. */
+  /** The log's current size. */
   size(): Promise<number>;
   /** An entry's statement; undefined beyond the log's end, and when it cannot be read. */
   entry(index: number): Promise<Statement | undefined>;

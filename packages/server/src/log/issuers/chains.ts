@@ -38,8 +38,8 @@ export function needsChain({ key, signedChain }: Statement): boolean {
 const maxRemembered = 1000;
 
 /**
- * Creates a function that returns a statement's stored chain. It throws UNAVAILABLE_MISMATCH for one that is needed but
- * missing or changed, since a verifier would blame the file.
+ * Creates a function that returns a statement's stored chain. It throws UNAVAILABLE_MISMATCH for a chain that is needed
+ * but missing or changed, since a verifier would blame the file.
  */
 export function createChainReader(
   issuers: Pick<Issuers, "readChain" | "list">,

@@ -30,7 +30,7 @@ export interface IssuerGuard {
    */
   prove(rows: readonly Issuer[], replace: IssuerStore["replace"]): Promise<Proved<Issuer>[]>;
   seal(issuer: Issuer): Promise<string>;
-  /** Whether it was revoked, even if its row is gone. */
+  /** Whether the issuer was revoked, even if its row is gone. */
   isRevoked(id: string): Promise<boolean>;
 }
 
@@ -51,10 +51,10 @@ export interface Issuers {
    */
   publicKey(thumbprint: Uint8Array): PublicKey | undefined;
 
-  /** All of them, including revoked ones, in the order they were enrolled. */
+  /** All issuers, including revoked ones, in the order they were enrolled. */
   list(): readonly EnrolledIssuer[];
 
-  /** By its id, revoked or not. */
+  /** Finds an issuer by its id, revoked or not. */
   find(id: string): EnrolledIssuer | undefined;
 
   /** The raw key with that RFC 9679 thumbprint, revoked or not. */
@@ -123,7 +123,7 @@ export async function createIssuers(store: IssuerStore, now: () => number): Prom
   }
 
   async function add(wanted: Issuer): Promise<EnrolledIssuer> {
-    const value = enrolled(wanted); // refuses what admission could not use, before it is stored
+    const value = enrolled(wanted); // before storing the issuer, refuses one that admission could not use
     return lock.run(async () => {
       const known = byId.get(wanted.id);
       if (known !== undefined) return sameOrRefuse(known, wanted);

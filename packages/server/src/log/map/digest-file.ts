@@ -19,7 +19,7 @@ export interface DigestFile {
    * @throws the system's errors
    */
   write(number: number, records: Buffer, covered: Covered): Promise<Block>;
-  /** Undefined if it is missing, or not signed by this key. */
+  /** Undefined if the block is missing, or not signed by this key. */
   load(number: number): Promise<(Block & { readonly covered: Covered }) | undefined>;
 }
 

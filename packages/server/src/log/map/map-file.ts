@@ -15,16 +15,16 @@ export interface Covered {
 }
 
 export interface MapFile extends BucketStore {
-  /** What the file covered when it was opened; undefined for a new or discarded one. */
+  /** The part of the log that the file covered when it was opened; undefined for a new or discarded one. */
   readonly covered: Covered | undefined;
-  /** Whether so much is unsaved that it should be saved before more is added. */
+  /** Whether there are so many unsaved changes that they should be saved before more are added. */
   readonly isFull: boolean;
   /** Saves all changes in one transaction. Nothing may be written until it resolves. */
   save(covered: Covered): Promise<void>;
   close(): void;
 }
 
-/** A bucket on the disk is not the one that this process wrote. */
+/** A bucket on the disk differs from the bucket that this process wrote. */
 export class DamagedMapError extends Error {}
 
 const hashLength = 32;
@@ -42,7 +42,8 @@ const schema = `
 
 /**
  * Opens the file, and starts a new one if it is missing, damaged, or not signed by this key.
- * @param signer undefined for a temporary file, which no other process can open and which ends with this one
+ * @param signer undefined for a temporary file, which no other process can open and which is deleted when this process
+ * ends
  */
 export async function openMapFile(path: string, signer: Signer | undefined): Promise<MapFile> {
   if (signer === undefined) return createMapFile(connect(""), undefined, new Uint8Array(bucketCount * slotLength));

@@ -25,7 +25,7 @@ export type Proved<T> = T & { readonly [provedMark]: true };
 /** The newest version of a fact. */
 export interface Fact {
   readonly name: string;
-  /** How many values it has had; 0 for a fact that was never stated. */
+  /** How many values the fact has had; 0 for a fact that was never stated. */
   readonly version: number;
   /** 32 bytes. */
   readonly value: Uint8Array | undefined;

@@ -15,7 +15,7 @@ export interface FoundEntries {
   readonly broken?: { readonly from: number; readonly to: number };
 }
 
-/** What is stored for one index. */
+/** The stored data for one index. */
 interface Stored {
   readonly own?: Uint8Array | undefined;
   readonly older?: Uint8Array | undefined;

@@ -1,4 +1,4 @@
-/** Finds what the log's keys signed, in either copy: its name, its heads, and the checkpoints that witnesses cosigned. */
+/** Finds the signed data in either copy: the log's name, its heads, and the checkpoints that witnesses cosigned. */
 import { equalBytes, parseNote } from "@attestry/core";
 import { type AnyRow, readPairs } from "../../db/sql/compare.ts";
 import { take } from "../../db/sql/dialect.ts";

@@ -30,11 +30,14 @@ export interface LogRepairParts {
 }
 
 export interface LogRepair extends Repaired {
-  /** Whether it has every entry, so that other data can be derived from it. */
+  /** Whether the log has every entry, so that other data can be derived from it. */
   readonly isWhole: boolean;
 }
 
-/** @throws USAGE when the database's user may not delete rows; CONFLICT_LOCKED when the log grows meanwhile; as `openLogKeys` */
+/**
+ * @throws USAGE when the database's user may not delete rows; CONFLICT_LOCKED when the log grows meanwhile; as
+ * `openLogKeys`
+ */
 export async function repairLog(parts: LogRepairParts): Promise<LogRepair> {
   const { storage, passphrase, witnessKeys = [] } = parts;
   await using opened = new AsyncDisposableStack();

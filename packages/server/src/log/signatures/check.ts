@@ -20,9 +20,12 @@ import type { AdmittedEntry } from "../store/log-store.ts";
 
 /** A well-formed statement. */
 export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer" | "algorithm" | "key"> {
-  /** Whether the key that it names signed it; undefined when that key is unknown here, or has another algorithm. */
+  /**
+   * Whether the key that the statement names signed it; undefined when that key is unknown here, or has another
+   * algorithm.
+   */
   readonly isSigned: boolean | undefined;
-  /** Identifies the certificates in its signed header; empty without any. */
+  /** Identifies the certificates in the statement's signed header; empty without any. */
   readonly chainId: string;
 }
 

@@ -32,7 +32,7 @@ export type CheckOutcome = CheckedStatement | { readonly error: unknown };
 /** One call of `check`: its statements, and the results so far. */
 interface Request {
   readonly statements: readonly Uint8Array[];
-  /** How many of them were taken from the queue. */
+  /** How many statements were taken from the queue. */
   taken: number;
   readonly outcomes: CheckOutcome[];
   missing: number;
@@ -54,11 +54,11 @@ function settle(request: Request, at: number, outcome: CheckOutcome): void {
 
 interface Thread {
   readonly worker: Worker;
-  /** Whether it has loaded its code, which takes as long as thousands of checks. */
+  /** Whether the thread has loaded its code, which takes as long as thousands of checks. */
   isReady: boolean;
-  /** Keys to send with its next statements. */
+  /** Keys to send with the thread's next statements. */
   keys: LearntKey[];
-  /** Messages that it has not answered. */
+  /** Messages that the thread has not answered. */
   readonly chunks: (readonly Part[])[];
 }
 

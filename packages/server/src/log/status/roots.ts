@@ -16,7 +16,7 @@ import { checkStatement, createKnownKeys } from "../signatures/check.ts";
 import type { CurrentHead } from "../store/log-store.ts";
 
 export interface RegisteredRoot {
-  /** The statement's entry; the map is that of all entries before it. */
+  /** The index of the root statement; the map covers all entries before it. */
   readonly index: number;
   readonly statement: Statement;
   /** The statement's own head, or a later one that witnesses cosigned. */

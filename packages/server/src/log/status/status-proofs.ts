@@ -24,7 +24,7 @@ import type { FoundEntry } from "../search.ts";
 import type { RegisteredRoot, Roots } from "./roots.ts";
 
 /**
- * Both methods register the map's root in the log if no recent root will do, so they can throw the errors of
+ * Both methods register the map's root in the log if no recent root can be reused, so they can throw the errors of
  * `Notary.register`. They throw UNAVAILABLE_LOG when the notary is behind.
  */
 export interface StatusProofs {

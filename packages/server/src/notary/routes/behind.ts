@@ -1,9 +1,12 @@
-/** A notary that may lack entries of its log says so in the answer to every request that reads. */
+/** A notary that may lack entries of its log says so in the answer to every read request. */
 import { AttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import type { Notary } from "../notary.ts";
 
-/** An empty result is taken as proof of absence, so a search first waits for what the ledgers have seen. */
+/**
+ * An empty result is taken as proof of absence, so a search first waits until the ledgers have been asked for their
+ * newest head.
+ */
 const searches: ReadonlySet<string | undefined> = new Set(["/v1/entries", "/v1/search"]);
 
 export function addBehindHook(app: FastifyInstance, notary: Pick<Notary, "behind" | "checkBehind">): void {

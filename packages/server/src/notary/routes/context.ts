@@ -1,4 +1,4 @@
-/** What the log's routes get. */
+/** The context of the log's routes. */
 import type { HttpContext } from "../../http/context.ts";
 import type { Notary } from "../notary.ts";
 

@@ -9,7 +9,7 @@ import type { NotaryRouteContext } from "./context.ts";
 import { statusSchema } from "./status-schemas.ts";
 
 export interface StatusRouteContext extends NotaryRouteContext {
-  /** What the sender of this request may know about damage to the stored data, and about guards. */
+  /** The alarms about damaged data and about guards that the sender of this request may see. */
   alarmsFor(request: FastifyRequest): Pick<NotaryStatus, "repairNeeded" | "alarms" | "guardAlarm">;
 }
 

@@ -12,7 +12,7 @@ export type Place =
   | { readonly kind: "stream"; readonly container: number };
 
 export interface CrossReference {
-  /** Of the last section. */
+  /** The trailer of the last section. */
   readonly trailer: Dictionary;
   readonly offset: number;
   readonly isStream: boolean;

@@ -8,7 +8,7 @@ export interface Page extends Node {
   inherited(key: string): Value | undefined;
 }
 
-/** Ends the search in a tree that has a circle. */
+/** Ends the search in a tree that has a cycle. */
 const mostNodes = 1000;
 
 /** @throws USAGE_FILE */

@@ -1,4 +1,4 @@
-/** Why a PDF cannot be added to. */
+/** The errors for a PDF that cannot be appended to. */
 import { AttestryError } from "@attestry/core";
 
 /** USAGE_FILE with the reason `damaged`. @param what a clause, such as "it has no pages" */

@@ -4,7 +4,7 @@ import { type Dictionary, dictionaryOf, encodeValue, type Reference, type Value 
 export interface Written {
   readonly reference: Reference;
   readonly value: Value;
-  /** Makes it a stream; `value` is then its dictionary, with the length. */
+  /** Makes the object a stream; `value` is then its dictionary, with the length. */
   readonly data?: Uint8Array;
 }
 

@@ -66,8 +66,8 @@ export function createMailDelivery({ context, mail, base, logger }: DeliveryPart
       if (parties.some((party) => !signers.includes(party) && canApprove(party, missing, view.rules)))
         return "approval";
     }
-    // Other events go only to those whom the step names, or who now have a right in its records. So officials get only
-    // requests for approval, and a former owner gets no more mail about the title.
+    // Other events go only to the people whom the step names, or who now have a right in its records. So officials get
+    // only requests for approval, and a former owner gets no more mail about the title.
     const isNamed = parties.some((party) => partyTargetsOf(step).includes(partyTarget(party)));
     const records = isNamed ? [] : await context.reader.readRecords(register, recordsOf(step));
     return isNamed || isRecordParty(mailbox, records) ? news.type : undefined;

@@ -120,7 +120,7 @@ export function createMailAlerts(parts: MailAlertParts): MailAlerts {
       if (number !== undefined) checkSeesAllNews(viewFor(context, register, anybody));
       if (number !== undefined && (await reader.readRecord(register, number)) === undefined)
         throw noRecord(register, number);
-      // A holder or official is counted apart, so that a stranger cannot use up their requests.
+      // A holder or official is counted separately, so that a stranger cannot use up their requests.
       const known = (await findKnown(context, register, parties)) ?? "";
       ofAddress.take(known + inboxOf(address), 1);
       if (!context.allowance.admitMail(network))

@@ -1,4 +1,7 @@
-/** Decides an application by the rules, and acts on the decision: it waits, is refused, goes to the ledger, or is registered. */
+/**
+ * Decides an application by the rules, and acts on the decision: the application waits, is refused, goes to the ledger,
+ * or is registered.
+ */
 import {
   type Decision,
   encodeRegisteredStep,
@@ -25,7 +28,7 @@ import { holdBack } from "./strangers.ts";
 /** An application after an operation on it. */
 export interface Outcome {
   readonly application: Application;
-  /** Why it waits or is refused, if the rules have just said so. */
+  /** Why the application waits or is refused, if the rules have just decided that. */
   readonly decision?: Decision;
   /** See `Committed`; only for an application that has just arrived. */
   readonly buildsOn?: string;

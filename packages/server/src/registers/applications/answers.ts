@@ -31,9 +31,9 @@ import { drop, isBacked, knownParties } from "./strangers.ts";
 export interface SignedAnswer {
   readonly reason: string;
   readonly signed: StoredApproval;
-  /** The IP address that it came from. */
+  /** The IP address that the response came from. */
   readonly address?: string;
-  /** A registrar sends it for its signer, such as an owner at the counter. */
+  /** Set if a registrar sends the response for its signer, such as an owner at the counter. */
   readonly isByRegistrar?: boolean;
 }
 

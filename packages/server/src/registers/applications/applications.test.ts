@@ -1,4 +1,4 @@
-// Applications over HTTP: whoever signs needs no account, and a stranger can neither block a record nor learn a name.
+// Applications over HTTP: signers need no account, and a stranger can neither block a record nor learn a name.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -70,7 +70,7 @@ test("a name supplied with an application is stored if the step is registered, a
   database.close();
 });
 
-test("what could never be registered is refused at once, and nobody but a registrar refuses an application", async (t) => {
+test("a step that could never be registered is refused at once, and only a registrar can refuse an application", async (t) => {
   const server = await startTestServer(t);
   const anybody = createRegisterClient({ url: server.url });
   const [land] = await anybody.registers();

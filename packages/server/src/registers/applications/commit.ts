@@ -6,14 +6,14 @@ import type { Evaluator } from "./evaluator.ts";
 
 export interface Committed {
   readonly step: Step;
-  /** What an applicant who cannot see the record needs to check the commitment. */
+  /** The hash that an applicant who cannot see the record needs to check the commitment. */
   readonly buildsOn?: Hash;
 }
 
 /**
- * A sender who may not see the record gets a commitment to what they know of it: that it is new, or that a hospital has
- * reported it. If that is wrong, the application is refused once an official signs it. So the answer does not help to
- * guess the number of a report.
+ * A sender who may not see the record gets a commitment to the state that they know: that the record is new, or that a
+ * hospital has reported it. If that is wrong, the application is refused once an official signs it. So the answer does
+ * not help to guess the number of a report.
  */
 export async function commit(
   context: ReadContext,

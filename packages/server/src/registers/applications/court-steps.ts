@@ -33,7 +33,7 @@ import { createEvaluator } from "./evaluator.ts";
 export interface CourtStep {
   readonly application: Application;
   readonly approvals: readonly Approval[];
-  /** The order's record after it. */
+  /** The order's record after the step. */
   readonly after: RecordState;
 }
 

@@ -177,7 +177,7 @@ export function createEvaluator(
   };
 }
 
-/** Whether it is refused only because no required approver has signed yet. */
+/** Whether the step is refused only because no required approver has signed yet. */
 export function isUnsigned(decision: Decision): boolean {
   return decision.decision === "refuse" && (decision.reason === "STRANGER" || decision.reason === "OWN_REQUEST");
 }

@@ -1,4 +1,4 @@
-// Anybody can make new keys, so what they send is bounded and cannot harm a holder.
+// Anybody can make new keys, so strangers' requests are limited and cannot harm a holder.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

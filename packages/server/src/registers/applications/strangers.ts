@@ -25,7 +25,7 @@ import { signersOf } from "./approvals.ts";
 /** Once an application has this many signatures, only officials and holders can add theirs. */
 const maxApprovals = 64;
 
-/** The officials, and those with a right in the step's records. Everybody else is a stranger to it. */
+/** The officials, and the parties with a right in the step's records. Everybody else is a stranger to the step. */
 export async function knownParties(context: ReadContext, step: Step): Promise<Set<Party>> {
   const { rules } = context.rules.current(step.register);
   return knownPartiesOf(rules, await readRights(context, rules, step));
@@ -44,7 +44,7 @@ export async function findKnown(
   return undefined;
 }
 
-/** Whether an official or a holder has signed it. */
+/** Whether an official or a holder has signed the application. */
 export async function isBacked(context: ReadContext, { step, approvals }: Application): Promise<boolean> {
   const { rules } = context.rules.current(step.register);
   return isBackedBy(rules, signersOf(approvals), step, await readRights(context, rules, step));
@@ -112,7 +112,8 @@ async function admit(context: ReadContext, application: Application): Promise<bo
     const strangers = waiting.filter(({ approvals }) => !signersOf(approvals).some((party) => known.has(party)));
     if (strangers.length >= allowance.limits.waitingOnRecord) return false;
   }
-  // The signatures of all strangers that it names are charged to the allowance now, so that none is refused later.
+  // The signatures of all strangers that the step names are charged to the allowance now, so that none is refused
+  // later.
   const signers = new Set([step.applicant, ...partiesIn(step.change)]).difference(known).size;
   return allowance.admit(application, Math.min(signers, maxApprovals), allowance.sizeOf(application) || bytes.length);
 }

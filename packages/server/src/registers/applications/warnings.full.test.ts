@@ -1,4 +1,4 @@
-// What a registrar is warned of before a birth is registered.
+// The warnings that a registrar gets before a birth is registered.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApplicationState, RegisterValue } from "@attestry/core/client";

@@ -103,7 +103,7 @@ async function repetitionWarnings({ application, step, reader }: Warned): Promis
   return same.map(({ number }) => ({ code: "REPEATED", message: `Application ${number} requests the same change.` }));
 }
 
-/** What a step does, without the salted hashes, which differ each time. */
+/** A step's effect, without the salted hashes, which differ each time. */
 function contentOf({ record, name, change }: Step): string {
   return JSON.stringify([record, name, change], (key, value: unknown) => (key === "digest" ? undefined : value));
 }

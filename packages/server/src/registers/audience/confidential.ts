@@ -2,7 +2,7 @@
 import { courtRegister, type Grants, isGranted, type RecordState } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 
-/** What is hidden from the public: nothing more than usual, what the record says, or that it exists. */
+/** What is hidden from the public: nothing more than usual, the record's content, or its existence. */
 export type Confidentiality = "no" | "content" | "existence";
 
 /** A value that is misspelt or erased counts as "existence", the strictest level. */
@@ -15,7 +15,7 @@ export async function confidentialityOf(context: ReadContext, record: RecordStat
   return value === "no" || value === "content" ? value : "existence";
 }
 
-/** What the public is granted of this record. */
+/** The public's grants for this record. */
 export async function publicGrants(context: ReadContext, record: RecordState): Promise<Grants> {
   const grants = context.rules.current(record.register).rules.visibility.public;
   const level = await confidentialityOf(context, record);

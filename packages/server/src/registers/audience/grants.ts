@@ -1,4 +1,4 @@
-/** Which audiences of a rule file somebody belongs to, and what these are granted. */
+/** Finds the audiences of a rule file that a viewer belongs to, and their grants. */
 import {
   coversDecisions,
   type Grants,
@@ -14,7 +14,7 @@ import {
 } from "@attestry/core/register";
 import type { Viewer } from "./viewer.ts";
 
-/** What the viewer's roles, offices and rights in these records grant; without the public's grants. */
+/** The grants of the viewer's roles, offices and rights in these records, without the public's grants. */
 export function ownGrants(rules: Rules, viewer: Viewer, records: readonly RecordState[] = []): Grants {
   const { visibility } = rules;
   return [

@@ -1,4 +1,4 @@
-/** A link names another record, and so would reveal one that the viewer may not know of. */
+/** A link names another record, and so would reveal a record that the viewer may not know of. */
 import { isGranted, isPublicRegister } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";

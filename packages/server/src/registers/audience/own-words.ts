@@ -7,7 +7,7 @@ import type { Party } from "@attestry/core/register";
 import { isNameField, partiesOf, type RecordState, type Rules, type Step } from "@attestry/core/register";
 import { newNumbersOf } from "../fields/form.ts";
 
-/** The officials, and those with a right in these records. Everybody else is a stranger to them. */
+/** The officials, and the parties with a right in these records. Everybody else is a stranger to the records. */
 export function knownPartiesOf({ officials }: Rules, records: readonly RecordState[]): Set<Party> {
   return new Set([...Object.values(officials).flat(), ...records.flatMap((record) => [...partiesOf(record)])]);
 }
@@ -15,7 +15,7 @@ export function knownPartiesOf({ officials }: Rules, records: readonly RecordSta
 /** Members of a change that hold a hash or a fixed word. Any other text must be known to the rules or the records. */
 const withoutText: ReadonlySet<string> = new Set(["verb", "party", "digest", "currency"]);
 
-/** Whether the step has any text that its applicant chose. @param records that it touches */
+/** Whether the step has any text that its applicant chose. @param records the records that the step touches */
 export function hasOwnWords(rules: Rules, step: Step, records: readonly RecordState[]): boolean {
   if (newNumbersOf(step).length > 0) return true;
   const known = new Set([

@@ -11,7 +11,7 @@ export interface Viewer {
 export const anybody: Viewer = { roles: [], parties: [] };
 export const registrar: Viewer = { roles: ["officers"], parties: [] };
 
-/** @param parties whose signatures were checked */
+/** @param parties the parties whose signatures were checked */
 export function withParties(viewer: Viewer, parties: readonly Party[]): Viewer {
   return { ...viewer, parties: [...viewer.parties, ...parties] };
 }

@@ -17,7 +17,7 @@ export interface Answered {
   readonly checked: CheckedRange;
 }
 
-/** What a thread opens for itself: the data folder, and the database if there is one. */
+/** The storage that a thread opens for itself: the data folder, and the database if there is one. */
 export interface StorageLocation {
   readonly data: string;
   readonly database?: string | undefined;

@@ -66,7 +66,7 @@ async function adopt(state: RegisterState, parts: Parts): Promise<void> {
   const { rules, blinding, logWriter, ruleFiles } = state;
   try {
     await state.transact(async () => {
-      if (!(await needsAdoption(parts.issuer.state, ruleFiles))) return; // another notary has done it meanwhile
+      if (!(await needsAdoption(parts.issuer.state, ruleFiles))) return; // another notary has adopted the registers meanwhile
       const files = [...ruleFiles.keys()].map((name) => [name, rules.all(name) as readonly LoggedRules[]] as const);
       await adoptRegisters({ ...parts, blinding, logWriter }, new Map(files));
     });

@@ -1,5 +1,5 @@
 /**
- * Finds what the log has and the tables lack: items whose rows do not match, missing values, and missing rows of
+ * Finds data that the log has and the tables lack: items whose rows do not match, missing values, and missing rows of
  * indexes.
  */
 import { decodeHex } from "@attestry/core";
@@ -174,7 +174,7 @@ async function* examineApplications(on: Examiner, register: string, ids: readonl
   }
 }
 
-/** What an application lacks besides its own row. */
+/** The application's missing data, besides its own row. */
 async function findGaps(on: Examiner, register: string, number: number): Promise<Lack[]> {
   const application = await on.application(register, number);
   if (application === undefined || application === doubtful) return [];

@@ -28,7 +28,10 @@ import { checkInForce, type IssueExtractOptions } from "./extracts.ts";
 export interface Certification {
   readonly record: RecordState;
   readonly step: HistoryStep;
-  /** Those who signed the step as a party of the record, or in an office that it needs. Anybody can be its applicant. */
+  /**
+   * The people who signed the step as a party of the record, or in an office that it needs. Anybody can be its
+   * applicant.
+   */
   readonly signers: readonly Party[];
   readonly certifier: Certifier;
   /** Seconds of Unix time; undefined for an imported record. */

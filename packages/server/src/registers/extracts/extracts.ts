@@ -216,7 +216,7 @@ async function registerPages(
       later,
     });
   };
-  // Whoever passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
+  // A person who passes the PDF on cannot see the embedded proof, so that proof discloses only the names on the pages.
   const names = new Set([...shown.holders, ...shown.entries].map(({ name }) => name));
   const onPages = history.values.filter(({ value }) => names.has(value));
   const sealed = sealPdf(pdf, await prove(pdf, onPages));

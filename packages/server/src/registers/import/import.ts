@@ -51,7 +51,7 @@ export interface Imported {
 }
 
 export interface RefusedRecord {
-  /** Its position in the input. */
+  /** The record's position in the input. */
   readonly at: number;
   readonly number: string;
   /** One of the engine's reasons, or `EXISTS`. */
@@ -111,7 +111,7 @@ export function importRecords(context: RegisterContext, register: string, option
   });
 }
 
-/** What is needed to decide `pieceLength` records. */
+/** The data that is needed to decide `pieceLength` records. */
 interface Piece {
   /** The position of its first record. */
   readonly from: number;

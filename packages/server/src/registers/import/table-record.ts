@@ -5,7 +5,7 @@ import { charges, isByName, isNameField, type Party, type RecordState } from "@a
 import { isoTime } from "../../system/iso-time.ts";
 import type { Names } from "../records/describe.ts";
 
-/** @param record its current state */
+/** @param record the record's current state */
 export function oldRecordOf(record: RecordState, names: Names): OldRecord {
   const person = (party: Party): Pick<OldHolder, "name" | "key"> => {
     const name = names.nameOf(party);

@@ -38,8 +38,8 @@ export interface Asked extends EncodedStep {
 }
 
 /**
- * `underway`: the ledger may still accept it. `void`: it no longer can, because the record or the rules have changed;
- * decide the step again.
+ * `underway`: the ledger may still accept the step. `void`: the ledger no longer can, because the record or the rules
+ * have changed; decide the step again.
  */
 export type SubmissionStatus = Taken | "underway" | "void";
 
@@ -98,7 +98,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   interface Looked extends Taken {
     readonly asked: Question;
     readonly after: LedgerRecord;
-    /** What the ledger has for the record version that this step would create. */
+    /** The ledger's data for the record version that this step would create. */
     readonly found: LedgerVersion | undefined;
   }
 

@@ -10,7 +10,7 @@ export interface LedgerQueue {
   add(step: QueuedStep): void;
   /** Stops sending the application's step. The ledger may still accept it. */
   remove(register: string, application: number): void;
-  /** Drops what is known about an application whose step is final. */
+  /** Drops the queue's data about an application whose step is final. */
   forget(register: string, application: number): void;
   /** Starts sending; call it when a register gets its ledger. */
   start(): void;
@@ -73,10 +73,10 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
   const begun = now();
   const waiting = new Map<string, Waiting>();
   const problems = new Map<string, string>();
-  const sentAt = new Map<string, number>(); // by application: when the log last signed it, in seconds of Unix time
+  const sentAt = new Map<string, number>(); // by application: when the log last signed its step, in seconds of Unix time
   const stopping = new AbortController();
   let working: Promise<void> | undefined;
-  let isPaused = false; // it will be tried again later
+  let isPaused = false; // sending will be tried again later
 
   /** Sends all waiting steps, and polls until they are final. */
   async function work(): Promise<void> {
@@ -137,12 +137,12 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
       await rest(isAnyEarly ? waits.early : waits.poll);
   }
 
-  /** Asks why the ledger has not accepted a step. Only one that may have come too early is sent again at once. */
+  /** Asks why the ledger has not accepted a step. Only a step that may have come too early is sent again at once. */
   async function retryIfEarly(ledger: RegisterLedger, one: Waiting): Promise<boolean> {
     const { application, rules, sent } = one;
     const key = nameOf(rules.register, application);
     const reason = await ledger.ask(rules, sent, signer).finally(() => noteSent([one]));
-    if (waiting.get(key) !== one) return false; // it was decided again meanwhile
+    if (waiting.get(key) !== one) return false; // the step was decided again meanwhile
     if ((reason === undefined || reason === "NOTICE") && ++one.misses < mostMisses) return true;
     waiting.delete(key);
     problems.set(key, `The ledger does not take the step: ${reason ?? "it will be sent again"}.`);

@@ -25,7 +25,7 @@ export interface WriteOff {
 type Losses = Map<string, ItemId[]>;
 
 /**
- * The names of what can be written off in one register.
+ * The names of the losses that can be written off in one register.
  * @param lacks everything that was found missing in that register
  */
 export async function listLosses(on: Examiner, register: string, lacks: readonly Lack[]): Promise<Losses> {
@@ -46,7 +46,7 @@ export async function listLosses(on: Examiner, register: string, lacks: readonly
     const kinds = isClosed ? (["objections"] as const) : (["application", "objections"] as const);
     // If a decided application is intact, the loss is a value of its registered step, which cannot be written off.
     if (isClosed && kind === "application") continue;
-    if (application !== doubtful && application?.state === "submitted") continue; // its ledger may have taken it
+    if (application !== doubtful && application?.state === "submitted") continue; // the ledger may have accepted the step
     losses.set(`${register}/${id}`, kinds.map((one) => ({ kind: one, register, id }))); // biome-ignore format: one line
   }
   return losses;
@@ -61,7 +61,7 @@ async function listOrdered(on: Examiner, register: string, numbers: readonly str
 /**
  * Writes off all losses of the register, but only if `names` includes every one. It is unknown which records a lost
  * application was about, so the records' lists of pending applications can be rebuilt only when no loss remains.
- * @returns the names of what was written off
+ * @returns the names of the losses that were written off
  */
 export async function writeOff(
   parts: Restoring,

@@ -1,4 +1,4 @@
-/** What the routes of registers share. */
+/** The helpers that the routes of registers share. */
 
 import { isAttestryError } from "@attestry/core";
 import type { Party } from "@attestry/core/register";

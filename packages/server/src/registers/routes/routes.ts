@@ -48,10 +48,7 @@ function replaceErrors(app: FastifyInstance, behind: BehindParts): void {
   });
 }
 
-/**
- * Answers NOT_FOUND on all register routes, for a notary without registers.
- * @param reason why it has none
- */
+/** Answers NOT_FOUND on all register routes, for a notary without registers. @param reason why the notary has none */
 function addRefusal(app: FastifyInstance, reason = ""): void {
   const refuse = async (): Promise<never> => {
     const message = `This notary keeps no registers. ${reason}`;

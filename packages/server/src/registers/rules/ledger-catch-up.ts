@@ -71,7 +71,7 @@ function toApplication({ step, approvals }: TakenStep): Application {
 /**
  * Nothing is written unless the rules allow the step, and it leads to the version that the ledger has.
  * @param lastNumber The highest application number before catching up; an import may have used any number up to it.
- * @returns why it cannot be registered
+ * @returns why the step cannot be registered
  * @throws VERIFY_SIGNATURE
  */
 async function recover(

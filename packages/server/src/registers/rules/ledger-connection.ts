@@ -89,7 +89,7 @@ async function moveToContract(context: RegisterContext, register: string, addres
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });
 }
 
-/** A contract that was deployed for it earlier and awaits approval. */
+/** A contract that was deployed for the register earlier and awaits approval. */
 async function findProposed({ reader, rules }: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
   const { ledger } = rules.current(register).rules;
   const proposed = (await reader.listProposals(register)).map(({ text }) => parseRules(text).ledger);

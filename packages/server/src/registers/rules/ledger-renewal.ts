@@ -41,7 +41,7 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
       return backOff(failures, 500, longestPause);
     };
     if (signal.aborted) return;
-    // It throws only when the notary stops; the agreed version is stored.
+    // `retry` throws only when the notary stops; the agreed version is stored.
     await retry(() => bringIntoForce(context, register, signal), waitAfter, { ref: false, signal }).catch(() => {});
   }
 
@@ -70,7 +70,7 @@ async function bringIntoForce(context: RegisterContext, register: string, signal
     if (!isLeaving) await ledger?.follow(rules);
     const agreed = next;
     await context.transact(async (tx) => {
-      if (context.rules.current(register).rules.version >= rules.version) return; // another notary has already done it
+      if (context.rules.current(register).rules.version >= rules.version) return; // another notary has already put the rules in force
       if (!isLeaving) await concludeSubmitted(tx, register);
       await enforce(tx, agreed);
     });

@@ -1,6 +1,6 @@
 /**
- * What strangers may make a notary store (docs/limits.md). Anybody can generate keys, so the limits apply per IP
- * network, and each network has a reserved quota. None applies to an official or to somebody with a right in the
+ * Limits on how much strangers may make a notary store (docs/limits.md). Anybody can generate keys, so the limits apply
+ * per IP network, and each network has a reserved quota. None applies to an official or to somebody with a right in the
  * record. The counts are this process's own, and are reset when it restarts.
  */
 import { isAttestryError } from "@attestry/core";

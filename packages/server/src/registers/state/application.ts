@@ -17,11 +17,11 @@ export type ApplicationPhase = "received" | "waiting" | "submitted" | "registere
  * return to an earlier state, as when the only officer who signed it leaves the office.
  */
 const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]>> = {
-  /** No party that the step concerns has signed. It blocks nothing, and is deleted after a day. */
+  /** No party that the step concerns has signed. The application blocks nothing, and is deleted after a day. */
   received: ["received", "waiting", "submitted", "registered", "refused"],
-  /** It has its priority, and waits for approvals, a deadline, another application or the log. */
+  /** The application has its priority, and waits for approvals, a deadline, another application or the log. */
   waiting: ["received", "waiting", "submitted", "registered", "refused"],
-  /** The rules allow it, and it is on its way to the register's ledger, which may already have accepted it. */
+  /** The rules allow the step, and it is on its way to the register's ledger, which may already have accepted it. */
   submitted: ["received", "waiting", "submitted", "registered", "refused"],
   registered: [],
   refused: [],
@@ -29,20 +29,20 @@ const transitions: Readonly<Record<ApplicationPhase, readonly ApplicationPhase[]
 
 /** Reasons besides those of the rules engine. */
 type OwnReason =
-  /** Nobody has signed it. */
+  /** Nobody has signed the application. */
   | "UNSIGNED"
-  /** The rules allow it: it waits only for the ledger or the log, or is registered. */
+  /** The rules allow the step: it waits only for the ledger or the log, or is registered. */
   | "ALLOWED"
   /** The ledger got new rules before it accepted the step. */
   | "RULES_CHANGED"
-  /** The court's order that asked for it has ended. */
+  /** The court's order that asked for the step has ended. */
   | "ORDER_ENDED"
   | "REFUSED_BY_OFFICER"
   | "REFUSED_BY_PARTY"
   | "WITHDRAWN"
-  /** Its row was changed before the log had facts about applications. */
+  /** The application's row was changed before the log had facts about applications. */
   | "ALTERED"
-  /** It was stored before reasons had codes. */
+  /** The application was stored before reasons had codes. */
   | "UNKNOWN";
 
 export type ReasonCode = RefusalReason | WaitReason | OwnReason;
@@ -58,7 +58,7 @@ export interface Application extends Status, Pick<StoredApplication, "supplied" 
   readonly register: string;
   readonly number: number;
   readonly record: string;
-  /** When it came in: seconds of Unix time. */
+  /** When the application arrived: seconds of Unix time. */
   readonly time: number;
   readonly step: Step;
   /** The encoded step, whose SHA-256 the approvers sign. */
@@ -84,12 +84,12 @@ export function isDecided({ state }: Pick<Status, "state">): boolean {
   return transitions[state].length === 0;
 }
 
-/** Whether it is pending, and so has priority over later applications. */
+/** Whether the application is pending, and so has priority over later applications. */
 export function isPending({ state }: Pick<Status, "state">): boolean {
   return state === "waiting" || state === "submitted";
 }
 
-/** What approvers sign. */
+/** The hash that approvers sign. */
 export function hashOf({ bytes }: Pick<Application, "bytes">): Hash {
   return encodeHex(sha256(bytes));
 }

@@ -1,4 +1,4 @@
-/** What a change of an application, or a step, does to the items of a register. */
+/** Computes how a step, or a change of an application, changes the items of a register. */
 import { encodeHex } from "@attestry/core";
 import {
   isByName,

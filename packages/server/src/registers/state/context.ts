@@ -11,7 +11,7 @@ import type { CheckedSecrets } from "./values.ts";
 import type { WordIndex } from "./word-index.ts";
 import type { RegisterWriter } from "./writer.ts";
 
-/** What is available both inside and outside a transaction. */
+/** The context that is available both inside and outside a transaction. */
 export interface ReadContext {
   readonly reader: RegisterReader;
   readonly words: WordIndex;
@@ -32,10 +32,10 @@ export interface ReadContext {
 
 /**
  * The handle of a transaction. It isolates the change from others on the same records, but does not roll back: a write
- * stays when the change throws later, so whatever can fail comes first.
+ * stays when the change throws later, so do everything that can fail before the first write.
  */
 export interface Transaction extends ReadContext, RegisterWriter {
-  /** Whether it locks all registers, or only the records of one step. */
+  /** Whether the transaction locks all registers, or only the records of one step. */
   readonly locksAll: boolean;
 }
 
@@ -44,7 +44,7 @@ export interface RegisterContext extends ReadContext {
    * Runs the change after earlier ones that touch the same records, and after finishing anything left pending. Its
    * writes are durable when this resolves.
    * @param about the step that it decides; if omitted, it may touch any record of any register
-   * @throws what `change` throws, and as `RegisterLogWriter.settle`
+   * @throws the errors of `change`, and as `RegisterLogWriter.settle`
    */
   transact<T>(change: (tx: Transaction) => Promise<T>, about?: Step): Promise<T>;
   /**

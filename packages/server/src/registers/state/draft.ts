@@ -6,7 +6,7 @@ import type { ItemChange, ItemKind, ItemValues } from "../store.ts";
 import { digestOf, type ItemId, nameOf } from "./facts.ts";
 import type { ProvedItem, Prover, ReadSet } from "./prover.ts";
 
-/** What one entry changes. */
+/** The changes of one entry. */
 export interface Drafted {
   readonly changes: readonly ItemChange[];
   readonly facts: readonly StatedFact[];

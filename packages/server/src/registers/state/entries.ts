@@ -9,7 +9,10 @@ import { stateContentType, stateSubject } from "./facts.ts";
 
 export interface NewEntry extends Omit<NewPending, "statement">, Pick<Drafted, "facts"> {
   readonly about: Omit<EventKind, "facts">;
-  /** The number of the application that it concerns, and how many records it opens: both go into the tally. */
+  /**
+   * The number of the application that the entry concerns, and how many records the entry opens: both go into the
+   * tally.
+   */
   readonly application?: number | undefined;
   readonly opened?: number;
   /** Whether the entry has the same number of facts for every record, so that it needs no padding. */

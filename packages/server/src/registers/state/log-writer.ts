@@ -1,7 +1,7 @@
 /**
- * Writes the registers' entries to the log in batches. They are first stored as pending, then registered in the log, and
- * only then get their rows. What is found pending after a crash is submitted again, which returns the same entry; it
- * is never signed again, since anybody who can write the database could have put it there.
+ * Writes the registers' entries to the log in batches. They are first stored as pending, then registered in the log,
+ * and only then get their rows. An item that is found pending after a crash is submitted again, which returns the same
+ * entry; it is never signed again, since anybody who can write the database could have put it there.
  */
 import { AttestryError, isAttestryError, parseStatement, type Statement, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
@@ -20,7 +20,7 @@ export interface RegisterLogWriter {
    *   POLICY_ISSUER_REVOKED; CONFLICT_EXISTS when something else changed one of the items first
    */
   write(entries: readonly NewEntry[], secrets?: readonly Secret[]): Promise<number | undefined>;
-  /** Finishes what was left pending, so that the next decision sees it. @throws as `write` */
+  /** Finishes the items that were left pending, so that the next decision sees them. @throws as `write` */
   settle(): Promise<void>;
   /** Makes the next `settle` reread the pending items. Call it when another notary may have added or finished some. */
   lookAgain(): void;
@@ -50,7 +50,7 @@ interface Waiting extends Staged {
 
 export function createRegisterLogWriter(parts: RegisterLogWriterParts): RegisterLogWriter {
   const { store, issuer } = parts;
-  /** What is pending in the store, the oldest first. */
+  /** The store's pending items, oldest first. */
   const queue: Waiting[] = [];
   const staging = createStaging(parts);
   let working: Promise<void> | undefined;
@@ -141,7 +141,10 @@ export function createRegisterLogWriter(parts: RegisterLogWriterParts): Register
     return (await issuer.state.findEvent(parseStatement(pending.statement))) ?? error;
   }
 
-  /** Queues what an earlier run or another notary left, and discards what is not this notary's or came too late. */
+  /**
+   * Queues the items that an earlier run or another notary left pending. Discards items that this notary did not sign,
+   * or that came too late.
+   */
   async function readLeftOver(): Promise<void> {
     const discarded: Pending[] = [];
     for (const pending of await store.listPending()) {

@@ -57,7 +57,9 @@ export interface ProverParts {
   readonly settled: Prover["settled"];
 }
 
-/** What a transaction has read and written, by the facts' names. Its writes build on exactly these versions. */
+/**
+ * The items that a transaction has read and written, by the facts' names. Its writes build on exactly these versions.
+ */
 export type ReadSet = Map<string, ProvedItem>;
 
 const part = "registers";

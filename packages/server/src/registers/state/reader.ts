@@ -1,7 +1,7 @@
 /**
  * The one way to read the state of registers. Everything that decides or shows something reads through it, and gets
- * only what the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no false
- * one.
+ * only data that the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no
+ * false one.
  */
 import { encodeHex, equalBytes } from "@attestry/core";
 import { type RecordState, recordsOf } from "@attestry/core/register";

@@ -22,7 +22,7 @@ import { statesVisibility, withoutUsualVisibility } from "./usual-visibility.ts"
 export interface RuleFile {
   readonly rules: Rules;
   readonly text: string;
-  /** Its entry in the log; undefined until the register has its first step. */
+  /** The rule file's entry in the log; undefined until the register has its first step. */
   readonly entry: number | undefined;
 }
 
@@ -31,7 +31,7 @@ export interface RuleBook {
   readonly registers: readonly string[];
   /** @throws NOT_FOUND when there is no such register; UNAVAILABLE_MISMATCH when its rules are not those of the log */
   current(register: string): RuleFile;
-  /** All that were ever in force, the oldest first. */
+  /** All rule files that were ever in force, oldest first. */
   all(register: string): readonly RuleFile[];
   /** Whether `RuleWriter.begin` has nothing to do. @throws as `current` */
   isBegun(register: string): boolean;

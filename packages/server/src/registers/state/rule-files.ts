@@ -9,7 +9,7 @@ import { registersSubject } from "./facts.ts";
 export interface LoggedRules {
   readonly rules: Rules;
   readonly text: string;
-  /** Its entry in the log. */
+  /** The rule file's entry in the log. */
   readonly entry: number;
 }
 
@@ -19,7 +19,7 @@ export type RuleFiles = ReadonlyMap<string, readonly LoggedRules[] | "damaged">;
 type Texts = Pick<RegisterStore, "listRules" | "listPending">;
 
 /**
- * Returns a function that reads what the log has now. Texts that were checked once are not read again.
+ * Returns a function that reads the rule files that the log has now. Texts that were checked once are not read again.
  * @param stores where to look for the texts
  */
 export function createRuleFiles(

@@ -1,6 +1,6 @@
 /**
- * Names and values, checked against the log. Their encryption binds each to its hash; the log adds which must exist and
- * which were erased, so that neither a deleted row nor a restored one goes unnoticed.
+ * Names and values, checked against the log. Their encryption binds each to its hash; the log records which values must
+ * exist and which were erased, so that neither a deleted row nor a restored one goes unnoticed.
  */
 import { encodeHex, equalBytes, isAttestryError } from "@attestry/core";
 import type { Hash, RecordState } from "@attestry/core/register";

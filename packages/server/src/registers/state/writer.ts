@@ -90,7 +90,7 @@ export interface RegisterWriter {
   endSubscription(register: string, id: string): Promise<void>;
 }
 
-/** What all transactions of a notary share. */
+/** The parts that all transactions of a notary share. */
 export interface WriterParts {
   readonly store: RegisterStore;
   readonly logWriter: RegisterLogWriter;

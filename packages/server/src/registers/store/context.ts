@@ -1,4 +1,4 @@
-/** What each function of the store works with. */
+/** The context of each function of the store. */
 import type { Write } from "../../db/shared/write-group.ts";
 import type { Sql, Tables } from "../../db/sql/schema.ts";
 import type { RegisterTables } from "./schema.ts";

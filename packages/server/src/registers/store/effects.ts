@@ -13,8 +13,8 @@ interface Logged extends Pending {
 }
 
 /**
- * Applies them in order. Consecutive steps of one register are written together. If somebody has inserted a row with
- * the key of a new one, it is left alone and fails its check later; an error here would stop all registers.
+ * Applies the items in order. Consecutive steps of one register are written together. If somebody has inserted a row
+ * with the key of a new one, it is left alone and fails its check later; an error here would stop all registers.
  */
 export async function applyLogged(on: RegisterSql, logged: readonly Logged[]): Promise<void> {
   let steps: Logged[] = [];

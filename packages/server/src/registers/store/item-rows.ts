@@ -46,7 +46,7 @@ export async function writeObjections(
   await putRows(on, "objections", ["register", "application", "party"], rows);
 }
 
-/** @param records the records that it names */
+/** @param records the records that the order names */
 export async function writeOrder(on: RegisterSql, order: StoredOrder, records: readonly string[]): Promise<void> {
   const { register, number, body, time, ended = null } = order;
   const lists = { approvals: JSON.stringify(order.approvals), applications: JSON.stringify(order.applications) };

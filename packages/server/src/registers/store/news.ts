@@ -1,4 +1,4 @@
-/** Events of applications, their subscribers, and what is still to be delivered to them. */
+/** Events of applications, their subscribers, and the queue of deliveries. */
 import { take as first } from "../../db/sql/dialect.ts";
 import { putRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";

@@ -1,4 +1,4 @@
-/** Items on their way into the log, and the moment at which they take effect. */
+/** Pending items: they wait to enter the log, and take effect once they are in it. */
 import { decodeBase64, encodeBase64 } from "@attestry/core";
 import { inPieces, insertRows } from "../../db/sql/rows.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
@@ -47,7 +47,7 @@ export async function listPendingIds({ db }: RegisterSql): Promise<Set<string>> 
   return new Set(rows.map(({ statement }) => encodeBase64(Uint8Array.from(statement).subarray(-32))));
 }
 
-/** Marks them as registered at those log entries: they take effect, and erasures are carried out. */
+/** Marks the items as registered at those log entries: they take effect, and erasures are carried out. */
 export function settle(store: StoreContext, pending: readonly Pending[], entries: readonly number[]): Promise<void> {
   const logged = pending.map((one, at) => ({ ...one, entry: entries[at] as number }));
   const write = writerFor(store, pending);

@@ -1,4 +1,4 @@
-/** Reads what is in the log: steps, rule files and erasures. */
+/** Reads the stored content of the log's entries: steps, rule files and erasures. */
 import { encodeUtf8 } from "@attestry/core";
 import { take } from "../../db/sql/dialect.ts";
 import { inPieces } from "../../db/sql/rows.ts";

@@ -1,4 +1,4 @@
-/** What the store of registers takes and returns. */
+/** The types that the store of registers takes and returns. */
 
 import type { Hash, Party, RecordState, Step, WrittenApproval } from "@attestry/core/register";
 import { parcelsIn } from "@attestry/core/register";
@@ -28,7 +28,7 @@ export interface NewPending {
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly after: readonly RecordState[];
-  /** The other items as they are after it. */
+  /** The other items as they are after the entry. */
   readonly changes: readonly ItemChange[];
 }
 
@@ -71,18 +71,18 @@ export interface Application {
   readonly register: string;
   readonly number: number;
   readonly record: string;
-  /** When it came in: seconds of Unix time. */
+  /** When the application arrived: seconds of Unix time. */
   readonly time: number;
   /** From `encodeStep`. */
   readonly step: Uint8Array;
   readonly approvals: readonly StoredApproval[];
   /** The states are explained in `state/application.ts`. */
   readonly state: "received" | "waiting" | "submitted" | "registered" | "refused";
-  /** Why it waits or was refused, for people. */
+  /** Why the application waits or was refused, for people. */
   readonly reason: string;
   /** The reason as a code, for programs. */
   readonly reasonCode: string;
-  /** The hashes in its step whose values came with it. */
+  /** The hashes in the step whose values came with the application. */
   readonly supplied: readonly Hash[];
   /** Oldest first; undefined, never empty, if there are none. */
   readonly notes?: readonly Note[] | undefined;
@@ -91,7 +91,7 @@ export interface Application {
   readonly decidedAt?: number | undefined;
 }
 
-/** What was added to an application after it was lodged. `time` is in seconds of Unix time. */
+/** A document or request that was added to an application after it was lodged. `time` is in seconds of Unix time. */
 export type Note =
   /** An examiner's request for more documents. */
   { readonly kind: "request"; readonly text: string; readonly time: number } | DocumentNote;
@@ -100,9 +100,9 @@ export interface DocumentNote {
   readonly kind: "document";
   readonly hash: Hash;
   readonly size: number;
-  /** The id of the vault's object that contains it. */
+  /** The id of the vault's object that contains the document. */
   readonly object: string;
-  /** Who may read it besides the examiners. */
+  /** Who may read the document besides the examiners. */
   readonly by: readonly Party[];
   readonly time: number;
 }
@@ -130,11 +130,11 @@ export interface StoredOrder {
   /** From `encodeOrder`. */
   readonly body: Uint8Array;
   readonly approvals: readonly StoredApproval[];
-  /** When it came in: seconds of Unix time. */
+  /** When the order arrived: seconds of Unix time. */
   readonly time: number;
-  /** Why it is no longer in force; undefined while it is. */
+  /** Why the order is no longer in force; undefined while it is. */
   readonly ended: string | undefined;
-  /** Numbers of the applications that the notary made under it. */
+  /** Numbers of the applications that the notary made under the order. */
   readonly applications: readonly number[];
 }
 
@@ -189,9 +189,9 @@ export interface NewsItem {
   readonly register: string;
   readonly record: string;
   readonly application: number;
-  /** `waiting`: it was lodged, and one of its parties has signed it. */
+  /** `waiting`: the application was lodged, and one of its parties has signed it. */
   readonly state: "waiting" | "registered" | "refused";
-  /** Why it was refused. */
+  /** Why the application was refused. */
   readonly reason: string;
   /** Seconds of Unix time. */
   readonly time: number;

@@ -1,4 +1,4 @@
-/** What a viewer sees of an application. */
+/** Builds a viewer's view of an application. */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationWarning, RegisterValue } from "@attestry/core/client";
 import {
@@ -70,7 +70,7 @@ export async function relationTo(
   return isHidden && sent === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };
 }
 
-/** What is shown in place of free text. */
+/** The texts that are shown in place of free text. */
 const plainReasons: Partial<Record<ReasonCode, string>> = {
   REFUSED_BY_OFFICER: "A registrar has refused it.",
   REFUSED_BY_PARTY: "A required approver has refused it.",

@@ -1,4 +1,4 @@
-/** What those who approve an application see beside it: names, the warnings that concern them, and its documents. */
+/** The data that an application's approvers see beside it: names, the warnings that concern them, and its documents. */
 import type { ApplicationState, RegisterRecord } from "@attestry/core/client";
 import {
   charges,

@@ -1,5 +1,5 @@
 /**
- * Authorizes a signed request before anything is answered that depends on the register. Whoever may not see an
+ * Authorizes a signed request before anything is answered that depends on the register. A sender who may not see an
  * application or order gets the answer for an unused number, whether their signature is valid or not.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
@@ -24,7 +24,7 @@ export interface SignedRequest {
   readonly viewer: Viewer;
   /** Undefined if a role authorizes the request instead. */
   readonly signed?: WrittenApproval;
-  /** What is signed, given the step's hash; default: that hash. */
+  /** Returns the hash that is signed, given the step's hash; default: that hash. */
   readonly hashFor?: (step: Hash) => Hash;
 }
 
@@ -32,7 +32,7 @@ export interface SignedRequest {
  * Runs the operation if the viewer or the signer may see the application.
  * @param operation checks the signature itself
  * @returns its result, and the viewer together with the signer
- * @throws MALFORMED_KEY, NOT_FOUND, and what `operation` throws
+ * @throws MALFORMED_KEY, NOT_FOUND, and the errors of `operation`
  */
 export async function ifVisible<T>(
   context: ReadContext,

@@ -1,4 +1,4 @@
-// What people without an account get of their own records, and what they do not get of others'.
+// People without an account get their own records, and nothing of other people's records.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-/** What a person without an account gets of their own records: the list of them, an extract, a birth certificate. */
+/** The services for a person without an account: the list of their own records, an extract, a birth certificate. */
 import { AttestryError } from "@attestry/core";
 import type { FoundRecord, RegisterRecord } from "@attestry/core/client";
 import { isPublicRegister, nameFieldOf, type Party, type RecordState } from "@attestry/core/register";

@@ -1,4 +1,4 @@
-// What everybody may see of a land register: its rules, records by number and parcel, and what is applied for.
+// The public parts of a land register: its rules, records by number and parcel, and pending applications.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeBase64Url, encodeHex, type Signer, sha256 } from "@attestry/core";
@@ -8,7 +8,7 @@ import { createIssuer, startTestServer } from "../../../test-kit/notary.ts";
 import { person, startRegister } from "../../../test-kit/register.ts";
 import { countyAt, opening } from "../../../test-kit/registers/county.ts";
 
-test("anybody finds a title and what is applied for; only those with a role find a person", async (t) => {
+test("anybody finds a title and its applications; only users with a role find a person", async (t) => {
   const server = await startTestServer(t);
   const registrar = createRegisterClient({ url: server.url, token: server.token });
   const anybody = createRegisterClient({ url: server.url });

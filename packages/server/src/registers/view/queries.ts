@@ -15,13 +15,15 @@ import type { Shown, View } from "./view.ts";
 
 export interface ApplicationQuery {
   readonly record?: string | undefined;
-  /** Only those that await this party, personally or as an office holder. */
+  /** Only applications that await this party, personally or as an office holder. */
   readonly party?: Party | undefined;
-  /** `received`: those that their applicant has signed, but that are not listed. For officers and office holders. */
+  /**
+   * `received`: applications that their applicant has signed, but that are not listed. For officers and office holders.
+   */
   readonly state?: "received" | "waiting" | "registered" | "refused" | undefined;
   /** Only the pending ones that identify the same person as this application. */
   readonly with?: number | undefined;
-  /** Only those with smaller numbers. */
+  /** Only applications with smaller numbers. */
   readonly before?: number | undefined;
 }
 

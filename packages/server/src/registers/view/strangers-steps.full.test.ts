@@ -19,7 +19,7 @@ test("applications that no official or holder has signed", async (t) => {
   await registrar.importRecords("land", { records });
   const sale: Change = { verb: "move", from: { party: owner.party }, to: { party: thief.party }, share: [1, 1] };
 
-  await t.test("the public gets no key, hash or amount of theirs, and can still object", async () => {
+  await t.test("the public gets none of the strangers' keys, hashes or amounts, and can still object", async () => {
     const [lender, instrument, amount] = ["c0ffee".padEnd(64, "1"), "decade".padEnd(64, "2"), 5_550_199];
     const change: Change[] = [sale, { verb: "add", kind: "mortgage", party: lender, amount, currency: "EUR" }];
     const theft = await apply({ record: "1", name: "transfer", change, instruments: [instrument] }, thief);

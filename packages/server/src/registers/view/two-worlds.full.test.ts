@@ -52,7 +52,7 @@ const upTo = (last: number, first = 1): string[] =>
 interface Audience {
   readonly name: string;
   readonly who: Person;
-  /** The keys of their pass. */
+  /** The keys of the viewer's pass. */
   readonly keys?: readonly Person[];
   readonly token?: string;
 }

@@ -1,4 +1,4 @@
-// What each audience sees. That nobody sees more is shown by two-worlds.full.test.ts.
+// Tests what each audience sees. two-worlds.full.test.ts shows that nobody sees more.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256, verify } from "@attestry/core";

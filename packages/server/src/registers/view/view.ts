@@ -1,7 +1,7 @@
 /**
  * The one function that turns a register's state into what an audience may see. Routes, feeds and webhooks can send
- * only what has the type `Shown`, and only this file makes such values. What is hidden is answered exactly like what
- * does not exist.
+ * only what has the type `Shown`, and only this file makes such values. A request for hidden data gets exactly the same
+ * answer as one for data that does not exist.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -46,11 +46,11 @@ export type Shown<T> = T & { readonly [isShown]: true };
 
 const shown = <T>(value: T): Shown<T> => value as Shown<T>;
 
-/** Each method resolves to undefined for what the viewer may not know to exist. */
+/** Each method resolves to undefined if the viewer may not know that the item exists. */
 export interface View {
   readonly rules: Rules;
   readonly viewer: Viewer;
-  /** What the viewer is granted throughout the register, confidential records aside. */
+  /** The viewer's grants throughout the register, confidential records aside. */
   readonly grants: Grants;
   /**
    * Reads a record to pass to the methods below. A damaged one is an error only for those who may know of every record.
@@ -69,7 +69,7 @@ export interface View {
   found(record: RecordState, withTexts?: boolean): Promise<Shown<FoundRecord> | undefined>;
   mapped(record: RecordState): Promise<Shown<MappedRecord> | undefined>;
   /**
-   * Whether an issued extract of that version is still current. Whoever holds an extract may learn this, even of a
+   * Whether an issued extract of that version is still current. Anybody who holds an extract may learn this, even of a
    * hidden record.
    */
   extract(record: RecordState, version: number): Promise<Shown<Pick<ExtractStatus, "standing" | "since">>>;
@@ -106,7 +106,7 @@ export function viewFor(context: ReadContext, register: string, viewer: Viewer):
   const relate = (application: Application): Promise<Relation | undefined> =>
     relationTo(context, rules, viewer, application);
 
-  /** What the viewer is granted of every record, confidential or not. */
+  /** The viewer's grants for every record, confidential or not. */
   const everywhere = rules.visibility.confidentialBy === undefined ? grants : own;
   const hidingDamage = <T>(part: "record" | "application", read: Promise<T>): Promise<T | undefined> =>
     isGranted(everywhere, part) ? read : read.catch(skipMismatch(undefined));

@@ -1,4 +1,7 @@
-/** A snapshot: the list of what a notary stored at one moment. It is written last, so it lists only what is there. */
+/**
+ * A snapshot: the list of a notary's files and records at one moment. It is written last, so it lists only data that is
+ * already in the backup.
+ */
 import { AttestryError, encodeUtf8 } from "@attestry/core";
 import { Type } from "typebox";
 import { Check } from "typebox/schema";
@@ -26,7 +29,7 @@ export interface Snapshot {
   readonly files: readonly { readonly path: string; readonly chunks: readonly string[] }[];
   /** Everything that was ever erased. */
   readonly erased: Erasures;
-  /** What was damaged at the notary, as sentences. */
+  /** The damage that was found at the notary, as sentences. */
   readonly problems: readonly string[];
 }
 
@@ -58,7 +61,7 @@ const form = Type.Object({
 
 export const snapshotName = (number: number): string => `snapshots/${String(number).padStart(8, "0")}`;
 
-/** Their numbers, the newest first. */
+/** The snapshots' numbers, newest first. */
 export async function listSnapshots(repository: Repository): Promise<number[]> {
   const numbers = (await repository.list("snapshots")).flatMap((name) => /^snapshots\/(\d{8})$/.exec(name)?.[1] ?? []);
   return numbers.map(Number).sort((a, b) => b - a);
@@ -68,7 +71,7 @@ export function writeSnapshot(repository: Repository, snapshot: Snapshot): Promi
   return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify(snapshot)));
 }
 
-/** Undefined when it is damaged. @throws FATAL_VERSION */
+/** Undefined if the snapshot is damaged. @throws FATAL_VERSION */
 export async function readSnapshot(repository: Repository, number: number): Promise<Snapshot | undefined> {
   const bytes = await repository.read(snapshotName(number));
   if (bytes === undefined) return undefined;
@@ -78,7 +81,10 @@ export async function readSnapshot(repository: Repository, number: number): Prom
   throw new AttestryError("FATAL_VERSION", message);
 }
 
-/** The first of these that is not damaged; undefined for an empty list. @throws FATAL_CORRUPT when all are */
+/**
+ * The first of these snapshots that is not damaged; undefined for an empty list.
+ * @throws FATAL_CORRUPT if all are damaged
+ */
 export async function readNewest(repository: Repository, numbers: readonly number[]): Promise<Snapshot | undefined> {
   if (numbers.length === 0) return undefined;
   for (const number of numbers) {

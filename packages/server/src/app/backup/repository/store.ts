@@ -14,7 +14,7 @@ export interface BackupStore {
   remove(name: string): Promise<void>;
 }
 
-/** What opens a store that is not a folder. */
+/** The credentials and settings for a store that is not a folder. */
 export interface StoreAccess {
   /** For Blob Storage. Default: Entra ID. */
   readonly connectionString?: string | undefined;

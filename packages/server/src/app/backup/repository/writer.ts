@@ -1,4 +1,4 @@
-/** Adds to a backup what it lacks, and removes what no snapshot needs. */
+/** Adds missing files to a backup, and removes the files that no snapshot needs. */
 import { discard } from "../../../vault/objects/object-store.ts";
 import type { Repository } from "./repository.ts";
 import { listSnapshots, readSnapshot, snapshotName } from "./snapshot.ts";

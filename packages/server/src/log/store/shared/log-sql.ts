@@ -14,8 +14,8 @@ export interface LogSql {
   readonly addLog: string;
 
   /**
-   * Writes a whole batch in one transaction, if the log has the batch's size and the given fence: one row, with 1 if it
-   * was written.
+   * Writes a whole batch in one transaction, if the log has the batch's size and the given fence: returns one row, with
+   * 1 if the batch was written.
    */
   putBatch(batch: Batch, fence: number): Statement;
   /** Increments the fence, and returns it. Waits for a batch that is being written. */
