@@ -58,7 +58,7 @@ networks:
   front:
     ipam: { config: [{ subnet: 172.30.0.0/24, ip_range: 172.30.0.0/25 }] }
   database: { internal: true }
-  # Whoever reaches etcd controls the database, so only the databases do.
+  # Anybody who can reach etcd controls the database, so only the database containers can reach it.
   etcd: { internal: true }
 
 volumes: { notary-1: {}, notary-2: {}, notary-3: {}, db-1: {}, db-2: {}, db-3: {}, etcd-1: {}, etcd-2: {}, etcd-3: {} }

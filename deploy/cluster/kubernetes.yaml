@@ -322,7 +322,7 @@ spec:
   publishNotReadyAddresses: true
   ports: [{ name: client, port: 2379 }, { name: peer, port: 2380 }]
 ---
-# Whoever reaches etcd controls the database.
+# Anybody who can reach etcd controls the database.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: etcd }

@@ -1,4 +1,4 @@
-/** What all drills share: a folder, the cleanup of the processes that they start, and the report. */
+/** The parts that all drills share: a folder, the cleanup of the processes that they start, and the report. */
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -20,6 +20,6 @@ function ticksOfTree(pid: string): number {
     const running = readFileSync(childrenFile(pid), "utf8").split(" ").filter(Boolean);
     return [...fields.slice(11, 15).map(Number), ...running.map(ticksOfTree)].reduce((sum, ticks) => sum + ticks, 0);
   } catch {
-    return 0; // it has just ended
+    return 0; // the process has just ended
   }
 }

@@ -55,7 +55,7 @@ export interface Recorded {
   readonly isRegistered: boolean;
 }
 
-/** What to record. */
+/** A source to record. */
 export interface Source {
   readonly pieces: AsyncIterable<Piece> | readonly Piece[];
   /** A finished video file that has already been read. If this is set, `pieces` is empty. */

@@ -104,7 +104,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
       // The marker blob is removed first, so that an interrupted removal leaves an unfinished object.
       await requests.remove(`${id}/${wholeName}`);
       await forEach(requests.blobs(`${id}/`), ({ name }) => requests.remove(name));
-      await requests.remove(id); // its folder, in a hierarchical namespace
+      await requests.remove(id); // the object's folder, in a hierarchical namespace
     },
     async hasRetention() {
       const { hasImmutabilityPolicy, hasLegalHold } = await ask((options) => container.getProperties(options));

@@ -42,7 +42,7 @@ function pinnedNode() {
   process.exit(3);
 }
 
-/** Into a folder of its own first: whoever looks meets a whole one or none. */
+/** Installs into a temporary folder first, so that other processes see a complete installation or none. */
 function install(cache, folder) {
   mkdirSync(cache, { recursive: true, mode: 0o700 });
   const work = mkdtempSync(join(cache, "node-"));
@@ -72,7 +72,7 @@ function runOn(node) {
         .trim()
         .split(" ")
     : [];
-  // The channel lets a server notice that this parent is gone, however it went.
+  // The IPC channel lets a server notice that this parent process has ended, for whatever reason.
   const stdio = ["inherit", "inherit", "inherit", "ipc"];
   const child = spawn(node, [...options, join(here, "main.js"), ...args], { stdio });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal));

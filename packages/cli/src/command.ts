@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { untilInterrupted } from "./interrupt.ts";
 import { createOutput, type Output } from "./terminal/output.ts";
 
-/** What a command receives beside its own arguments. */
+/** The context that a command receives besides its own arguments. */
 export interface Context {
   readonly output: Output;
   /** Set if the command runs inside another command. It must then not prompt on the terminal. */

@@ -18,7 +18,7 @@ export interface AnchorRecord extends AnchorTarget {
   readonly ledger: string;
   readonly kind: LedgerKind;
   readonly state: AnchorState;
-  /** When it was first sent to the ledger; milliseconds of Unix time. */
+  /** When the anchor was first sent to the ledger; milliseconds of Unix time. */
   readonly submittedAt: number;
   /** The state that the ledger's driver saves between its calls for this anchor. */
   readonly journal?: string;

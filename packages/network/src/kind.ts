@@ -74,7 +74,7 @@ export interface Membership {
    * Creates the newcomer's folder (`createFolder`) and keys.
    * @param network Has the newcomer in its plan, and no folder yet.
    * @param invitation The result of `invite`. It is untrusted, and must be parsed before anything is written.
-   * @returns What the members need to know of the newcomer. No secrets.
+   * @returns The newcomer's data that the members need. No secrets.
    */
   join(network: NetworkFolder, member: Member, invitation: Fields): Promise<Fields>;
 

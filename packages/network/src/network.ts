@@ -1,4 +1,4 @@
-/** What `attestry network` does for any kind of network: create, start, stop, and add or remove members. */
+/** The operations of `attestry network` for any kind of network: create, start, stop, and add or remove members. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { AttestryError, decodeSavedText } from "@attestry/core";

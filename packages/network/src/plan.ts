@@ -6,7 +6,7 @@ export const networkKinds = ["ethereum", "quorum", "fabric", "corda"] as const;
 export type NetworkKindName = (typeof networkKinds)[number];
 
 export interface PlannedNode {
-  /** Its member's name and a number: `county-1`. */
+  /** The name of the node's member, and a number: `county-1`. */
   readonly name: string;
   readonly region: string;
   /** The host name or IP address at which other members reach the node, if it runs on a dedicated machine. */

@@ -1,4 +1,4 @@
-/** What `backup` and `restore` share: where a backup is, and how a snapshot is shown. */
+/** Shared by `backup` and `restore`: the options for a backup's location, and the display of a snapshot. */
 import { AttestryError } from "@attestry/core";
 import type { BackupLocation, Snapshot } from "@attestry/server/backup";
 import { count } from "../terminal/progress.ts";

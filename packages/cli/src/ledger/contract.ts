@@ -1,4 +1,4 @@
-/** What the subcommands of `attestry ledger` do with the contract on an Ethereum-compatible ledger. */
+/** The operations of `attestry ledger` on the contract on an Ethereum-compatible ledger. */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { ConsortiumAction, ContractAt, Decision, EvmAccount, Hex } from "@attestry/ledger/evm";
 import type { Context, ExitCode } from "../command.ts";

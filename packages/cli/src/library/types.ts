@@ -56,7 +56,7 @@ export interface Notarized {
   readonly status: "notarized" | "already";
   /** The path of its proof. */
   readonly proof: string;
-  /** Its SHA-256, in hexadecimal. */
+  /** The file's SHA-256, in hexadecimal. */
   readonly hash: string;
   /** Its entry in the log; absent with `already`. */
   readonly index?: number;
@@ -135,7 +135,7 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly checks: readonly (Omit<Check, "name"> & { readonly name: Check["name"] | "proof" })[];
   /** Set if the verdict is `verified`, but the notary did not say whether the record was revoked or replaced. */
   readonly unanswered?: true | undefined;
-  /** If `server` is a mirror: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
+  /** If `server` is a mirror: the time of its copy, in whole seconds since 1970. The mirror has no later entries. */
   readonly mirrorAsOf?: number | undefined;
   /** Set if the file had no proof, and the log did not sign the search for one: the server may have left out an entry. */
   readonly unsignedSearch?: true | undefined;
@@ -168,7 +168,7 @@ export interface FolderVerification {
 
 /** The verdict on a file of a folder. */
 export interface FileInFolder extends FileVerification {
-  /** It begins with the folder's path. */
+  /** The path begins with the folder's path. */
   readonly path: string;
   /** For a manifest that verifies: the paths that differ from it, below its folder. */
   readonly manifest?: Readonly<Record<"missing" | "added" | "changed" | "unchecked", readonly string[]>> | undefined;
@@ -243,7 +243,7 @@ export interface ApproveOptions extends ReadOptions {
 export interface Application extends ApplicationState {
   /** The register's name. */
   readonly register: string;
-  /** Its number in the register. */
+  /** The application's number in the register. */
   readonly application: number;
   /** Only `registered` has changed the record. `refused` is final. */
   readonly state: "received" | "waiting" | "registered" | "refused";

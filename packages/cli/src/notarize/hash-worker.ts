@@ -10,7 +10,7 @@ import type { FoundFile } from "../files/walk.ts";
 import type { ProofStatus } from "./proof-status.ts";
 import type { StatementOptions, stateFile } from "./thumbprint.ts";
 
-/** What a thread needs to sign statements. All of it can be posted to a thread. */
+/** The data that a thread needs to sign statements. All of it can be posted to a thread. */
 export interface SigningContext {
   readonly key: KeyObject;
   readonly issuer: string;

@@ -155,7 +155,7 @@ export function refused(status: "differs" | "changed", file: FoundFile, proofPat
   return { status, proofPath, error: refusal(status, file, proofPath, wanted) };
 }
 
-/** What the hashing threads need to sign statements; undefined when the key cannot be used in a thread. */
+/** The data that the hashing threads need to sign statements; undefined when the key cannot be used in a thread. */
 async function openSigningContext(options: NotarizeOptions): Promise<SigningContext | undefined> {
   const { identity, after } = await options.connection;
   const { signer, issuer, chain } = identity;

@@ -103,7 +103,7 @@ test("a notary anchors while nodes die, a disk is lost, the network is split, a 
   const ill = values[0].nodes.filter(({ healthy }: Json) => !healthy);
   assert.deepEqual([code, ill.map(({ name }: Json) => name)], [1, ["court-1"]]);
   assert.match(ill[0].problem, /^It does not run\. Start it: attestry network up/);
-  rmSync(join(home, "n/nodes/court-1"), { recursive: true }); // its disk is gone, too
+  rmSync(join(home, "n/nodes/court-1"), { recursive: true }); // the node's disk is gone, too
 
   await network("invite", "n", "--out", "invitation.json");
   const { fingerprint } = await network("join", "invitation.json", "ours", "--member", "Health");

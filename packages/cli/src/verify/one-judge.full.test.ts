@@ -193,7 +193,7 @@ testBoth("a file that its signer registered twice and revoked once is verified, 
   assert.match(words, /registered this content again, as (entry|registration) 1\b.*entered twice/);
 });
 
-testBoth("a notary's copy of the proof that is damaged or missing says nothing about the file", async (t, open) => {
+testBoth("a damaged or missing proof at the notary says nothing about the file", async (t, open) => {
   const server = await startPortal(t);
   const { file } = await register(server);
   const front = await startFront(t, server.url);
@@ -210,7 +210,7 @@ testBoth("a notary's copy of the proof that is damaged or missing says nothing a
   assert.match(missing.words, /says nothing about the file/);
 });
 
-testBoth("a notary with other than the pinned keys causes a warning, and no verdict of not found", async (t, open) => {
+testBoth("keys that differ from the pinned ones cause a warning, and no verdict of not found", async (t, open) => {
   const origin = "log.example/a";
   const [known, impostor] = [await startPortal(t, { origin }), await startPortal(t, { origin })];
   const front = await startFront(t, known.url);

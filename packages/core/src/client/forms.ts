@@ -4,7 +4,7 @@
  */
 export interface Form {
   readonly pattern: string;
-  /** What is accepted, as the end of a sentence. */
+  /** The accepted values, as the end of a sentence. */
   readonly description: string;
 }
 

@@ -15,7 +15,7 @@ import { createRegisterClient } from "./register-client.ts";
 export interface PaperQuestion extends Pick<PaperFacts, "register" | "record" | "version"> {
   /** The notary's address. */
   readonly url: string;
-  /** What follows the "#". */
+  /** The part of the address after the "#". */
   readonly fragment: string;
 }
 

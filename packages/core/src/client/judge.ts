@@ -38,7 +38,7 @@ export type { Answer, Obstacle, Outcome };
 export interface Question {
   /** SHA-256 of the file: 32 bytes; left out when there is none to compare. */
   readonly digest?: Uint8Array | undefined;
-  /** What `compareContent` found, where the content may be a part of a recording. */
+  /** The result of `compareContent`, where the content may be a part of a recording. */
   readonly segments?: SegmentsReport | undefined;
   /** Bytes of the given proof file. */
   readonly proof?: Uint8Array | undefined;

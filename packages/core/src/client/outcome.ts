@@ -43,7 +43,7 @@ export interface Answer {
   /** The same issuer's other records of the content, which were withdrawn while this one is valid. */
   readonly withdrawn: readonly Report[];
   readonly warnings: readonly Warning[];
-  /** If a mirror answered: the time of its copy, in whole seconds since 1970. It knows of nothing later. */
+  /** If a mirror answered: the time of its copy, in whole seconds since 1970. The mirror has no later entries. */
   readonly mirrorAsOf?: number | undefined;
   /**
    * Set if the answer rests on a search that the log did not sign, such as one in a mirror's index. The server may have

@@ -37,7 +37,7 @@ export class CborWriter {
     this.bytes = new Uint8Array(capacity);
   }
 
-  /** What was written so far, not copied. */
+  /** The bytes written so far, not copied. */
   written(): Uint8Array {
     return this.bytes.subarray(0, this.length);
   }

@@ -6,7 +6,7 @@
 import { type CborMap, type CborValue, decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { AttestryError, type ErrorCode } from "../errors.ts";
 
-/** What was done, with its details. */
+/** The action, with its details. */
 export type CustodyAct =
   | {
       readonly action: "stored";

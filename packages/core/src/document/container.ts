@@ -14,8 +14,8 @@ export type { ContainerRefusal } from "./zip.ts";
 
 export interface Contained {
   /**
-   * Its path below the outermost container: `scans.zip/deed.pdf`. The sender chose it, so it is not safe as a file
-   * name.
+   * The file's path below the outermost container: `scans.zip/deed.pdf`. The sender chose it, so it is not safe as a
+   * file name.
    */
   readonly name: string;
   /** Undefined when only its proof is there. */

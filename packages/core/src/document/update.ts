@@ -37,7 +37,7 @@ export function encodeUpdate(length: number, trailer: Trailer, proof: Uint8Array
   return concatBytes(...parts.map((part) => (typeof part === "string" ? encodeUtf8(part) : part)));
 }
 
-/** What a seal declares, not verified yet. */
+/** The content of a seal, not verified yet. */
 export interface ParsedUpdate {
   /** The length of the original PDF, in bytes. */
   readonly length: number;

@@ -72,7 +72,7 @@ function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): voi
   };
 }
 
-/** What `HashedTrack.fingerprintAt` gives for such a frame of sound. */
+/** The result of `HashedTrack.fingerprintAt` for such a frame of sound. */
 export function fingerprintOfFrame({ settings, units }: Pick<Frame, "settings" | "units">): number {
   return numberAt(hashUnits(hashUnits([], settings), units), 0, 4);
 }

@@ -13,7 +13,10 @@ export const fullWidth = 256;
 const tileHeight = 8;
 const maxLevel = 63;
 
-/** What a path names. `width` is 256 for a full tile or bundle, else 1 to 255. Entry bundles have level 0. */
+/**
+ * The tile or bundle that a path names. `width` is 256 for a full tile or bundle, else 1 to 255. Entry bundles have
+ * level 0.
+ */
 export interface TileAddress {
   readonly kind: "tile" | "entries";
   readonly level: number;

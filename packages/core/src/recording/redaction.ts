@@ -8,7 +8,7 @@ export interface Redaction {
   readonly source: Uint8Array;
   /** The recording's name. */
   readonly subject: string;
-  /** Why it was redacted; 1 to 512 characters, and public like the whole statement. */
+  /** The reason for the redaction; 1 to 512 characters, and public like the whole statement. */
   readonly reason?: string | undefined;
 }
 

@@ -32,7 +32,7 @@ const kind: Form<AnswerKind> = {
 
 const form: Form<Answer> = map<Answer>({ kind, about: hash, reason: text(512) });
 
-/** What is signed: SHA-256 of the answer's deterministic CBOR. @throws MALFORMED_STEP */
+/** The hash that is signed: SHA-256 of the answer's deterministic CBOR. @throws MALFORMED_STEP */
 export function answerHash(answer: Answer): Hash {
   const written = form.write(answer) as CborValue;
   form.read(written, "The answer");

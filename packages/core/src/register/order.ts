@@ -53,7 +53,7 @@ export function parseOrder(bytes: Uint8Array): Order {
   return orderForm.read(decodeCbor(bytes, { code }), "The order");
 }
 
-/** What the court signs: SHA-256 of the order's bytes. @throws MALFORMED_STEP */
+/** The hash that the court signs: SHA-256 of the order's bytes. @throws MALFORMED_STEP */
 export function orderHash(order: Order): Hash {
   return encodeHex(sha256(encodeOrder(order)));
 }

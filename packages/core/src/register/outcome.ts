@@ -1,6 +1,6 @@
 import type { Entry, RecordState } from "./record.ts";
 
-/** What a step does to the register. */
+/** A step's effect on the register. */
 export interface Outcome {
   /** The changed records before the step; the step's own comes first, if it exists. */
   readonly before: readonly RecordState[];

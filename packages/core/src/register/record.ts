@@ -61,7 +61,7 @@ export interface Entry {
   readonly amount?: number | undefined;
   /** ISO 4217 code, such as "EUR". Undefined if the amount has no currency. */
   readonly currency?: string | undefined;
-  /** When it expires, in seconds of Unix time. */
+  /** When the entry expires, in seconds of Unix time. */
   readonly until?: number | undefined;
   /** A salted hash of its text. */
   readonly digest?: Hash | undefined;
@@ -126,7 +126,7 @@ export interface RecordState {
   readonly reliances: readonly Reliance[];
   /** The step that made this version. */
   readonly changed: Arrival;
-  /** Its state on the ledger; undefined before its first step there. */
+  /** The record's state on the ledger; undefined before its first step there. */
   readonly ledger?: LedgerRecordState | undefined;
 }
 

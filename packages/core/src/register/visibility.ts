@@ -31,7 +31,7 @@ export type Grants = readonly string[];
 export interface Visibility {
   /** Everybody. */
   readonly public: Grants;
-  /** Those with a share in the record or an entry on it. */
+  /** The grants of parties with a share in the record or an entry on it. */
   readonly recordParties: Grants;
   /** What an application's parties see of the values submitted with it. They always see the application itself. */
   readonly applicationParties: Grants;

@@ -19,7 +19,7 @@ export interface CheckedRenewal {
   readonly covered: ProofFile;
   readonly content: Uint8Array | undefined;
   readonly hash: RenewalHash;
-  /** Its time stamps are not checked yet: that needs trusted roots. */
+  /** The seal's time stamps are not checked yet: that needs trusted roots. */
   readonly seal: Seal;
   /** Names of the keys that signed it. */
   readonly keys: readonly string[];

@@ -111,7 +111,7 @@ export interface ReceiptParts extends TreeEvidence {
 }
 
 export function encodeReceipt(parts: ReceiptParts): Uint8Array {
-  // RFC 9942's CDDL wants at least one hash; the tree of one entry has none, and its path is the empty array.
+  // RFC 9942's CDDL requires at least one hash; the tree of one entry has none, and its path is the empty array.
   return encodeWith(parts, encodeCbor([parts.size, parts.index, [...parts.path]]));
 }
 

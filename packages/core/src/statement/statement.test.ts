@@ -128,11 +128,11 @@ test("a statement that has a missing or malformed required header or claim is re
     ["a time as text", claim(6, "today"), "MALFORMED_STATEMENT"],
     ["a time before 1970", claim(6, -1), "MALFORMED_STATEMENT"],
     ["an issuer that is not text", claim(1, 7), "MALFORMED_STATEMENT"],
-    ["a time of expiry, which would be passed over", claim(4, 2_000_000_000), "MALFORMED_STATEMENT"],
+    ["an expiry time, which verifiers would ignore", claim(4, 2_000_000_000), "MALFORMED_STATEMENT"],
     ["a time before which it does not hold", claim(5, 2_000_000_000), "MALFORMED_STATEMENT"],
     ["an empty issuer", claim(1, ""), "MALFORMED_STATEMENT"],
     ["a long subject", claim(2, "x".repeat(513)), "MALFORMED_STATEMENT"],
-    ["a subject that turns the reading direction", claim(2, "deed \u202e4711"), "MALFORMED_STATEMENT"],
+    ["a subject that reverses the reading direction", claim(2, "deed \u202e4711"), "MALFORMED_STATEMENT"],
     ["a subject with a line break", claim(2, "deed\n4711"), "MALFORMED_STATEMENT"],
     [
       "a claim under a text key",

@@ -256,7 +256,7 @@ test("the chain must lead to a trusted root, through CAs that may issue it", asy
   await refuses("untrusted_root", {}, { roots: [stranger.der] });
   await refuses("bad_signature", {}, { roots: [namesake.der] });
   await accepts({}, { roots: [stranger.der, namesake.der, root.der] });
-  await accepts({}, { roots: [authority.der], askOpenssl: false }); // openssl wants -partial_chain
+  await accepts({}, { roots: [authority.der], askOpenssl: false }); // openssl needs -partial_chain
   const notCa = await issue({ subject: "CN=Clerk", by: root, usage: KeyUsageFlags.keyCertSign });
   await refuses("not_a_ca", await below(notCa));
   const noSigning = await issue({ subject: "CN=Clerk", by: root, ca: {}, usage: KeyUsageFlags.digitalSignature });

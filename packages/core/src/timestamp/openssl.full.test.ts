@@ -33,7 +33,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       return checkTimeStamp({ token, imprint: request.imprint, roots: [authority.root], nonce: request.nonce });
     }
 
-    test("its tokens verify with every imprint digest and every signature digest", async () => {
+    test("openssl's tokens verify with every imprint digest and every signature digest", async () => {
       for (const over of digests) {
         for (const signerDigest of digests) {
           const settings = { signer_digest: signerDigest.replace("-", "").toLowerCase() };
@@ -49,7 +49,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       }
     });
 
-    test("its tokens verify with its other settings too", async () => {
+    test("openssl's tokens verify with its other settings too", async () => {
       const settings = [
         { ess_cert_id_alg: "sha1" },
         { ess_cert_id_chain: "yes" },
@@ -64,7 +64,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       assert.equal(exact.accuracy, 1.5001);
     });
 
-    test("it parses our requests correctly: policy, nonce, certificates", async () => {
+    test("openssl parses our requests correctly: policy, nonce, certificates", async () => {
       assert.equal((await stamp({ imprint, policy: "1.2.3.5" })).policy, "1.2.3.5");
       openssl.write("ours.tsq", encodeTimeStampRequest({ imprint, nonce, policy: "1.2.3.5" }));
       const text = openssl.run("ts", "-query", "-in", "ours.tsq", "-text");
@@ -76,7 +76,7 @@ for (const kind of ["RSA", "P-256", "P-384"] as const) {
       await assert.rejects(checking, (error) => isAttestryError(error) && error.data["reason"] === "signer");
     });
 
-    test("its refusals say why", () => {
+    test("openssl's refusals say why", () => {
       const asks = [
         { imprint, policy: "1.2.3.6", settings: {}, failure: "unacceptedPolicy" },
         { imprint: imprintOf("SHA-512"), policy: undefined, settings: { digests: "sha256" }, failure: "badAlg" },

@@ -2,7 +2,7 @@
 import { readLines, refuse } from "./lines.ts";
 
 export interface ListedLog {
-  /** Its verifier key, not parsed: one log with a key of an unknown type must not make the list useless. */
+  /** The log's verifier key, not parsed: one log with a key of an unknown type must not make the list useless. */
   readonly vkey: string;
   readonly origin: string;
   /** The most requests a day that the log sends to a witness. */

@@ -25,7 +25,7 @@ export interface Policy extends WitnessRule {
 
 type Member = WitnessGroup["members"][number];
 
-/** What the lines so far have defined. */
+/** The definitions in the lines read so far. */
 interface Draft {
   readonly logs: VerifierKey[];
   readonly witnesses: VerifierKey[];

@@ -125,7 +125,7 @@ export interface Report {
     readonly treeSize: number;
     readonly leafHash: Uint8Array;
   };
-  /** When it was registered, by the clock of that log alone: whole seconds since 1970. */
+  /** When the entry was registered, by the clock of that log alone: whole seconds since 1970. */
   readonly registeredAt?: number;
   /** Upper bound: the earliest time by which a trusted source confirms that the entry existed. */
   readonly notAfter?: TimeBound;

@@ -26,7 +26,7 @@ const settings = [
   "idle_in_transaction_session_timeout = '10min'",
 ];
 
-/** Its errors are `AttestryError`s, whose `cause` is the driver's. */
+/** The session's errors are `AttestryError`s, whose `cause` is the driver's. */
 export async function openSession(connect: () => Promise<PostgresConnection>): Promise<PostgresConnection> {
   const fail = (error: unknown): never => {
     throw translate(error);

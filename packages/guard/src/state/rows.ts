@@ -25,7 +25,7 @@ export interface Version {
   readonly text: string;
   readonly since: number;
   readonly cells: Buffer;
-  /** Its values as a JSON array, if the guard keeps them. */
+  /** The row's values as a JSON array, if the guard keeps them. */
   readonly kept: string | null;
 }
 

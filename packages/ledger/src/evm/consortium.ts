@@ -26,7 +26,7 @@ export interface LogKey {
 
 export type ConsortiumAction =
   | { readonly kind: "add-member"; readonly member: Address }
-  /** Its writers are removed too. */
+  /** The member's writers are removed too. */
   | { readonly kind: "remove-member"; readonly member: Address }
   | { readonly kind: "add-writer"; readonly member: Address; readonly account: Address }
   | { readonly kind: "remove-writer"; readonly account: Address }

@@ -19,7 +19,7 @@ const accounts = createKeyedLock();
 /** A signed transaction that may or may not have reached a node. It can be stored as JSON. */
 export interface SentTransaction {
   readonly nonce: number;
-  /** Its hash, and those of the transactions that it replaces: at most one of them is included. */
+  /** The transaction's hash, and those of the transactions that it replaces: at most one of them is included. */
   readonly hashes: readonly Hex[];
   /** The encoded transaction. */
   readonly raw: Hex;

@@ -19,7 +19,7 @@ export const machinePorts = { node: 10_200, notary: 10_100 } as const;
 
 export interface NamedNode {
   readonly name: string;
-  /** Its port in a trial. */
+  /** The node's port in a trial. */
   readonly port: number;
   /** The node whose machine this node shares. Only Corda's notary node has this. */
   readonly beside?: string | undefined;

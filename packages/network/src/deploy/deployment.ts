@@ -74,7 +74,10 @@ export interface Program {
 /** The vendor's download. A .tar.gz is unpacked into `folder`; any other file is put there as it is. */
 export interface Distribution {
   readonly url: string;
-  /** Its SHA-256, or the address where the vendor publishes it. If absent, the operator has to supply the checksum. */
+  /**
+   * The download's SHA-256, or the address where the vendor publishes it. If absent, the operator has to supply the
+   * checksum.
+   */
   readonly checksum?: string;
   readonly folder: string;
   /** Whether all of the archive's files are in one top-level folder. */

@@ -4,7 +4,7 @@ export interface Position {
   /** Degrees, WGS 84. */
   readonly latitude: number;
   readonly longitude: number;
-  /** Its byte offset in the content. */
+  /** The byte offset in the content. */
   readonly offset: number;
   /** Milliseconds of Unix time by the device's clock. */
   readonly time?: number | undefined;

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 
 /**
- * Its subject (RFC 4514), and its alternative names as `DNS:`, `URI:` and `email:`.
+ * The certificate's subject (RFC 4514), and its alternative names as `DNS:`, `URI:` and `email:`.
  * @throws POLICY_UNAUTHORISED when the certificate cannot be parsed strictly
  */
 export async function certificateKeys(der: Uint8Array): Promise<string[]> {

@@ -54,7 +54,7 @@ export interface RegisterHost {
 }
 
 export interface OpenLedger {
-  /** Its anchors are stored under its name, which must be the same at every start. */
+  /** The ledger's anchors are stored under its name, which must be the same at every start. */
   readonly ledger: Ledger;
   readonly about: LedgerDetails;
   close?(): Promise<void>;

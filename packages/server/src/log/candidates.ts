@@ -15,7 +15,7 @@ export interface CandidateRange {
   readonly from: number;
   /** First index after the range. */
   readonly to: number;
-  /** How many the caller expects to take. */
+  /** How many candidates the caller expects to take. */
   readonly limit: number;
 }
 

@@ -12,7 +12,10 @@ import {
 import { createLogReader } from "./reader.ts";
 import type { CurrentHead, LogStore, Tile } from "./store/log-store.ts";
 
-/** What appending needs: the roots of the complete subtrees, and for each level the hashes of its unfinished tile. */
+/**
+ * The state that appending needs: the roots of the complete subtrees, and for each level the hashes of its unfinished
+ * tile.
+ */
 export interface Tree {
   readonly size: number;
   readonly rootHash: Uint8Array;

@@ -18,7 +18,7 @@ export interface KeyState {
     readonly state: "none" | "running" | "done" | "failed";
     readonly done: number;
     readonly total: number;
-    /** Why it failed; started again, it resumes. */
+    /** Why the rotation failed. If it is started again, it resumes. */
     readonly problem?: string;
   };
 }

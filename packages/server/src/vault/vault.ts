@@ -112,7 +112,7 @@ export interface Vault extends Labels {
   setRecordClass(name: string, retention: Retention): Promise<void>;
   /** The key whose statements register custody events: the notary's own. */
   readonly custodyIssuer: string;
-  /** Its earlier keys, each with the entry in which a later one replaced it. */
+  /** The notary's earlier keys, each with the entry in which a later one replaced it. */
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
 
   /** @throws POLICY_TOO_LARGE */

@@ -1,4 +1,4 @@
-/** What every `IssuerStore` driver must do. A driver's test file calls `testIssuerStore` once. */
+/** The contract tests for every `IssuerStore` driver. A driver's test file calls `testIssuerStore` once. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
@@ -38,16 +38,19 @@ export function testIssuerStore(
       await run({ store, reopen });
     });
 
-  promise("issuers are kept in their order, and revoked ones stay with time and reason", async ({ store, reopen }) => {
-    const root: Issuer = { ...sample("b"), kind: "root", issuer: undefined };
-    await store.add(sample("z"));
-    await store.add(root);
-    await store.add(sample("a"));
-    await store.revoke("b", { at: 1_800_000_100, reason: "compromised" });
-    const expected = [sample("z"), { ...root, revoked: { at: 1_800_000_100, reason: "compromised" } }, sample("a")];
-    assert.deepEqual(await store.list(), expected);
-    assert.deepEqual(await (await reopen()).list(), expected);
-  });
+  promise(
+    "issuers are listed in order of enrollment, and revoked ones remain with their time and reason",
+    async ({ store, reopen }) => {
+      const root: Issuer = { ...sample("b"), kind: "root", issuer: undefined };
+      await store.add(sample("z"));
+      await store.add(root);
+      await store.add(sample("a"));
+      await store.revoke("b", { at: 1_800_000_100, reason: "compromised" });
+      const expected = [sample("z"), { ...root, revoked: { at: 1_800_000_100, reason: "compromised" } }, sample("a")];
+      assert.deepEqual(await store.list(), expected);
+      assert.deepEqual(await (await reopen()).list(), expected);
+    },
+  );
 
   promise("an id is enrolled once and revoked once", async ({ store }) => {
     await store.add(sample("a"));
@@ -58,7 +61,7 @@ export function testIssuerStore(
     assert.deepEqual((await store.list())[0]?.revoked, { at: 1, reason: "x" });
   });
 
-  promise("chains are kept under their leaf's hash, the first for good", async ({ store, reopen }) => {
+  promise("a chain is stored under its leaf's hash, and is never replaced", async ({ store, reopen }) => {
     const chain = [Uint8Array.of(1), Uint8Array.of(2, 3)];
     const x5t = sha256(Uint8Array.of(1));
     assert.equal(await store.readChain(x5t), undefined);

@@ -1,4 +1,4 @@
-/** What every `LogStore` driver must do. A driver's test file calls `testLogStore` once. */
+/** The contract tests for every `LogStore` driver. A driver's test file calls `testLogStore` once. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex } from "@attestry/core";
@@ -60,7 +60,7 @@ export function testLogStore(
     await checkWholeLog(store);
   });
 
-  promise("what was appended is read back, batch after batch", async (t) => {
+  promise("appended entries are read back, batch after batch", async (t) => {
     const store = await openNew(t);
     const entries = sampleEntries(1200);
     let size = 0;
@@ -90,7 +90,7 @@ export function testLogStore(
     assert.deepEqual(await readAll(store), before);
   });
 
-  promise("of many appends to one size exactly one wins", async (t) => {
+  promise("of many concurrent appends to one size, exactly one succeeds", async (t) => {
     const store = await openNew(t);
     for (let round = 0; round < 5; round++) {
       const rivals = Array.from({ length: 8 }, (_, i) => nextBatch(store, sampleEntries(2, `rival-${round}-${i}`)));
@@ -116,7 +116,7 @@ export function testLogStore(
     await checkWholeLog(store);
   });
 
-  promise("everything is there after closing and opening", async (t) => {
+  promise("all data survives reopening", async (t) => {
     const fixture = await createFixture(t);
     const first = await fixture.open();
     await appendEntries(first, sampleEntries(700));
@@ -145,7 +145,7 @@ export function testLogStore(
     assert.deepEqual(await store.findSeen(probes), [431, undefined, undefined, undefined, 431]);
   });
 
-  promise("a look-up finds what a scan of all entries finds, in order and as many as asked", async (t) => {
+  promise("a look-up returns the same entries as a full scan, in order and up to the limit", async (t) => {
     const store = await openNew(t);
     const topics = ["a", "b", "c", "rare"];
     const size = entriesPerRun + 1000;
@@ -180,7 +180,7 @@ export function testLogStore(
     );
   });
 
-  promise("the head of an entry and the size at a time are those that a scan of the heads finds", async (t) => {
+  promise("an entry's head and the size at a given time agree with a scan of all heads", async (t) => {
     const store = await openNew(t);
     const heads: CurrentHead[] = [];
     let made = 0;
@@ -209,7 +209,7 @@ export function testLogStore(
   });
 
   promise(
-    "cosigned checkpoints: the earliest that covers an entry, the latest, and the last of one size",
+    "the earliest cosigned checkpoint that covers an entry and the latest one are found; one of the same size is replaced",
     async (t) => {
       const store = await openNew(t);
       for (const [size, text] of [
@@ -232,7 +232,7 @@ export function testLogStore(
     },
   );
 
-  promise("a scan gives the same rows whatever its pages", async (t) => {
+  promise("a scan returns the same rows for any page size", async (t) => {
     const store = await openNew(t);
     for (let i = 0; i < 6; i++) {
       const head = await appendEntries(store, sampleEntries(50, `page-${i}`), 1000 + i);
@@ -244,7 +244,7 @@ export function testLogStore(
     for (const limit of [1, 7, 300]) assert.deepEqual(await readAll(store, limit), all);
   });
 
-  promise("a sound store finds nothing wrong with its files", async (t) => {
+  promise("the check of an intact store finds no problem", async (t) => {
     const store = await openNew(t);
     await appendEntries(store, sampleEntries(1000));
     assert.deepEqual(await store.check(), []);

@@ -1,4 +1,4 @@
-/** What every `RegisterStore` driver must do. A driver's test file calls `testRegisterStore` once. */
+/** The contract tests for every `RegisterStore` driver. A driver's test file calls `testRegisterStore` once. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { AttestryError, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
@@ -199,7 +199,7 @@ export function testRegisterStore(
   };
 
   promise(
-    "what the log took counts, and is found by its number, its holders and its parcels as they are now",
+    "a logged step takes effect, and its record is found by its number, its current holders and its parcels",
     async (store) => {
       const first = ["4711", "4711a", "ÄB 1", "äb 2", "\uff11"].map((number, at) =>
         pendingStep(at + 1, sampleRecord(number)),
@@ -244,7 +244,7 @@ export function testRegisterStore(
     },
   );
 
-  promise("records are in the order of their numbers' characters, and found by how these begin", async (store) => {
+  promise("records are sorted by their numbers as text, and found by a prefix", async (store) => {
     const numbers = ["10", "9", "A1", "a1", "Ä1", "\uff11"];
     await settle(store, 0, ...numbers.map((number, at) => pendingStep(at + 1, sampleRecord(number))));
     const scanned = await store.scanRecords(register, "", 10);
@@ -266,7 +266,7 @@ export function testRegisterStore(
     assert.deepEqual((await store.readRecords(register, [...many, "9"])).length, 1);
   });
 
-  promise("steps, rule files and erasures are there by their entries, and what was erased is gone", async (store) => {
+  promise("steps, rule files and erasures are read by their log entries, and erased values are gone", async (store) => {
     const rules: NewPending = { ...pendingStep(1), kind: "rules", body: encodeUtf8("{ü}") };
     const erased = encodeErasure({ register, record: "1", digests: [hash("a")], order: hash("order"), time: 9 });
     await store.addPending([], [sampleSecret("a", "name"), sampleSecret("b", "name"), sampleSecret("c")]);
@@ -333,7 +333,7 @@ export function testRegisterStore(
   });
 
   promise(
-    "applications wait in their order, also for others' records, and what came with them is kept or forgotten",
+    "pending applications are listed in order, also under their other records; their values are stored or deleted",
     async (store) => {
       const [name, gone] = [sampleSecret("name"), sampleSecret("gone")];
       await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"), [name]);
@@ -364,7 +364,7 @@ export function testRegisterStore(
     },
   );
 
-  promise("who follows is told of each thing once and in its order, and one notary tells them", async (store) => {
+  promise("each follower gets each event once and in order, and only one notary claims a delivery", async (store) => {
     await follow(store, "f", "2");
     await follow(store, "all", "");
     await putApplication(store, sampleApplication(1, "1", { state: "received" }, "2"));
@@ -410,7 +410,7 @@ export function testRegisterStore(
     assert.equal((await store.listDue(60, 9, 3600)).length, 1);
   });
 
-  promise("objections, orders, proposals and extracts are kept until they are settled", async (store) => {
+  promise("objections, orders, proposals and extracts are stored until they are settled", async (store) => {
     const signed = { kind: "key", key: "a", signature: "b" } as unknown as Application["approvals"][number];
     const objection = { register, application: 1, party, reason: "mine", time: 1, signed, settled: undefined };
     const order = {
@@ -439,30 +439,37 @@ export function testRegisterStore(
     await roundTrip("extracts", "1", [extract], [extract, { ...extract, entry: 4 }], [{ ...extract, entry: 4 }], []);
   });
 
-  promise("records that share two values look alike, and twins and namesakes do not", async (store) => {
-    const child = (number: string, ...values: string[]): RecordState => {
-      const fields = values.map((value, at) => ({
-        name: ["name", "mother", "date-of-birth"][at] ?? "",
-        digest: hash(number + value),
-      }));
-      return sampleRecord(number, { holders: [], parcels: [], fields });
-    };
-    const born = [child("1", "Ana", "Eva", "2026"), child("2", "Ana", "Eva", "2025"), child("3", "Ana", "Ida", "2024")];
-    const secrets = born.flatMap(({ number }, at) =>
+  promise(
+    "records that share two values are possible duplicates; records that share only one are not",
+    async (store) => {
+      const child = (number: string, ...values: string[]): RecordState => {
+        const fields = values.map((value, at) => ({
+          name: ["name", "mother", "date-of-birth"][at] ?? "",
+          digest: hash(number + value),
+        }));
+        return sampleRecord(number, { holders: [], parcels: [], fields });
+      };
+      const born = [
+        child("1", "Ana", "Eva", "2026"),
+        child("2", "Ana", "Eva", "2025"),
+        child("3", "Ana", "Ida", "2024"),
+      ];
+      const secrets = born.flatMap(({ number }, at) =>
       [["Ana", "Eva", "2026"], ["Ana", "Eva", "2025"], ["Ana", "Ida", "2024"]][at]?.map((value) => sampleSecret(number + value, value)) ?? [],
     ); // biome-ignore format: a table
-    const pending = await store.addPending(born.map((record, at) => pendingStep(at + 1, record)), secrets); // biome-ignore format: one line
-    await store.settle(pending, [0, 1, 2]);
-    assert.deepEqual(await store.findAlike(register, "1", 99), ["2"]);
-    assert.deepEqual(await store.findAlike(register, "3", 99), []);
-    await putApplication(store, sampleApplication(9, "4", { state: "received" }), [
-      sampleSecret("x", "Ida"),
-      sampleSecret("y", "2024"),
-    ]);
-    assert.deepEqual(await store.findAlike(register, "4", 9), ["3"]);
-  });
+      const pending = await store.addPending(born.map((record, at) => pendingStep(at + 1, record)), secrets); // biome-ignore format: one line
+      await store.settle(pending, [0, 1, 2]);
+      assert.deepEqual(await store.findAlike(register, "1", 99), ["2"]);
+      assert.deepEqual(await store.findAlike(register, "3", 99), []);
+      await putApplication(store, sampleApplication(9, "4", { state: "received" }), [
+        sampleSecret("x", "Ida"),
+        sampleSecret("y", "2024"),
+      ]);
+      assert.deepEqual(await store.findAlike(register, "4", 9), ["3"]);
+    },
+  );
 
-  promise("of writes that come together, one that fails takes no other with it", async (store, fixture) => {
+  promise("if one of several concurrent writes fails, the others still succeed", async (store, fixture) => {
     const one = { id: "1", url: "", time: 1 };
     const outcomes = await Promise.allSettled([
       store.rows.add("follows", one),

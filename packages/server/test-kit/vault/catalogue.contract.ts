@@ -1,4 +1,4 @@
-/** What every `Catalogue` driver must do. A driver's test file calls `testCatalogue` once. */
+/** The contract tests for every `Catalogue` driver. A driver's test file calls `testCatalogue` once. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-/** What every `KeyWrapper` driver must do. A driver's test file calls `testKeyWrapper` once. */
+/** The contract tests for every `KeyWrapper` driver. A driver's test file calls `testKeyWrapper` once. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inspect } from "node:util";
@@ -25,7 +25,7 @@ export function testKeyWrapper(driver: string, createFixture: (t: TestContext) =
     return (await createFixture(t)).open();
   }
 
-  test(name("a data key that was wrapped is unwrapped, by whoever opens the same keys"), async (t) => {
+  test(name("a wrapped data key is unwrapped by any wrapper that opens the same keys"), async (t) => {
     const fixture = await createFixture(t);
     const [wrapper, other] = [await fixture.open(), await fixture.open()];
     assert.equal(other.id, wrapper.id);

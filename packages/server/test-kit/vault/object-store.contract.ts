@@ -1,4 +1,4 @@
-/** What every `ObjectStore` driver must do. A driver's test file calls `testObjectStore` once. */
+/** The contract tests for every `ObjectStore` driver. A driver's test file calls `testObjectStore` once. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -23,7 +23,7 @@ export function testObjectStore(
     return store;
   }
 
-  promise("of an object that was never written there is nothing", async (t) => {
+  promise("an object that was never written does not exist", async (t) => {
     const store = await openNew(t);
     const id = newObjectId();
     assert.equal(await store.stat(id), undefined);
@@ -34,7 +34,7 @@ export function testObjectStore(
     assert.equal(await store.stat(id), undefined);
   });
 
-  promise("segments are read back, each alone and in any order, before the object is whole and after", async (t) => {
+  promise("segments are read back individually and in any order, before and after the object is sealed", async (t) => {
     const store = await openNew(t);
     const id = newObjectId();
     const segments = [full(), full(), full(), randomSegment(777)];
@@ -60,7 +60,7 @@ export function testObjectStore(
     }
   });
 
-  promise("an object that lacks a segment, or has another, is not made whole, and nothing changes", async (t) => {
+  promise("an object with a missing or an extra segment is not sealed, and nothing changes", async (t) => {
     const store = await openNew(t);
     for (const missing of [0, 1, 2]) {
       const id = newObjectId();
@@ -78,7 +78,7 @@ export function testObjectStore(
     }
   });
 
-  promise("a whole object does not change any more", async (t) => {
+  promise("a sealed object no longer changes", async (t) => {
     const store = await openNew(t);
     const id = newObjectId();
     const segments = [full(), randomSegment(100)];
@@ -93,7 +93,7 @@ export function testObjectStore(
     assert.deepEqual(await store.check(), []);
   });
 
-  promise("the same index again replaces a segment, also by a shorter or longer one", async (t) => {
+  promise("writing an index again replaces its segment, also with a shorter or longer one", async (t) => {
     const store = await openNew(t);
     for (const lengths of [
       [segmentLength, 9],
@@ -117,7 +117,7 @@ export function testObjectStore(
     }
   });
 
-  promise("segments that are written at once, of several objects, do not mix", async (t) => {
+  promise("concurrently written segments of several objects do not mix", async (t) => {
     const store = await openNew(t);
     const objects = Array.from({ length: 3 }, () => ({
       id: newObjectId(),
@@ -134,7 +134,7 @@ export function testObjectStore(
     assert.deepEqual(await store.check(), []);
   });
 
-  promise("an object that is made whole many times at once is whole once", async (t) => {
+  promise("concurrent calls to seal an object seal it once", async (t) => {
     const store = await openNew(t);
     const id = newObjectId();
     const segments = [full(), randomSegment(10)];
@@ -149,7 +149,7 @@ export function testObjectStore(
     await assertSegments(store, id, segments);
   });
 
-  promise("bytes that were given or read are the caller's to change", async (t) => {
+  promise("the caller may change its buffers after a write or a read", async (t) => {
     const store = await openNew(t);
     const id = newObjectId();
     const given = randomSegment(64);
@@ -163,7 +163,7 @@ export function testObjectStore(
     await assertSegments(store, id, [slice]);
   });
 
-  promise("what is removed is gone, whole or not, and nothing else is", async (t) => {
+  promise("removal deletes the object, sealed or not, and nothing else", async (t) => {
     const store = await openNew(t);
     const [whole, partial, other] = [newObjectId(), newObjectId(), newObjectId()];
     await storeObject(store, whole, [full(), full(), randomSegment(3)]);
@@ -184,7 +184,7 @@ export function testObjectStore(
     assert.deepEqual(await store.stat(whole), { sealed: 1, written: 1 });
   });
 
-  promise("the list has every id once and in order, whatever its pages", async (t) => {
+  promise("the list has every id once and in order, for any page size", async (t) => {
     const store = await openNew(t);
     const ids = Array.from({ length: 25 }, newObjectId);
     for (const [i, id] of ids.entries()) {
@@ -200,7 +200,7 @@ export function testObjectStore(
     assert.deepEqual(await store.list(expected[11], 2), expected.slice(13, 15));
   });
 
-  promise("everything is there after closing and opening", async (t) => {
+  promise("all data survives reopening", async (t) => {
     const fixture = await createFixture(t);
     const first = await fixture.open();
     const [whole, partial, gone] = [newObjectId(), newObjectId(), newObjectId()];
@@ -227,7 +227,7 @@ export function testObjectStore(
     assert.deepEqual(await second.check(), []);
   });
 
-  promise("two stores of one storage see each other's objects, and one of them makes an object whole", async (t) => {
+  promise("two stores on one storage see each other's objects, and one of them seals an object", async (t) => {
     const fixture = await createFixture(t);
     const [a, b] = [await fixture.open(), await fixture.open()];
     t.after(() => a.close());
@@ -247,7 +247,7 @@ export function testObjectStore(
     assert.deepEqual(await b.stat(id), { sealed: 1, written: 1 });
   });
 
-  promise("what can be no id, index or segment is refused by every call", async (t) => {
+  promise("every call refuses an invalid id, index or segment", async (t) => {
     const store = await openNew(t);
     const bad = { code: "MALFORMED_REQUEST" };
     const id = newObjectId();
@@ -298,7 +298,7 @@ export function testObjectStore(
     assert.deepEqual(await listAll(store), []);
   });
 
-  promise("any history of calls leaves what a model in memory has", async (t) => {
+  promise("any sequence of calls gives the same state as an in-memory model", async (t) => {
     const fixture = await createFixture(t);
     let store = await fixture.open();
     t.after(() => store.close());

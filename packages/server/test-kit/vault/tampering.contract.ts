@@ -39,7 +39,7 @@ interface Scene {
   readonly gone: VaultObject;
   /** The original stored segments of records A and B. */
   readonly whole: Readonly<Record<"deed" | "film", readonly Uint8Array[]>>;
-  /** What was in the store and the catalogue before record C was erased. */
+  /** The content of the store and the catalogue before record C was erased. */
   readonly before: { readonly segments: readonly Uint8Array[]; readonly row: ObjectTable };
 }
 
@@ -280,7 +280,7 @@ const ofSegments: Tamperings = {
     stored(({ film }) => ({ deed: film })),
     () => [0, 1, 2, 3].map((at) => `segment moved record A ${at} is record B ${at}`),
   ],
-  "other content is put in its place by one who has the keys": [
+  "somebody with the keys replaces an object's content": [
     async ({ vault, deed, whole }) => {
       const { wrappedKey, header } = (await vault.catalogue.readObject(deed.id)) ?? assert.fail();
       const stream = createStream(await vault.keys.unwrap(wrappedKey, deed.id), deed.id, header);
@@ -347,7 +347,7 @@ const ofRecords: Tamperings = {
     row("film", () => ({ state: "erased", erased_at: 1_700_000_000 })),
     () => ["row changed record B erasedAt", "row changed record B state"],
   ],
-  "a row holds what no writer of ours writes": [
+  "a row has a value that the vault never writes": [
     row("film", () => ({ holds: "nothing" })),
     () => ["row unreadable record B"],
   ],
@@ -379,7 +379,7 @@ const ofRecords: Tamperings = {
     ),
     () => ["event missing record A"],
   ],
-  "a row that no event tells of is added": [
+  "a row without any custody event is added": [
     async ({ db, deed }) => {
       const id = `aaaa${deed.id.slice(4)}`;
       await db
@@ -422,7 +422,7 @@ const ofRecords: Tamperings = {
     ]),
     () => ["event moved record A 1", "event moved record A 2"],
   ],
-  "a custody event's place in the log is edited": [
+  "a custody event's log index is edited": [
     events("film", ([first, second]) => [first as CustodyTable, { ...(second as CustodyTable), entry_index: 0 }]),
     () => ["event extra record B 1", "event missing record B"],
   ],

@@ -20,16 +20,16 @@ import { compareWithSigned } from "./versions.ts";
 /** Milliseconds. */
 const betweenScans = 500;
 
-/** What is known of a file while its stamp stays the same. */
+/** The cached state of a file while its stamp stays the same. */
 interface Seen {
   readonly file: DockedFile;
   /** When the file was first seen with this stamp, in monotonic milliseconds. */
   readonly since: number;
   readonly hasGrown: boolean;
-  /** Whether it was signed while it grew: its writer may still have changed the header at the end. */
+  /** Whether the file was signed while it grew: its writer may still have changed the header at the end. */
   wasLive: boolean;
   isDone: boolean;
-  /** Why it is not signed, if somebody has to act. */
+  /** Why the file is not signed, if somebody has to act. */
   alarm?: string | undefined;
 }
 

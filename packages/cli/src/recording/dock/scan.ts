@@ -20,7 +20,7 @@ export interface Scan {
   readonly passedOver: ReadonlyMap<string, string>;
 }
 
-/** What browsers, file managers and transfer programs call a file until they have all of it. */
+/** The temporary names that browsers, file managers and transfer programs give to an incomplete file. */
 const temporary = /\.(part|partial|filepart|crdownload|tmp)$/i;
 
 /**

@@ -29,7 +29,7 @@ export async function timingOption(path: string): Promise<"-vsync" | "-fps_mode"
   return /^ffmpeg version n?([0-4]\.|5\.0)/.test(version.toString()) ? "-vsync" : "-fps_mode";
 }
 
-/** What ffprobe says of a track. */
+/** ffprobe's description of a track. */
 export interface Probed {
   readonly codec_type: string;
   readonly codec_name?: string;

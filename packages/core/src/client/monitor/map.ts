@@ -13,7 +13,7 @@ export interface MonitorMap {
   readonly map: StateMap;
   /** Size and root hash of the log's tree, up to the last entry in the map. The monitor advances it. */
   covered: { readonly size: number; readonly rootHash: Uint8Array };
-  /** Whether it should be saved before more is added; the pass then ends. */
+  /** Whether the map should be saved before more is added; the pass then ends. */
   readonly isFull: boolean;
   /** Empties the map. */
   reset(): void;

@@ -20,7 +20,10 @@ function runtimeData(key: KeyObject): Buffer {
   return Buffer.from(JSON.stringify({ keys: [{ kid: "HCLAkPub", kty, n, e }] }));
 }
 
-/** The hardware always vouches for the key `own`. @param key the one that the evidence names, and that signs its quote */
+/**
+ * The hardware always vouches for the key `own`.
+ * @param key the key that the evidence names, and that signs its quote
+ */
 function evidenceOf(platform: "sev-snp" | "tdx", key = own, vmpl = 0): AzureMachineEvidence {
   const bound = Buffer.concat([createHash("sha256").update(runtimeData(own)).digest()], 64);
   const isAmd = platform === "sev-snp";

@@ -51,7 +51,7 @@ for (const kind of ["sgx", "tdx"] as const) {
       "an identity with another signature": [signature, withParts({ qeIdentitySignature })],
       "an identity under another root": [certificate, withParts({ qeIdentitySignature, qeIdentitySigners })],
       "an expired identity": ["VERIFY_EVIDENCE_TIME", issuedWith({ identity: expired })],
-      "a date that is none": ["MALFORMED_EVIDENCE", issuedWith({ info: { nextUpdate: "soon" } })],
+      "a date that is invalid": ["MALFORMED_EVIDENCE", issuedWith({ info: { nextUpdate: "soon" } })],
       "a level that is no object": ["MALFORMED_EVIDENCE", issuedWith({ info: { tcbLevels: [null] } })],
       "a platform that is no text": ["MALFORMED_EVIDENCE", issuedWith({ info: { fmspc: 7 } })],
       "a product that is no number": ["MALFORMED_EVIDENCE", issuedWith({ identity: { isvprodid: "1" } })],

@@ -31,7 +31,7 @@ export interface Quote {
   readonly body:
     | { readonly platform: "sgx"; readonly report: EnclaveReport }
     | { readonly platform: "tdx"; readonly report: MachineReport };
-  /** What the attestation key signed. */
+  /** The bytes that the attestation key signed. */
   readonly signed: Uint8Array;
   /** r ‖ s */
   readonly signature: Uint8Array;

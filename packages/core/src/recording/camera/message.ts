@@ -16,7 +16,7 @@ export interface Message {
   readonly attestation?: Uint8Array | undefined;
   /** Whether its last hash is that of the slice after it, as in Axis's first format. */
   readonly coversNext?: boolean;
-  /** Whether it uses a hash or a format that is not checked here. */
+  /** Whether the message uses a hash or a format that is not checked here. */
   readonly isUnsupported?: boolean;
 }
 

@@ -99,7 +99,7 @@ export async function checkSignedVideo(video: Video, patience = 500): Promise<Si
   async function check(message: Message, signature: Uint8Array): Promise<void> {
     result.signatures += 1;
     const offered = await readCameraKey(message);
-    // Anybody can sign with a key of their own, so all signatures must be by the one that the report names.
+    // Anybody can sign with a key of their own, so all signatures must be by the key that the report names.
     if (signer && offered && !equalBytes(signer.key.spki, offered.key.spki)) result.otherKeys += 1;
     else if (!signer?.chain.length) signer = offered ?? signer;
     const isGood =

@@ -9,8 +9,8 @@ const nodeImage = "node:26.10.0-slim";
 const account = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /**
- * Its arguments are the programs' names. It deletes only snapshots that it took, and only once the new snapshot is
- * ready.
+ * The script's arguments are the programs' names. It deletes only snapshots that it took, and only once the new
+ * snapshot is ready.
  */
 const script = `import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

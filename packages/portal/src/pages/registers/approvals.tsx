@@ -11,7 +11,7 @@ export interface ApprovalsProps extends DisplayContext {
   readonly needed: readonly Missing[];
   /** The approvals that the step's rule requires. Where one lists alternatives, any of them is enough. */
   readonly choices: readonly Need[];
-  /** Those who have not approved yet; undefined before the application is made. */
+  /** The approvers who have not approved yet; undefined before the application is made. */
   readonly missing?: readonly Missing[] | undefined;
 }
 

@@ -9,7 +9,7 @@ export type RegisterWords = typeof words;
 export type ImportWords = typeof importing;
 export type ApplicationWords = typeof application;
 
-/** What is needed to describe records: terms for the names in rule files, and the people involved. */
+/** The context for describing records: terms for the names in rule files, and the people involved. */
 export interface DisplayContext {
   readonly terms: Terms;
   readonly people: People;

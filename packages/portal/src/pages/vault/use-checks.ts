@@ -54,7 +54,7 @@ export function useChecks(shown: readonly ReadEvent[], issuers: CustodyIssuers):
 }
 
 export async function findMeans(): Promise<CustodyContext> {
-  await meetNotary(); // its keys are pinned before they are used
+  await meetNotary(); // the notary's keys are pinned before they are used
   const { origin } = await notary.status();
   return { notary, origin, trust: trustFrom(trustInput()) };
 }

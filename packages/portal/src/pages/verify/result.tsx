@@ -192,7 +192,7 @@ function Warnings({ words, answer: { warnings } }: Pick<ResultProps, "words" | "
   );
 }
 
-/** What was compared: names, size, hashes. */
+/** Shows the compared values: names, size, hashes. */
 function Compared({
   words,
   subject: { file, proof },

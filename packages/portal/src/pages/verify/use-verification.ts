@@ -24,7 +24,7 @@ interface LoadedProof {
   readonly bytes: Uint8Array;
 }
 
-/** What is being verified. A later drop adds a missing part, or starts a new subject. */
+/** The subject of the verification. A later drop adds a missing part, or starts a new subject. */
 export interface Subject {
   readonly file?: HashedFile;
   readonly proof?: LoadedProof;

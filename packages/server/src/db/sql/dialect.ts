@@ -19,7 +19,7 @@ export interface Dialect {
   readonly lastCharacter: string;
   /** Whether texts that differ only in trailing spaces count as equal. */
   readonly ignoresSpaces: boolean;
-  /** What is stored in an `emptyForNull` column to mean "no value". SQL Server accepts no untyped null for bytes. */
+  /** The value stored in an `emptyForNull` column to mean "no value". SQL Server accepts no untyped null for bytes. */
   readonly noBytes: Uint8Array | null;
   /** One row if the table exists. @param table its name in this database */
   findTable(table: string): RawBuilder<unknown>;

@@ -28,7 +28,7 @@ export interface SqlServerConnection {
   run(text: string, values: readonly SqlValue[]): Promise<Answer>;
   /** Runs statements without parameters; settings and transactions persist. @throws ConnectionError */
   batch(text: string): Promise<Answer>;
-  /** Whether it can still be used. */
+  /** Whether the connection can still be used. */
   readonly isOpen: boolean;
   close(): void;
 }

@@ -110,7 +110,7 @@ const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds:
     tamper: (db) => flip(db, "entry", "entry", "idx = 699", 20),
     finds: ["entry changed index=699"],
   },
-  "an entry made into no statement at all": {
+  "an entry replaced by bytes that are no statement": {
     tamper: (db) => db.exec("UPDATE entry SET entry = x'' WHERE idx = 0"),
     finds: ["entry changed index=0"],
   },
@@ -152,7 +152,7 @@ const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds:
     tamper: (db) => flip(db, "tile", "hashes", "level = 0 AND idx = 0", 77 * 32 + 5),
     finds: ["tile changed level=0 index=0 position=77"],
   },
-  "a leaf hash in a tile changed, and the entry's row that would speak for the entry": {
+  "a leaf hash in a tile changed, and the entry's row for detecting duplicates": {
     tamper: (db) => {
       flip(db, "tile", "hashes", "level = 0 AND idx = 0", 77 * 32 + 5);
       db.exec("DELETE FROM seen WHERE idx = 77");
@@ -192,7 +192,7 @@ const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds:
     tamper: (db) => db.exec("UPDATE tile SET hashes = substr(hashes, 1, 3200) WHERE level = 0 AND idx = 1"),
     finds: ["tile changed level=0 index=1"],
   },
-  "tiles that the tree has no place for": {
+  "tiles beyond the tree": {
     tamper: (db) => {
       db.exec("UPDATE tile SET hashes = CAST(hashes || zeroblob(32) AS BLOB) WHERE level = 0 AND idx = 2");
       db.exec("INSERT INTO tile VALUES (0, 3, zeroblob(32)), (2, 0, zeroblob(32)), (1, 1, x'00')");
@@ -204,22 +204,22 @@ const tamperings: { [what: string]: { tamper: (db: DatabaseSync) => void; finds:
       "tile extra level=2 index=0",
     ],
   },
-  "the row that tells a duplicate removed": {
+  "a row for detecting duplicates removed": {
     tamper: (db) => db.exec("DELETE FROM seen WHERE idx = 500"),
     finds: [`seen missing index=500 issuedAt=1700000071 leafHash=${leaf(500)}`],
   },
-  "the row that tells a duplicate changed": {
+  "a row for detecting duplicates changed": {
     tamper: (db) => db.exec("UPDATE seen SET idx = 3 WHERE idx = 500"),
     finds: [`seen changed index=500 issuedAt=1700000071 leafHash=${leaf(500)}`],
   },
-  "the row that tells a duplicate moved to another time": {
+  "a row for detecting duplicates moved to another time": {
     tamper: (db) => db.exec("UPDATE seen SET issued_at = 5 WHERE idx = 500"),
     finds: [
       `seen missing index=500 issuedAt=1700000071 leafHash=${leaf(500)}`,
       `seen extra index=500 issuedAt=5 leafHash=${leaf(500)}`,
     ],
   },
-  "rows that tell duplicates added": {
+  "rows for detecting duplicates added": {
     tamper: (db) => {
       db.prepare("INSERT INTO seen VALUES (8, ?, 5)").run(new Uint8Array(32));
       db.prepare("INSERT INTO seen VALUES (9, ?, 4000)").run(new Uint8Array(32));

@@ -25,7 +25,7 @@ export interface Revocation {
   readonly reason: string;
 }
 
-/** What `revoke` throws, in every driver. */
+/** The error that `revoke` throws, in every driver. */
 export function notEnrolled(): AttestryError {
   return new AttestryError("NOT_FOUND", "No issuer has this id, or it is already revoked.");
 }

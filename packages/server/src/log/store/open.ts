@@ -19,7 +19,7 @@ export async function hasLog({ folder, database }: Storage): Promise<boolean> {
 }
 
 /**
- * Opens the log, or creates it. Whoever writes holds the folder's lock.
+ * Opens the log, or creates it. A caller that writes must hold the folder's lock.
  * @throws CONFLICT_EXISTS when it has another origin; USAGE when it is new and no origin is given; FATAL_CORRUPT when
  *   it is damaged, or behind `log.mark`; FATAL_VERSION when a newer version wrote it; UNAVAILABLE_STORAGE; NOT_FOUND
  *   when `readOnly` and it does not exist

@@ -1,4 +1,4 @@
-/** What the log's SQL drivers share: converting columns to values, and scanning each table. */
+/** Helpers that the log's SQL drivers share: converting columns to values, and scanning each table. */
 import { AttestryError } from "@attestry/core";
 import type { LogRows, SignedHead } from "./log-store.ts";
 

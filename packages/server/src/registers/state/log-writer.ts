@@ -14,7 +14,7 @@ import { createStaging, type Staged } from "./staging.ts";
 
 export interface RegisterLogWriter {
   /**
-   * When it resolves, all are in the log and have their rows; it returns the last one's index. Concurrent calls share a
+   * Resolves to the last entry's index, once all entries are in the log and have their rows. Concurrent calls share a
    * batch, so wait for this before changing the same item again.
    * @throws PUSHBACK, UNAVAILABLE_*, FATAL_*, after which the next `settle` resumes what is pending;
    *   POLICY_ISSUER_REVOKED; CONFLICT_EXISTS when something else changed one of the items first

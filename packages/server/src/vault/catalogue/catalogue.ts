@@ -44,7 +44,7 @@ export interface WrappedKey {
 export interface StoredObject extends ObjectFacts, WrappedKey {
   /** The header of the object's ciphertext, so that a segment can be decrypted without the first one. Not secret. */
   readonly header: Uint8Array;
-  /** Its id in the object store: its own id, unless the upload was copied (`Catalogue.saveCopy`). */
+  /** The object's id in the store: its own id, unless the upload was copied (`Catalogue.saveCopy`). */
   readonly storageId: string;
 }
 

@@ -120,7 +120,7 @@ export function unwrapWith(all: readonly UnwrappingKeys[]): KeyWrapper["unwrap"]
   };
 }
 
-/** Whether it is the error of `missingKey` for that key. */
+/** Whether the error is that of `missingKey` for that key. */
 export function isMissing(error: unknown, id: string): error is AttestryError {
   return isAttestryError(error) && error.code === "UNAVAILABLE_KEYS" && error.data["key"] === id;
 }

@@ -16,7 +16,10 @@ import { cborIn, malformed, type Superbox, superboxAt, superboxesIn } from "./ju
 
 export interface Manifest {
   readonly box: Superbox;
-  /** Whether it is an update manifest: it only extends an earlier one, and only that one is bound to the content. */
+  /**
+   * Whether this is an update manifest, which only extends an earlier manifest. Only that earlier manifest is bound to
+   * the content.
+   */
   readonly isUpdate: boolean;
   /** The signed claim, in CBOR. */
   readonly claim: Uint8Array;

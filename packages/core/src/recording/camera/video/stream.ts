@@ -80,7 +80,7 @@ async function* unitsOf(blocks: AsyncIterable<Uint8Array>, codec: Video["codec"]
   yield* pieces;
 }
 
-/** What lies between start codes, with the zeros that may precede the next one. */
+/** The bytes between start codes, with the zeros that may precede the next one. */
 async function* piecesOf(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let rest: Uint8Array = new Uint8Array();
   let isInUnit = false;

@@ -274,7 +274,7 @@ test(
     const heads: number[] = [];
     const two = await openSequencer(stores[1], { onHead: ({ size }) => void heads.push(size) });
     const [first] = await one.submit(sampleEntries(300));
-    await until(() => two.head.size === 300); // it notices within a fraction of a second
+    await until(() => two.head.size === 300); // the second process notices within a fraction of a second
     assert.deepEqual(two.head, first?.head);
     assert.deepEqual(heads, [300]);
     // The same statement again, at the process that did not register it.
