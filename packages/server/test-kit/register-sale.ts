@@ -32,6 +32,18 @@ export async function awaitConnected(client: RegisterClient, number: string): Pr
   }
 }
 
+/** Polls until the rules differ from an earlier version. A notary renews them in the background after a new start. */
+export async function awaitRenewedRules(url: string, earlier: string): Promise<void> {
+  const client = createRegisterClient({ url });
+  while ((await client.rules("land")).hash === earlier) await setTimeout(50);
+}
+
+/** Waits until the appointment is in force. The request itself waits only a few seconds for the ledger. */
+async function appoint(client: RegisterClient, office: string, party: Party): Promise<void> {
+  await client.appoint("land", office, [party]);
+  while ((await client.proposals("land")).length > 0) await setTimeout(50);
+}
+
 /** A person whose key is derived from their name, and so is the same in every process. */
 function named(name: string): Person {
   const ecdh = createECDH("prime256v1");
@@ -80,8 +92,8 @@ export async function sellTitle({ url, token }: Sale): Promise<ApplicationState>
   await client.importRecords("land", {
     records: [{ number: "4711", holders: [{ name: "A. Moreau", share: [1, 1] }] }],
   });
-  await client.appoint("land", "officer", [officer.party]);
-  await client.appoint("land", "senior", [senior.party]);
+  await appoint(client, "officer", officer.party);
+  await appoint(client, "senior", senior.party);
   const [holder] = (await client.record("land", "4711")).holders;
   await moveTitle(client, "identify", holder?.party ?? "", ana, officer, senior);
   return moveTitle(client, "transfer", ana.party, ben, ana, officer);

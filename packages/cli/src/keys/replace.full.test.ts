@@ -11,7 +11,7 @@ import { auditData, evmLedger, localLedger, type WitnessOption } from "@attestry
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { randomDigest, refusal, startTestServer, type TestServer, trustIn } from "../../../server/test-kit/notary.ts";
 import { postgresForTests } from "../../../server/test-kit/postgres/server.ts";
-import { awaitLedger, sellTitle } from "../../../server/test-kit/register-sale.ts";
+import { awaitLedger, awaitRenewedRules, sellTitle } from "../../../server/test-kit/register-sale.ts";
 import { covered, readStatus } from "../../test-kit/anchors.ts";
 import { firstLine, runJson, start, temporaryHome } from "../../test-kit/program.ts";
 
@@ -112,11 +112,14 @@ test("the log's keys on the local ledger: anchors' and registers' contracts foll
   await awaitLedger(first.url);
   await awaitAnchor(first);
   const records = [{ number: "1", holders: [{ name: "B. Okafor", share: [1, 1] as [number, number] }] }];
-  await createRegisterClient({ url: first.url, token: first.token }).importRecords("land", { records });
+  const client = createRegisterClient({ url: first.url, token: first.token });
+  await client.importRecords("land", { records });
+  const { hash } = await client.rules("land");
   await first.close();
   await replace(0, "log");
   const server = await start();
   await awaitAnchor(server);
+  await awaitRenewedRules(server.url, hash);
   assert.equal((await sellTitle(server)).state, "registered");
   const { pdf, proof } = await createRegisterClient({ url: server.url, token: server.token }).extract("land", "1");
   const extract = { proof, digest: sha256(pdf) };

@@ -25,7 +25,8 @@ export interface IssuerAuditParts {
   readonly location: string;
 }
 
-const restore = (location: string): string => `Restore ${location} from a backup`;
+/** The cure for a row whose key is lost or wrong. */
+const repairFromBackup = "Run attestry repair --from BACKUP";
 
 /** Adds inconsistencies to `found`, and returns the issuers that cannot be checked against anything. */
 export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[] {
@@ -45,7 +46,7 @@ export function checkIssuers(parts: IssuerAuditParts, found: Finding[]): string[
     if (ids.has(id)) continue;
     const { issuer, addedBy } = expectedOf(id, parts) ?? {};
     const by = addedBy === undefined ? "was enrolled" : `was enrolled by entry ${addedBy}`;
-    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${location}. ${restore(location)}, or enroll it again: attestry issuer add.`;
+    const message = `Issuer ${issuer ?? id} ${by}, but is missing from ${location}. ${repairFromBackup}, or enroll it again: attestry issuer add.`;
     found.push({
       record: "issuer",
       problem: "missing",
@@ -81,11 +82,11 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
   const told = expected.addedBy === undefined ? "it was enrolled" : `entry ${expected.addedBy} enrolled it`;
   const at = { issuer: id, name: issuer, ...entryOf(expected.addedBy) };
   if (idOf(stored) !== id) {
-    const message = `Issuer ${issuer} (${id}) has another key in ${location} than the enrolled one. ${restore(location)}.`;
+    const message = `Issuer ${issuer} (${id}) has another key in ${location} than the enrolled one. ${repairFromBackup}.`;
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "key" }, message });
   }
   if (issuer !== name) {
-    const message = `Issuer ${id} was renamed in ${location}: ${told} for ${name}, but it registers for ${issuer}. ${restore(location)}.`;
+    const message = `Issuer ${id} was renamed in ${location}: ${told} for ${name}, but it registers for ${issuer}. Run attestry repair.`;
     found.push({
       record: "issuer",
       problem: "changed",
@@ -111,7 +112,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     });
   } else if (revoked !== undefined && Math.abs((expected.revoked?.at ?? revoked.at) - revoked.at) > actionDelay) {
     const [wanted, storedTime] = [expected.revoked?.at ?? 0, revoked.at].map(isoTime);
-    const message = `Issuer ${issuer} is revoked as of ${storedTime} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. ${restore(location)}.`;
+    const message = `Issuer ${issuer} is revoked as of ${storedTime} in ${location}, and as of ${wanted} by the log: what it registered in between is judged wrongly. Run attestry repair.`;
     found.push({
       record: "issuer",
       problem: "changed",
@@ -121,7 +122,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
       message,
     });
   } else if (expected.revoked === undefined && revoked !== undefined && parts.isWhole) {
-    const message = `Issuer ${issuer} is revoked in ${location}, but no administrator revoked it. ${restore(location)}.`;
+    const message = `Issuer ${issuer} is revoked in ${location}, but no administrator revoked it. Run attestry repair.`;
     const differing = { expected: "enrolled", found: "revoked" };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "revoked" }, ...differing, message });
   } else if (
@@ -129,7 +130,7 @@ function checkIssuer(stored: Issuer, expected: ExpectedIssuer, parts: IssuerAudi
     expected.revoked?.reason !== undefined &&
     expected.revoked.reason !== revoked.reason
   ) {
-    const message = `Issuer ${issuer} is revoked for another reason in ${location} than the log recorded. ${restore(location)}.`;
+    const message = `Issuer ${issuer} is revoked for another reason in ${location} than the log recorded. Run attestry repair.`;
     const differing = { expected: expected.revoked.reason, found: revoked.reason };
     found.push({ record: "issuer", problem: "changed", at: { ...at, field: "reason" }, ...differing, message });
   }
