@@ -10,7 +10,7 @@ export const engineOptions: readonly string[] = [
   "--single-threaded-gc",
   // Most of what a start allocates stays in use, so collecting it early would gain nothing.
   "--min-semi-space-size=8",
-  "--initial-old-space-size=64",
+  "--initial-old-space-size=192",
 ];
 
 export const nodeOptions: readonly string[] = [
