@@ -3,6 +3,7 @@
 import { refuse } from "./reasons.ts";
 import type { Holder, Holding, Party } from "./record.ts";
 import { add, compare, type Fraction, fraction, isWhole, type Share, share, subtract, sum } from "./share.ts";
+import type { Change } from "./step.ts";
 
 function isSame(a: Holding, b: Holding): boolean {
   return a.party === b.party && a.joint === b.joint;
@@ -85,5 +86,15 @@ export function isBrokenUp(before: readonly Holder[], after: readonly Holder[]):
   return before.some(({ party, joint }) => {
     if (joint === undefined || after.some((holder) => isSame(holder, { party, joint }))) return false;
     return after.some((holder) => holder.joint === joint);
+  });
+}
+
+/** The part of their share that each giver in a change keeps. Those who keep nothing are left out. */
+export function sharesKept(holders: readonly Holder[], change: readonly Change[]): Fraction[] {
+  const moves = change.filter((one) => one.verb === "move");
+  return holders.flatMap((holder) => {
+    const given = moves.filter(({ from }) => isSame(from, holder)).map((move) => move.share);
+    const kept = subtract(fraction(holder.share), sum(given));
+    return given.length > 0 && kept[0] > 0n ? [kept] : [];
   });
 }

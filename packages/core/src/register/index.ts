@@ -42,6 +42,7 @@ export {
 export { current, versionStatus, versionStatus as standing } from "./current.ts";
 export { deadline } from "./days.ts";
 export { describeVacancies, findVacancies, locksItself, stepsToEnd } from "./dead-ends.ts";
+export { isDeclared } from "./declared.ts";
 export { type Decision, decide, type Preview, preview, type Question } from "./engine.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export { fieldDigest } from "./field.ts";
@@ -56,6 +57,7 @@ export {
   rulesContentType,
   rulesSubject,
 } from "./history.ts";
+export { sharesKept } from "./holders.ts";
 export { draftIdentification, identifyingStep, isSameIdentification } from "./identification.ts";
 export { encodeLedgerChange, type LedgerChange, ledgerChange, ledgerChangeHash } from "./ledger/change.ts";
 export { commitStep } from "./ledger/commitment.ts";
@@ -99,7 +101,7 @@ export {
   type RegisteredStep,
 } from "./registered.ts";
 export { createReplay, type Replay } from "./replay.ts";
-export { isRepresented } from "./representation.ts";
+export { isRepresented, mayNameTaker } from "./representation.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
 export { birthRules } from "./rules/births.ts";
 export { courtOrderRules } from "./rules/court-orders.ts";

@@ -15,6 +15,15 @@ export function isRepresented({ ground, replaces, checks }: StepRule): boolean {
 }
 
 /**
+ * Whether a share may go to somebody who is known only by name: a representative acts for them, or the step needs no
+ * approval of its recipients, as in an inheritance.
+ */
+export function mayNameTaker(rule: StepRule): boolean {
+  const isToApplicant = rule.replaces || rule.checks.includes("leaves joint") || rule.checks.includes("survivors");
+  return isRepresented(rule) || (rule.ground !== undefined && !isToApplicant && !rule.needs.flat().includes("taker"));
+}
+
+/**
  * Refuses a step by a representative if every party has a key, since the history would then falsely say that somebody
  * was represented.
  * @throws Refused

@@ -27,7 +27,7 @@ const move = (from: string, to: Person): Change[] => [
 test("search accepts informal input, and finds names only for those who may see them", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
   const records = [title("1", "Ana Moreau", "12 Mill Lane, Kent"), title("3", "José Müller", "7 Millbrook Road")];
-  await registrar.importRecords("land", { records });
+  await registrar.importRecords("land", { records: [...records, title("4", "Gil O'Brien", "9 High St")] });
   for (const [text, forAnybody, forRegistrar = forAnybody] of [
     ["12 Mill Lane", "1"],
     ["lane mill", "1"],
@@ -40,6 +40,10 @@ test("search accepts informal input, and finds names only for those who may see 
     ["Moreau Kent", "", "1"],
     ["Jose Mueller", "", "3"],
     ["müll", "", "3"],
+    ["12 Mill Ln", "1"],
+    ["Millbrook Rd.", "3"],
+    ["9 High Street", "4"],
+    ["Brien", "", "4"],
     ["- -", ""],
   ] as const)
     assert.deepEqual(
@@ -63,6 +67,14 @@ test("search accepts informal input, and finds names only for those who may see 
     "2020-03-04": "B1",
     "4/3/2020": "B1",
     "eva 2021": "B2",
+    "4 March 2020": "B1",
+    "Diaz Mar. 4th, 2020": "B1",
+    "3 de abril de 2021": "B2",
+    "3/4/20": "B1",
+    "April 2021": "B2",
+    "2020-03": "B1",
+    "5 March 2020": "",
+    "April 2020": "",
     "2020-04-03": "",
   };
   for (const [text, numbers] of Object.entries(searches)) {

@@ -2,6 +2,7 @@
 import { isDay, isNameField, nameFieldOf, type Party, partiesOf, type RecordState } from "@attestry/core/register";
 import { isLikenessField } from "./likeness.ts";
 import { isPlaceField } from "./places.ts";
+import { findTypedDates } from "./typed-dates.ts";
 
 /** Letters that Unicode does not decompose, with their usual ASCII spellings. */
 const plainLetters: Readonly<Record<string, string>> = {
@@ -35,22 +36,41 @@ export function wordsOf(value: string): string[] {
   return fold(value).match(/\p{L}+|\p{N}+/gu) ?? [];
 }
 
+/** Words of addresses, each with its usual abbreviation. */
+const abbreviations =
+  "street st,saint st,road rd,lane ln,avenue ave,drive dr,court ct,place pl,boulevard blvd,highway hwy,square sq,mount mt,apartment apt";
+
+/** Each abbreviation's words, and each word's abbreviation unless the word begins with it. */
+const otherForms = new Map<string, string[]>();
+for (const [word = "", short = ""] of abbreviations.split(",").map(wordsOf)) {
+  otherForms.set(short, [...(otherForms.get(short) ?? []), word]);
+  if (!word.startsWith(short)) otherForms.set(word, [short]);
+}
+
+/**
+ * The words by which a stored value is found: its own, the month of a date, "street" for "St" and "rd" for "Road", and
+ * "brien" for "O'Brien".
+ */
+export function searchableWordsOf(value: string): string[] {
+  const words = wordsOf(value);
+  if (isDay(value)) return [...words, value.slice(0, 7)];
+  const afterApostrophes = value.match(/(?<=['’])\p{L}{3,}/gu)?.flatMap(wordsOf) ?? [];
+  return [...words, ...words.flatMap((word) => otherForms.get(word) ?? []), ...afterApostrophes];
+}
+
 /** A record's or parcel's number without its separators: "02-022-003" is "02022003". */
 export function compact(number: string): string {
   return number.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
 /**
- * Splits a search text into words. Returns two lists of words if the text has a date like 04/03/2020, in which either
- * number may be the month.
+ * Splits a search text into words. Returns several lists of words if the text has a date that can be read in several
+ * ways, such as 04/03/2020, in which either number may be the month.
  */
 export function readingsOf(text: string): string[][] {
-  const [date, a = "", b = "", c = ""] = /\b(\d{1,4})[-./](\d{1,2})[-./](\d{1,4})\b/.exec(text) ?? [];
-  const orders = a.length === 4 ? [[a, b, c]] : [[c, b, a], [c, a, b]]; // biome-ignore format: one line
-  const days = new Set(orders.map((parts) => parts.map((part) => part.padStart(2, "0")).join("-")).filter(isDay));
-  const readings =
-    days.size === 0 ? [wordsOf(text)] : [...days].map((day) => [day, ...wordsOf(text.replace(date ?? "", " "))]);
-  return readings.filter((words) => words.length > 0);
+  const { dates, rest, isCertain } = findTypedDates(text);
+  const readings = dates.map((date) => [date, ...wordsOf(rest)]);
+  return [...readings, ...(isCertain ? [] : [wordsOf(text)])].filter((words) => words.length > 0);
 }
 
 export const isLetters = (word: string): boolean => /^\p{L}/u.test(word);

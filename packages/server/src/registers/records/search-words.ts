@@ -1,6 +1,6 @@
 /** Finds records by informal input: a surname, part of an address, a number without its dashes, a date in any order. */
 import { type Grants, isGranted, type Party, partiesOf, type RecordState } from "@attestry/core/register";
-import { compact, hasWords, isLetters, readingsOf, wordsOf } from "../fields/words.ts";
+import { compact, hasWords, isLetters, readingsOf, searchableWordsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import { type Depth, depths, type Term } from "../state/word-keys.ts";
@@ -27,7 +27,7 @@ export async function* searchByWords(
     const textsOf = await openTexts(context, records, grants);
     return records.filter((record) => {
       const { names, fields } = textsOf(record);
-      const words = [...names.values(), ...fields].flatMap(wordsOf);
+      const words = [...names.values(), ...fields].flatMap(searchableWordsOf);
       const hasNumber = isNumber(record) || (isGranted(grants, "parcels") && record.parcels.some(isNumber));
       return hasNumber || readings.some((typed) => hasWords(words, typed));
     });

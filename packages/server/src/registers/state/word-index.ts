@@ -5,9 +5,9 @@
  */
 import { setImmediate } from "node:timers/promises";
 import { createLock, type Lock } from "@attestry/core/lock";
-import { isByName, type RecordState, recordsOf } from "@attestry/core/register";
+import { isByName, isDeclared, type RecordState, recordsOf } from "@attestry/core/register";
 import { isPlaceField } from "../fields/places.ts";
-import { compact, wordedHashesOf, wordsOf } from "../fields/words.ts";
+import { compact, searchableWordsOf, wordedHashesOf } from "../fields/words.ts";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
@@ -26,6 +26,8 @@ export interface WordIndex {
    * time of an answer does not depend on a name that its reader may not see.
    */
   find(register: string, terms: readonly Term[], depth: Depth): Generator<string>;
+  /** The numbers of the births that were declared, and not yet registered, when they were last indexed. */
+  declared(register: string): string[];
   close(): Promise<void>;
 }
 
@@ -40,6 +42,7 @@ interface Page {
 
 interface Indexed {
   readonly pages: Page[];
+  readonly declared: Set<string>;
   readonly lock: Lock;
   /** The log entry of the last step that is included. */
   entry: number | undefined;
@@ -56,7 +59,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
   const byRegister = new Map<string, Indexed>();
   let isClosed = false;
 
-  async function add(pages: Page[], records: readonly RecordState[]): Promise<void> {
+  async function add({ pages, declared }: Indexed, records: readonly RecordState[]): Promise<void> {
     if (records.length === 0) return;
     const hashes = records.flatMap((record) => orNone(() => wordedHashesOf(record).filter(isHash)));
     const opened = await (await openSecrets()).open(hashes);
@@ -64,6 +67,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     const ends = new Uint32Array(keys.length);
     for (const [at, { length }] of keys.entries()) ends[at] = (ends[at - 1] ?? 0) + length;
     pages.push({ numbers: records.map(({ number }) => number).join("\n"), keys: Int32Array.from(keys.flat()), ends });
+    for (const record of records) declared[isDeclared(record) ? "add" : "delete"](record.number);
   }
 
   /** Adds one page, and returns whether there may be more. */
@@ -72,7 +76,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     if (own.scanned !== undefined) {
       const rows = await store.scanRecords(register, own.scanned, pageLength);
       await add(
-        own.pages,
+        own,
         rows.flatMap(({ record, state }) => orNone(() => [{ ...JSON.parse(state), number: record }])),
       );
       own.scanned = rows.length < pageLength ? undefined : rows.at(-1)?.record;
@@ -82,7 +86,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     const touched = steps.flatMap((step) =>
       step.register === register ? orNone(() => recordsOf(parseHistoryStep(step).parsed)) : [],
     );
-    await add(own.pages, await store.readRecords(register, [...new Set(touched)]));
+    await add(own, await store.readRecords(register, [...new Set(touched)]));
     own.entry = steps.at(-1)?.entry ?? own.entry;
     return steps.length === pageLength;
   }
@@ -98,7 +102,13 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
 
   return {
     catchUp(register) {
-      const own: Indexed = byRegister.get(register) ?? { pages: [], lock: createLock(), entry: undefined, scanned: "" };
+      const own: Indexed = byRegister.get(register) ?? {
+        pages: [],
+        declared: new Set(),
+        lock: createLock(),
+        entry: undefined,
+        scanned: "",
+      };
       byRegister.set(register, own);
       return own.lock.run(async () => {
         if (own.building !== undefined) return false;
@@ -121,6 +131,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
         for (const at of found) yield listed[at] ?? "";
       }
     },
+    declared: (register) => [...(byRegister.get(register)?.declared ?? [])],
     async close() {
       isClosed = true;
       for (const own of byRegister.values()) await own.lock.run(async () => own.building);
@@ -146,7 +157,7 @@ function keysOf(record: RecordState, opened: Openings): number[] {
   for (const hash of new Set(wordedHashesOf(record))) {
     const { field = "", value = "" } = orNone(() => [opened(hash)])[0] ?? {};
     const depth = isPlaceField(field) && record.parcels.length > 0 ? depths.places : depths.values;
-    for (const word of new Set(wordsOf(value))) addKeys(keys, word, depth);
+    for (const word of new Set(searchableWordsOf(value))) addKeys(keys, word, depth);
   }
   return keys;
 }

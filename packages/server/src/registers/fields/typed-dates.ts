@@ -1,0 +1,57 @@
+/** Finds a day or a month in a search text, in the ways that people write them in English and Spanish. */
+import { isDay } from "@attestry/core/register";
+
+export interface TypedDates {
+  /** Each date that may be meant, such as 2020-03-04, or 2020-03 for a month. */
+  readonly dates: readonly string[];
+  /** The text without the date. */
+  readonly rest: string;
+  /** False if the text may have no date at all: "May 2020" may be a name and a year, and 3/4/20 a number. */
+  readonly isCertain: boolean;
+}
+
+const months = [
+  "january february march april may june july august september october november december",
+  "enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre",
+].map((names) => names.split(" "));
+
+const [day, month, year] = ["(?<day>\\d{1,2})(?:st|nd|rd|th)?", "(?<month>[a-z]{3,10})", "(?<year>\\d{4})"];
+const gap = "(?:[\\s,./-]+(?:(?:de|of)\\s+)?)";
+
+/** The first form that gives a real date counts. `either` is a day and a month in any order. */
+const forms = [
+  `${year}[-./](?<month>\\d{1,2})[-./]${day}`,
+  `(?<either>\\d{1,2}[-./]\\d{1,2})[-./](?<year>\\d{4}|\\d{2})`,
+  `${day}${gap}${month}${gap}${year}`,
+  `${month}${gap}${day}${gap}${year}`,
+  `${month}${gap}${year}`,
+  `${year}-(?<month>\\d{2})`,
+  `(?<month>\\d{1,2})[./]${year}`,
+].map((form) => new RegExp(`\\b${form}\\b`, "i"));
+
+export function findTypedDates(text: string): TypedDates {
+  for (const form of forms) {
+    const { 0: typed = "", groups } = form.exec(text) ?? {};
+    const dates = groups === undefined ? [] : datesOf(groups);
+    if (dates.length > 0)
+      return { dates, rest: text.replace(typed, " "), isCertain: /^\d+\D\d+\D\d+$/.test(typed) && /\d{4}/.test(typed) };
+  }
+  return { dates: [], rest: text, isCertain: false };
+}
+
+function datesOf({ year = "", month = "", day, either }: Readonly<Record<string, string | undefined>>): string[] {
+  const numbers = either?.split(/\D/);
+  const pairs = numbers === undefined ? [[numberOf(month), day ?? "1"]] : [numbers.toReversed(), numbers];
+  const years = year.length === 2 ? [`20${year}`, `19${year}`] : [year];
+  const days = years.flatMap((one) =>
+    pairs.map((pair) => [one, ...pair.map((part) => part.padStart(2, "0"))].join("-")),
+  );
+  return [...new Set(days.filter(isDay))].map((date) => ((day ?? either) === undefined ? date.slice(0, 7) : date));
+}
+
+/** The number of a month that is given by its number, or by the beginning of its name; "0" if there is none. */
+function numberOf(typed: string): string {
+  if (/^\d/.test(typed)) return typed;
+  const places = months.map((names) => names.findIndex((name) => name.startsWith(typed.toLowerCase())));
+  return String(Math.max(...places) + 1);
+}
