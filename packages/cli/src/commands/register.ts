@@ -4,7 +4,7 @@ import { type Command, Option } from "commander";
 import { action, type ExitCode } from "../command.ts";
 import { writeFileWhole } from "../files/write-file.ts";
 import { examples } from "../help.ts";
-import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication, print } from "../register/apply.ts";
+import { type ApplyOptions, type ApproveOptions, applyFor, approveApplication } from "../register/apply.ts";
 import { addDataCommands } from "../register/data-commands.ts";
 import { addDocuments, applicationNumber } from "../register/documents.ts";
 import { addFollow } from "../register/follow.ts";
@@ -14,6 +14,7 @@ import { addSigner, common, recordCommand, withRole } from "../register/notary.t
 import { addOrder } from "../register/order.ts";
 import { addOwn, writeDocument } from "../register/own.ts";
 import { addReaderKey, type ReadingOptions, readerForSigner, readerWithKey } from "../register/pass.ts";
+import { print } from "../register/print.ts";
 import { addRules } from "../register/rules.ts";
 import { addFind } from "../register/search.ts";
 import { printRecord } from "../register/show.ts";
@@ -42,7 +43,7 @@ export function configure(command: Command): void {
       ["attestry register import land titles.csv", "one row per holder: number, holder, share"],
       ["attestry register show land 4711", "shows its holders, entries and history"],
       [
-        "attestry register apply land 4711 transfer --from 'A. Moreau' --to buyer.pem --name 'B. Diaz' --instrument deed.pdf",
+        "attestry register apply land 4711 transfer --to buyer.pem --name 'B. Diaz' --instrument deed.pdf",
         "applies for a transfer and signs with your key",
       ],
       ["attestry register approve land 17 --key buyer.pem", "signs an application"],
@@ -141,9 +142,12 @@ function addApplications(command: Command): void {
   apply.option("--share <fraction>", "the fraction of the whole (default: all that the giver holds)");
   apply.option(
     "--name <name>",
-    "the name that belongs to --to, kept encrypted; alone: a represented recipient without a key",
+    "the name that belongs to --to, kept encrypted; alone: an heir or a represented recipient without a key",
   );
-  apply.option("--and <key=share=name...>", "further recipients, such as other heirs: 'ben.pem=1/2=Ben Diaz'");
+  apply.option(
+    "--and <key=share=name...>",
+    "further recipients, such as other heirs: 'ben.pem=1/2=Ben Diaz'; without a key: '=1/2=Ben Diaz'",
+  );
   apply.option("--add <kind>", "adds an entry: mortgage, easement, restriction, …");
   apply.option("--for <key>", "the added entry's beneficiary if --to receives a share, such as the buyer's lender");
   apply.option("--for-name <name>", "the name that belongs to --for; it is kept encrypted");
@@ -184,7 +188,7 @@ function addApplications(command: Command): void {
         "a birth",
       ],
       [
-        "attestry register apply land 4711 dealing-on-paper --from 'A. Moreau' --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem",
+        "attestry register apply land 4711 dealing-on-paper --name 'B. Diaz' --instrument deed.pdf --store --key clerk.pem",
         "a clerk acts for a seller and a buyer who have no keys",
       ],
       [
@@ -210,6 +214,7 @@ function addApplications(command: Command): void {
   const approve = common(command.command("approve")).argument("<application>", "its number");
   approve.description("Shows an application, and signs it with your key.");
   addSigner(approve);
+  approve.option("--token-file <file>", "a registrar's token, to see every name and value before you sign");
   approve.option("--lift <entry...>", "as a court: entries that would block the step, to be overridden");
   approve.addOption(new Option("--dry-run", "only show it; sign nothing").conflicts("all"));
   approve.addOption(

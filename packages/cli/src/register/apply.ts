@@ -15,6 +15,7 @@ import {
   findVacancies,
   isAsAsked,
   isCertifyStep,
+  isDeclared,
   isPublicRegister,
   notifiedRecord,
   parseRules,
@@ -27,12 +28,13 @@ import {
 } from "@attestry/core/register";
 import type { ExitCode } from "../command.ts";
 import { hashFile } from "../files/hash-file.ts";
-import { warnIfBehind } from "../settings/behind.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
+import { withDeclarantEntitled } from "./declarant.ts";
 import { readDocuments, storeDocuments } from "./documents.ts";
 import { openParty, openSigner, type SigningOptions } from "./pass.ts";
-import { type ApplicationWords, nameLimitText, requestText, wordsFor } from "./words.ts";
+import { print } from "./print.ts";
+import { type ApplicationWords, factsOf, nameLimitText, registrationCommand, requestText, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
   readonly instrument?: readonly string[];
@@ -51,7 +53,9 @@ export async function applyFor(
 ): Promise<ExitCode> {
   const [register, number, name] = target;
   const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
-  const { state, words } = await submitApplication(target, client, options, () => openSigner(options, output));
+  // Without --key the data folder's key signs, which is the office's and not a parent's.
+  const asked = { ...options, entitlesApplicant: options.key !== undefined };
+  const { state, words } = await submitApplication(target, client, asked, () => openSigner(options, output));
   if (words !== undefined) {
     const code = print(state, output, words);
     if (state.state !== "refused") await storeDocuments(client, register, state.application, documents);
@@ -70,7 +74,8 @@ export async function applyFor(
 export async function submitApplication(
   [register, number, name]: Target,
   client: RegisterClient,
-  options: ChangeOptions & Pick<ApplyOptions, "instrument" | "assign" | "notified">,
+  options: ChangeOptions &
+    Pick<ApplyOptions, "instrument" | "assign" | "notified"> & { readonly entitlesApplicant?: boolean },
   openKey: () => Promise<Signer>,
 ): Promise<{ readonly state: ApplicationState; readonly words?: ApplicationWords }> {
   const rules = parseRules((await client.rules(register)).text);
@@ -83,25 +88,28 @@ export async function submitApplication(
   const found = await findRecord(client, register, number);
   const record = options.notified === true && found.version === 0 ? asNotified(rules, rule, found) : found;
   const others = await Promise.all((options.with ?? []).map((other) => client.record(register, other)));
+  const cure =
+    "entitle" in rules.steps ? ' For a birth that you did not declare, ask a clerk for the step "entitle".' : "";
   if (record.version === 0 && !rule.from.includes("none"))
     throw new AttestryError(
       "NOT_FOUND",
-      `There is no record ${number} in the register "${register}"${isPublicRegister(rules) ? "" : " that your key or token may see"}.`,
+      `There is no record ${number} in the register "${register}"${isPublicRegister(rules) ? "" : " that your key or token may see"}.${cure}`,
     );
   if (rule.instrument && (options.instrument ?? []).length === 0)
     throw new AttestryError("USAGE", `The step "${name}" requires a document. Give it: --instrument FILE.`);
   const { change, values } = readChange(options, { name, rule, record, others });
   const instruments = await hashInstruments(options.instrument ?? []);
   const signer = await openKey();
+  const applicant = partyOf(signer.publicKey);
   const draft: Step = {
     register,
     rules: rules.hash,
     record: number,
     version: record.version,
     name,
-    change,
+    change: options.entitlesApplicant ? withDeclarantEntitled(change, rules, rule, applicant) : change,
     instruments,
-    applicant: partyOf(signer.publicKey),
+    applicant,
     at: { number: 0, time: 0 },
   };
   const known = {
@@ -139,11 +147,12 @@ export async function lodge(
  * Remarks to print with a step: the state that it leaves the record in (such as "declared" for a birth that is not
  * registered yet), the offices in which nobody can approve it, and the command that writes its certificate.
  */
-function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "vacancies" | "certificate"> {
+function remarksOn(rules: Rules, step: Step): Pick<ApplicationWords, "leaves" | "next" | "vacancies" | "certificate"> {
   const { register, record, name, applicant } = step;
   const { to: leaves, needs = [] } = rules.steps[name] ?? {};
   return {
     ...(rules.held.length === 0 && leaves !== undefined && leaves !== "registered" && { leaves }),
+    ...(isDeclared({ register, state: leaves ?? "" }) && { next: registrationCommand(record) }),
     ...(isCertifyStep(register, name) && {
       certificate: `attestry register certificate ${register} ${record} --key KEY.pem --out FILE.pdf`,
     }),
@@ -203,16 +212,19 @@ interface Described {
   readonly application: ApplicationState;
   readonly step: Step;
   readonly words: ApplicationWords;
+  /** The record's address, or the child's name, birth and parents, as far as the reader may see them. */
+  readonly facts: readonly string[];
 }
 
 /** Prints what is about to be approved. @throws as `checkShown` */
-export function printApproval({ application, step, words }: Described, output: Output, isDry = false): void {
+export function printApproval({ application, step, words, facts }: Described, output: Output, isDry = false): void {
   checkShown(application);
   const { application: number, state, warnings = [], requests = [] } = application;
   if (state !== "received" && state !== "waiting") return;
   output.line(
     `You ${isDry ? "would " : ""}approve application ${number}: ${plain(`${step.name} of ${step.register} ${step.record}`)}`,
   );
+  if (facts.length > 0) output.line(`  ${plain(facts.join("; "))}`);
   // For an identification, the IDENTITY warning already explains the key that has no name.
   const unexplained = warnings.some(({ code }) => code === "IDENTITY") ? [] : words.changes;
   for (const line of [...words.changes, ...nameLimitText(application, unexplained), ...requests.map(requestText)])
@@ -237,7 +249,8 @@ export async function describeApplication(
   const application = await client.application(register, number);
   const step = parseStep(decodeBase64Url(application.step));
   const rules = known ?? parseRules((await client.rules(register)).text);
-  const { holders, entries } = await findRecord(client, register, step.record);
+  const found = await findRecord(client, register, step.record);
+  const { holders, entries } = found;
   const named = <T extends { readonly party?: string | undefined }>(one: T): T => ({
     name: application.names?.find(({ party }) => party === one.party)?.name,
     ...one,
@@ -250,7 +263,12 @@ export async function describeApplication(
     rules.steps[step.name]?.needs,
     barredOffices(rules, step),
   );
-  return { application, step, words: { ...words, ...remarksOn(rules, step) } };
+  return {
+    application,
+    step,
+    words: { ...words, ...remarksOn(rules, step) },
+    facts: factsOf(isWhole(found) ? found.fields : []),
+  };
 }
 
 export async function sign(
@@ -262,34 +280,4 @@ export async function sign(
 ): Promise<ApplicationState> {
   const hash = encodeHex(sha256(decodeBase64Url(step)));
   return client.approve(register, application, await signApproval(hash, signer, lifts));
-}
-
-/** Prints an application's state and the next steps. */
-export function print(state: ApplicationState, output: Output, words: ApplicationWords = wordsFor([])): ExitCode {
-  const { application, record, state: is, reason, message, missing = [], until, step } = state;
-  output.value(state);
-  warnIfBehind(state, output);
-  const colour = is === "refused" ? "red" : is === "registered" ? "green" : "yellow";
-  output.line(
-    `Application ${application} on ${plain(record)}: ${output.style(colour, is)}. ${reason === "APPROVALS" ? "" : plain(message)}`.trimEnd(),
-  );
-  // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
-  // message names that step.
-  const approvals = missing.filter(
-    ({ as, party, entry }) => entry === undefined || party !== undefined || as === "order",
-  );
-  for (const [at, one] of approvals.entries())
-    output.line(
-      `  ${words.isChoice(one, approvals[at - 1]) ? "or instead" : "still to approve"}: ${plain(words.missing(one))}`,
-    );
-  if (reason === "APPROVALS" && words.vacancies) output.line(`  ${plain(words.vacancies)}`);
-  if (is === "registered" && words.certificate) output.line(`  The certificate: ${plain(words.certificate)}`);
-  if (is === "registered" && words.leaves !== undefined)
-    output.line(`  ${plain(record)} is now ${plain(words.leaves)}.`);
-  if (is !== "waiting" && is !== "received") return is === "refused" ? 1 : 0;
-  if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
-  const { register } = parseStep(decodeBase64Url(step));
-  if (approvals.length > 0 || is === "received")
-    output.line(`  each with: attestry register approve ${plain(register)} ${application} --key KEY.pem`);
-  return 0;
 }

@@ -119,6 +119,16 @@ for (const [where, args] of [
     await approve(split, "buyer", "surveyor", "officer");
     const base = `${split.lodgedAt.slice(0, 4)}-${split.application}`;
     assert.deepEqual((await show("3", 3)).steps.at(-1).opened, [`${base}-1`, `${base}-2`]);
+
+    const lost = ["identify", "land", "Old Savings Bank", "--to", "buyer.pem", "--instrument", "id.pdf"];
+    assert.match(await text(...lost, "--only", "2"), /2 has nobody of that name without a key/);
+    const [replacing] = (await json(...lost, "--lost", "--only", "2", "--key", "officer.pem")).applications;
+    await json("approve", "land", String(replacing.application), "--all", "--key", "buyer.pem");
+    const noticed = await json("approve", "land", String(replacing.application), "--all", "--key", "senior.pem");
+    assert.deepEqual(
+      noticed.applications.map(({ record, name, reason }: Json) => [record, name, reason]),
+      [["2", "replace-key", "NOTICE"]],
+    );
     if (where === "on") return;
 
     await json("rules", "land", "--out", "land.json");

@@ -1,7 +1,7 @@
 // Tests which changes the options of `attestry register apply` produce.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Change, parseRules } from "@attestry/core/register";
+import { type Change, isByName, parseRules } from "@attestry/core/register";
 import { landRules } from "../../../core/src/register/rules/land.ts";
 import { readChange } from "./change.ts";
 
@@ -40,4 +40,41 @@ test("a title's only holder need not be named, and the old loan ends before the 
     { verb: "add", kind: "mortgage", party: bank },
   ]);
   assert.throws(() => read(seller, bank), /--from says who gives it/);
+});
+
+test("heirs and represented buyers need no key, but a buyer who must approve does", () => {
+  const record = {
+    number: "1",
+    version: 1,
+    holders: [{ party: "a".repeat(64), share: "1/1" }],
+    entries: [],
+    parcels: [],
+  };
+  const read = (name: string): ReturnType<typeof readChange> => {
+    const rule = parseRules(landRules).steps[name];
+    assert.ok(rule);
+    return readChange({ name: "Hal Old", share: "1/2", and: ["=1/2=Ida Old"] }, { name, rule, record, others: [] });
+  };
+  for (const { change, values } of [read("inherit"), read("dealing-on-paper")]) {
+    assert.deepEqual(
+      change.map((one) => one.verb === "move" && isByName(one.to.party)),
+      [true, true],
+    );
+    assert.deepEqual(values.map(({ value }) => value).sort(), ["Hal Old", "Ida Old"]);
+  }
+  assert.throws(() => read("transfer"), { code: "USAGE" });
+});
+
+test("somebody who may not see the holders' names is told how to name one", () => {
+  const rule = parseRules(landRules).steps["inherit"];
+  assert.ok(rule);
+  const read = (...holders: { party: string; share: string; name?: string }[]): unknown => {
+    const record = { number: "1", version: 1, holders, entries: [], parcels: [] };
+    return readChange({ from: "Dora Old", name: "Hal Old" }, { name: "inherit", rule, record, others: [] });
+  };
+  assert.throws(() => read({ party: "a".repeat(64), share: "1/1" }), /It has only one, so leave out --from/);
+  assert.throws(
+    () => read({ party: "a".repeat(64), share: "1/3", name: "Hal Old" }, { party: "b".repeat(64), share: "2/3" }),
+    /not shown to you.*Hal Old \(1\/3\), b{64} \(2\/3\)\. A registrar can tell you/,
+  );
 });

@@ -6,10 +6,9 @@ import {
   type Change,
   fieldDigest,
   type Holder,
-  type Holding,
   hidesLink,
-  isRepresented,
   type Money,
+  mayNameTaker,
   nameFieldOf,
   type Parcel,
   type Party,
@@ -22,7 +21,8 @@ import {
 } from "@attestry/core/register";
 import { moneyProblems, parseShare, type Share } from "@attestry/intake";
 import { wholeNumber } from "../settings/settings.ts";
-import { partyFrom, tryParty } from "./party.ts";
+import { findHolder } from "./holder.ts";
+import { partyFrom } from "./party.ts";
 import { endOfEntry } from "./until.ts";
 
 export interface ChangeOptions {
@@ -78,7 +78,7 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
     values.push({ salt: encodeBase64Url(salt), field: partyField, value: tidyText(called) });
     return partyByName(salt, tidyText(called));
   };
-  const options = withOnlyHolder(isRepresented(rule) ? withPartiesByName(given, byName) : given, rule, record);
+  const options = withOnlyHolder(mayNameTaker(rule) ? withPartiesByName(given, byName) : given, rule, record);
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
     ...(record.version === 0
@@ -113,11 +113,12 @@ export function readChange(given: ChangeOptions, { name, rule, record, others }:
   );
 }
 
-/** A representative may name a recipient or lender who has no key, by `--name` or `--for-name` alone. */
+/** Enters recipients and a lender who have no key: by `--name` or `--for-name` alone, or by `--and =SHARE=NAME`. */
 function withPartiesByName(options: ChangeOptions, byName: (name: string) => Party): ChangeOptions {
-  const { name, forName, ...others } = options;
+  const { name, forName, and = [], ...others } = options;
   return {
     ...others,
+    and: and.map((text) => text.replace(/^=([^=]+)=(.+)$/s, (_, share, called) => `${byName(called)}=${share}`)),
     ...(name !== undefined && (options.to === undefined ? { to: byName(name) } : { name })),
     ...(forName !== undefined && (options.for === undefined ? { for: byName(forName) } : { forName })),
   };
@@ -279,28 +280,4 @@ function readAmount(text: string): Money {
   const money = parseMoney(text);
   if (typeof money === "object") return money;
   throw new AttestryError("USAGE", `--amount: "${text}" ${moneyProblems[money]}.`);
-}
-
-/** Finds a holder of the record by name, party id or key. */
-function findHolder({ number, holders }: RecordNow, who: string): { holding: Holding; share: Share } {
-  const wanted = tidyText(who).toLowerCase();
-  const named = holders.filter(({ name }) => name?.toLowerCase() === wanted);
-  const found = named.length > 0 ? named : holders.filter(({ party }) => party === wanted || party === tryParty(who));
-  const [holder, other] = found;
-  if (holder !== undefined && other === undefined) {
-    const share = parseShare(holder.share) as Share;
-    const { party, joint } = holder;
-    return { holding: { party, ...(joint !== undefined && { joint }) }, share };
-  }
-  const there = holders.map(({ name, party }) => name ?? party).join(", ");
-  if (holder === undefined && holders.length > 0 && holders.every(({ name }) => name === undefined))
-    throw new AttestryError(
-      "USAGE",
-      `--from: the names of the holders of ${number} are not shown to you. Give a holder's key, or one of these ids: ${there}.`,
-    );
-  const message =
-    other === undefined
-      ? `--from: "${who}" holds nothing of ${number}. Its holders are ${there}.`
-      : `--from: several holders of ${number} are called "${who}". Give the party's id, as attestry register show --json has it.`;
-  throw new AttestryError("USAGE", message);
 }

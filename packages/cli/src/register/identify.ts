@@ -12,6 +12,7 @@ import {
 import {
   draftIdentification,
   identifyingStep,
+  isByName,
   isSameIdentification,
   parseRules,
   partyOf,
@@ -36,6 +37,7 @@ interface IdentifyOptions extends ReadingOptions {
   readonly instrument?: readonly string[];
   readonly only?: readonly string[];
   readonly except?: readonly string[];
+  readonly lost?: boolean;
   readonly store?: boolean;
   readonly dryRun?: boolean;
 }
@@ -52,6 +54,7 @@ export function addIdentify(command: Command): void {
   made.option("--store", "store those files in the vault, with the first application");
   made.option("--only <record...>", "just these records, also where the name is written differently");
   made.option("--except <record...>", "leave out these records, which are a namesake's");
+  made.option("--lost", "the person has lost their key: replace it in all their records");
   made.option("--dry-run", "change nothing; list the records");
   made.addHelpText(
     "after",
@@ -75,23 +78,38 @@ export function addIdentify(command: Command): void {
 async function identify(register: string, name: string, options: IdentifyOptions, output: Output): Promise<ExitCode> {
   const client = withRole(options);
   const rules = parseRules((await client.rules(register)).text);
-  const needs = rules.steps[identifyingStep(rules) ?? ""]?.needs.flat();
-  if (needs === undefined) throw new AttestryError("USAGE", `The register "${register}" has no step that identifies.`);
-  const { parties, more } = await whenIndexed(() => client.unidentified(register, name), output);
+  const needs = rules.steps[identifyingStep(rules, options.lost) ?? ""]?.needs.flat();
+  if (needs === undefined)
+    throw new AttestryError(
+      "USAGE",
+      `The register "${register}" has no step that ${options.lost ? "replaces a key" : "identifies"}.`,
+    );
+  const { parties, more } = await whenIndexed(() => client.unidentified(register, name, options.lost), output);
   const byRecord = Map.groupBy(parties, ({ record }) => record);
   const unknown = [...(options.only ?? []), ...(options.except ?? [])].find((record) => !byRecord.has(record));
-  if (unknown !== undefined) throw new AttestryError("USAGE", `${unknown} has nobody of that name without a key.`);
+  if (unknown !== undefined)
+    throw new AttestryError("USAGE", `${unknown} has nobody of that name ${options.lost ? "with" : "without"} a key.`);
   const plans = [...byRecord].map(([record, found]) => ({ record, ...choose(found, options) }));
   for (const { record, parties: own, left } of plans)
     output.line(
       plain(`${record}: ${own.map(describeParty).join("; ")}${left === undefined ? "" : `. Left out: ${left}`}`),
     );
-  if (plans.length === 0) output.line("Nobody of that name is without a key.");
+  if (plans.length === 0)
+    output.line(
+      options.lost
+        ? "Nobody of that name has a key."
+        : "Nobody of that name is without a key. If they have lost theirs, add --lost.",
+    );
   const chosen = plans.filter(({ left }) => left === undefined);
   if (options.dryRun === true || chosen.length === 0) {
     output.value({ records: plans, applications: [] });
     return chosen.length === 0 ? 1 : 0;
   }
+  if (options.lost && new Set(chosen.flatMap((plan) => plan.parties.map(({ party }) => party))).size > 1)
+    throw new AttestryError(
+      "USAGE",
+      "These records have different keys, so they may be namesakes'. Choose those of one key with --only.",
+    );
   if (options.to === undefined || options.instrument === undefined)
     throw new AttestryError("USAGE", "Give the person's key and proof of identity: --to KEY --instrument FILE.");
   const by = { applicant: partyFrom(options.to, "--to"), instruments: await hashInstruments(options.instrument) };
@@ -140,8 +158,8 @@ function choose(
   return pending === undefined ? { parties } : { parties, left: `application ${pending} is decided first` };
 }
 
-function describeParty({ name, holder, entries, place }: NamedParty): string {
-  return `${name}, ${[...(holder ? ["holder"] : []), ...entries].join(" and ")}${place === undefined ? "" : ` (${place})`}`;
+function describeParty({ name, party, holder, entries, place }: NamedParty): string {
+  return `${name}${isByName(party) ? "" : ` (key ${party.slice(0, 16)}…)`}, ${[...(holder ? ["holder"] : []), ...entries].join(" and ")}${place === undefined ? "" : ` (${place})`}`;
 }
 
 /** Approves an application, and those that an officer has lodged with it to identify the same person. */

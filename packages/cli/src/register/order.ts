@@ -23,9 +23,10 @@ import { hashFile } from "../files/hash-file.ts";
 import { examples } from "../help.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { print, sign } from "./apply.ts";
+import { sign } from "./apply.ts";
 import { addSigner, common } from "./notary.ts";
 import { openSigner, readerForSigner, readerWithKey, readerWithPass, type SigningOptions } from "./pass.ts";
+import { print } from "./print.ts";
 import { endOfOrder } from "./until.ts";
 
 interface Options extends SigningOptions {

@@ -21,6 +21,8 @@ export interface ApplicationWords {
   readonly leaves?: string;
   /** Why nobody can approve in an office, and what to do; empty if somebody can. */
   readonly vacancies?: string;
+  /** The step that must follow, and who takes it. */
+  readonly next?: string;
   /** The command that writes the certificate which the step grants. */
   readonly certificate?: string;
   /** Who still has to approve. */
@@ -83,6 +85,8 @@ export function wordsFor(
           return `gives the entries of ${person(one.from.party)} to the key ${person(one.to.party)}`;
         return `moves ${one.share.join("/")} from ${person(one.from.party)} to ${person(one.to.party)}`;
       case "add": {
+        if (one.kind === "entitled" && one.party !== undefined)
+          return `entitles ${person(one.party, texts.get(one.digest ?? ""))} to certificates`;
         const amount = one.amount === undefined ? "" : ` of ${moneyText({ ...one, amount: one.amount })}`;
         return `adds ${/^[aeiou]/.test(one.kind) ? "an" : "a"} ${one.kind}${amount}${one.party ? ` for ${person(one.party, texts.get(one.digest ?? ""))}` : ""}`;
       }
@@ -154,4 +158,19 @@ export function nameLimitText(
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
   const answer = answeredAt === undefined ? "not answered yet" : `answered on ${answeredAt.slice(0, 10)}`;
   return `asked for on ${askedAt.slice(0, 10)}: ${text || "more"} (${answer})`;
+}
+
+/** What must happen to a birth that has been declared. */
+export function registrationCommand(record: string): string {
+  return `A clerk applies for the registration, and an officer approves it: attestry register apply births ${record} register --key KEY.pem`;
+}
+
+/** The values that say which land or which child a record is about. */
+export function factsOf(fields: RegisterRecord["fields"]): string[] {
+  return ["place", "address", "name", "date-of-birth", "place-of-birth", "sex", "mother", "father", "parent"].flatMap(
+    (field) => {
+      const value = fields.find(({ name }) => name === field)?.value;
+      return value === undefined ? [] : `${field}: ${value}`;
+    },
+  );
 }

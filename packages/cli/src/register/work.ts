@@ -9,12 +9,13 @@ import { addAdministratorOptions } from "../settings/administrator.ts";
 import { warnIfBehind } from "../settings/behind.ts";
 import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { print } from "./apply.ts";
 import { applicationNumber } from "./documents.ts";
 import { addSigner, common } from "./notary.ts";
 import { partyFrom } from "./party.ts";
 import { addReaderKey, openParty, type ReadingOptions, readerWithKey, type SigningOptions } from "./pass.ts";
-import { requestText } from "./words.ts";
+import { print } from "./print.ts";
+import { whenIndexed } from "./search.ts";
+import { registrationCommand, requestText } from "./words.ts";
 
 interface WorkOptions extends ReadingOptions {
   readonly record?: string;
@@ -30,7 +31,7 @@ export function addWork(command: Command): void {
   const work = addReaderKey(addAdministratorOptions(common(command.command("work"))));
   work.description(
     "Lists applications, newest first. Registrars see warnings to check before approving: a charge that remains, a " +
-      "possible duplicate, or a deadline that is near.",
+      "possible duplicate, or a deadline that is near. It also lists declared births that still need the step register.",
   );
   work.option("--record <number>", "on one record");
   work.option("--awaits <key>", "those that this key can approve");
@@ -97,7 +98,10 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
   }
   if (state === "waiting")
     applications.push(...(await client.applications(register, { ...query, state: "received" })).applications);
-  const answer = { applications, ...(behind !== undefined && { behind }) };
+  const isWholeList = state === "waiting" && options.awaits === undefined && options.record === undefined;
+  const declared =
+    isWholeList && register === "births" ? (await whenIndexed(() => client.declared(register), output)).records : [];
+  const answer = { applications, ...(declared.length > 0 && { declared }), ...(behind !== undefined && { behind }) };
   output.value(answer);
   warnIfBehind(answer, output);
   if (applications.length === 0) output.line("No applications found.");
@@ -119,5 +123,7 @@ async function list(register: string, options: WorkOptions, output: Output): Pro
     for (const { reason } of objections)
       output.line(`        ${output.style("red", "objection")}${reason === "" ? "" : `: ${plain(reason)}`}`);
   }
+  if (declared.length > 0) output.line(`Declared, and not yet registered. ${registrationCommand("NUMBER")}`);
+  for (const { number, about = [] } of declared) output.line(`        ${plain([number, ...about].join("  "))}`);
   return 0;
 }

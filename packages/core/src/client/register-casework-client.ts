@@ -22,8 +22,13 @@ export interface CaseworkClient {
     register: string,
     text: string,
   ): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
-  /** The parties without a key whose names have these words, with their records. For registrars and auditors. */
-  unidentified(register: string, name: string): Promise<UnidentifiedParties>;
+  /**
+   * The parties without a key whose names have these words, with their records. For registrars and auditors.
+   * @param isLost finds the parties with a key instead, for somebody who has lost theirs
+   */
+  unidentified(register: string, name: string, isLost?: boolean): Promise<UnidentifiedParties>;
+  /** The declared births for whose registration nobody has applied, at most 100. Empty unless the caller is staff. */
+  declared(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
   /** Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. */
   documents(register: string, application: number): Promise<readonly ApplicationDocument[]>;
   /**
@@ -46,8 +51,11 @@ export function createCaseworkClient(send: Send): CaseworkClient {
   const documentsAt = (register: string, number: number): string => at(register, `applications/${number}/documents`);
   return {
     lookUp: (register, q) => getJson(send, at(register, `search?${new URLSearchParams({ q })}`), ["records"]),
-    unidentified: (register, name) =>
-      getJson(send, at(register, `parties?${new URLSearchParams({ name })}`), ["parties"]),
+    unidentified: (register, name, isLost) =>
+      getJson(send, at(register, `parties?${new URLSearchParams({ name, ...(isLost && { key: "lost" }) })}`), [
+        "parties",
+      ]),
+    declared: (register) => getJson(send, at(register, "declared"), ["records"]),
     documents: async (register, application) =>
       (await getJson<{ documents: ApplicationDocument[] }>(send, documentsAt(register, application), ["documents"]))
         .documents,

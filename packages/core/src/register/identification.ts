@@ -3,18 +3,23 @@
  * that key.
  */
 import { held } from "./holders.ts";
-import type { Party, RecordState } from "./record.ts";
+import { isByName, type Party, type RecordState } from "./record.ts";
 import type { Rules } from "./rules.ts";
 import { share } from "./share.ts";
 import type { Change, Step } from "./step.ts";
 
-/** The name of the rules' identification step; undefined if the rules have none. */
-export function identifyingStep({ steps }: Rules): string | undefined {
-  return Object.entries(steps).find(([, { replaces, checks }]) => replaces && checks.includes("by name"))?.[0];
+/**
+ * The name of the rules' identification step; undefined if the rules have none.
+ * @param isLost asks for the step that replaces a lost key instead
+ */
+export function identifyingStep({ steps }: Rules, isLost = false): string | undefined {
+  return Object.entries(steps).find(
+    ([, { replaces, checks }]) => replaces && checks.includes("by name") !== isLost,
+  )?.[0];
 }
 
 /**
- * Drafts the identification step for one record.
+ * Drafts the identification step for one record, or the replacement of a lost key if the parties have keys.
  * @param parties the parties that represent the person in the record; an import creates one for each share and entry. A
  *   ledger replaces one party per step, so for a register on a ledger the draft has only the first.
  */
@@ -29,7 +34,14 @@ export function draftIdentification(
     return { verb: "move", from: { party }, to: { party: applicant }, share: all[0] > 0n ? share(all) : [1, 1] };
   });
   const about = { register: rules.register, rules: rules.hash, record: number, version };
-  return { ...about, name: identifyingStep(rules) ?? "", change, instruments, applicant, at: { number: 0, time: 0 } };
+  return {
+    ...about,
+    name: identifyingStep(rules, !parties.some(isByName)) ?? "",
+    change,
+    instruments,
+    applicant,
+    at: { number: 0, time: 0 },
+  };
 }
 
 /**

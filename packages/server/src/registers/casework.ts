@@ -21,6 +21,8 @@ import type { Viewer } from "./audience/viewer.ts";
 import type { Application } from "./state/application.ts";
 import { noApplication, type RegisterContext } from "./state/context.ts";
 import { type Relation, relationTo } from "./view/application.ts";
+import { listDeclared } from "./view/declared.ts";
+import type { SearchResult } from "./view/queries.ts";
 import { type Shown, viewFor } from "./view/view.ts";
 
 /** The viewer, and the application that they ask about. */
@@ -36,9 +38,12 @@ export interface Case {
 export interface Casework {
   /**
    * Finds the parties without a key whose names contain the words of `name`.
+   * @param isLost finds the parties with a key instead
    * @throws POLICY_FORBIDDEN unless the viewer may see whole records
    */
-  unidentified(register: string, name: string, viewer: Viewer): Promise<Shown<Unidentified>>;
+  unidentified(register: string, name: string, viewer: Viewer, isLost?: boolean): Promise<Shown<Unidentified>>;
+  /** Lists the declared births that have no pending application. Empty for those who may not see the whole register. */
+  declared(register: string, viewer: Viewer): Promise<SearchResult>;
   /** Lists the application's documents. Empty if the viewer is neither a party nor an officer. */
   documents(about: Case): Promise<Shown<ApplicationDocument[]>>;
   /**
@@ -75,8 +80,9 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
     account ?? (viewer.parties.length === 0 ? "somebody who has the file" : `key ${viewer.parties.join(" or ")}`);
 
   return {
-    unidentified: async (register, name, viewer) =>
-      viewFor(context, register, viewer).everything(() => findUnidentified(context, rulesOf(register), name)),
+    unidentified: async (register, name, viewer, isLost = false) =>
+      viewFor(context, register, viewer).everything(() => findUnidentified(context, rulesOf(register), name, isLost)),
+    declared: async (register, viewer) => listDeclared(context, viewFor(context, register, viewer)),
     documents: async (about) => list(about, (await find(about))[0]),
     async addDocument(about, content, name) {
       const { viewer, address } = about;

@@ -6,7 +6,9 @@ import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../remote.ts";
 import { registers } from "./api.ts";
 import type { ApplicationWords } from "./context.ts";
+import { Declared } from "./declared.tsx";
 import { applicationHref, recordHref } from "./hrefs.ts";
+import { currentPass } from "./pass.ts";
 import type { OwnPasskey } from "./passkeys.ts";
 import { inRegister, say } from "./terms.ts";
 
@@ -55,6 +57,7 @@ export function Awaits({
           </li>
         ))}
       </ul>
+      {currentPass() !== undefined && <Declared terms={words.terms} />}
     </section>
   );
 }

@@ -52,9 +52,12 @@ export function workHref(register: string): string {
   return at(register, "work");
 }
 
-/** @param name of the person whose records are listed */
-export function identificationHref(register: string, name = ""): string {
-  return at(register, `identify${name === "" ? "" : `?${new URLSearchParams({ name })}`}`);
+/**
+ * @param name of the person whose records are listed
+ * @param isLost whether they have lost the passkey that those records have
+ */
+export function identificationHref(register: string, name = "", isLost = false): string {
+  return at(register, `identify${name === "" ? "" : `?${new URLSearchParams({ name, ...(isLost && { lost: "" }) })}`}`);
 }
 
 export function importHref(register: string): string {

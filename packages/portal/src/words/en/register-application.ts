@@ -284,7 +284,7 @@ export const words = {
       "What you own, what you have lent on, and the births that you have declared. Your passkey shows who you are.",
     partial: "The notary is still searching. More records may appear here in a minute.",
     hide: "Hide my titles",
-    none: "Your passkey has no right in any record. If you own land or hold a mortgage, go to the register’s office once with an identity document, and it adds your passkey.",
+    none: "Your passkey has no right in any record. If you own land, hold a mortgage, or need the certificate of a birth that you did not declare here, go to the register’s office once with an identity document, and it adds your passkey.",
     more: (count: number): string => `Show more (${count} left)`,
     declare: "Declare a birth",
     declared: "A registrar must now register the birth. You have nothing to do until then.",

@@ -16,6 +16,8 @@ export const words = {
   nameHint: "A surname alone also finds other spellings of the name.",
   search: "Search",
   none: "Nobody of that name is without a passkey.",
+  lost: "They have lost their passkey. The new one counts after a period of notice.",
+  noneWithKey: "Nobody of that name has a passkey.",
   choose: "Which of these are theirs?",
   namesakes: "Other people may have the same name. Leave their records out.",
   record: (number: string): string => `Record ${number}`,

@@ -378,6 +378,13 @@ export const terms = {
       PUSHBACK: "The notary is busy. Try again in a minute.",
     },
   },
+  /** Births for whose registration nobody has applied yet. */
+  declared: {
+    heading: "Declared, and not yet registered",
+    text: "A clerk applies for the registration, and a registrar approves it.",
+    go: (number: string): string => `Apply to register ${number}`,
+    incomplete: "The notary is still reading this register, so births may be missing here.",
+  },
   /** Warnings about an application, for those whom they concern. */
   warnings: {
     DUPLICATE: "A similar person is already in the register. Make sure that it is not the same child.",
@@ -387,6 +394,7 @@ export const terms = {
     IDENTITY: "Check the person’s identity.",
     REPRESENTED:
       "People without a passkey do not approve this themselves. Check the paper or power of attorney of each.",
+    REMAINDER: "Part of the share stays with the person who has died. Check that no heir is missing.",
     RUNS_OUT: "It expires soon. Approvals are missing, and can be given until",
   },
 };

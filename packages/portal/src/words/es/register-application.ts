@@ -290,7 +290,7 @@ export const words: typeof en = {
       "Sus propiedades, los préstamos que ha concedido y los nacimientos que ha declarado. Su llave de acceso indica quién es usted.",
     partial: "El servicio sigue buscando. En un minuto pueden aparecer aquí más inscripciones.",
     hide: "Ocultar mis títulos",
-    none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
+    none: "Su llave de acceso no tiene derechos en ninguna inscripción. Si tiene una finca o una hipoteca a su favor, o necesita el certificado de un nacimiento que no declaró aquí, vaya una vez a la oficina con un documento de identidad, y allí añadirán su llave.",
     more: (count) => `Mostrar más (quedan ${count})`,
     declare: "Declarar un nacimiento",
     declared: "Ahora un registrador debe inscribir el nacimiento. Hasta entonces usted no tiene que hacer nada.",

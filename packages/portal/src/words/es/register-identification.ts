@@ -17,6 +17,8 @@ export const words: typeof en = {
   nameHint: "Con solo el apellido encuentra también otras formas del nombre.",
   search: "Buscar",
   none: "Nadie con ese nombre está sin llave de acceso.",
+  lost: "Ha perdido su llave de acceso. La nueva vale tras un plazo de aviso.",
+  noneWithKey: "Nadie con ese nombre tiene llave de acceso.",
   choose: "¿Cuáles son suyas?",
   namesakes: "Otras personas pueden llamarse igual. Deje fuera sus inscripciones.",
   record: (number) => `Inscripción ${number}`,

@@ -378,6 +378,12 @@ export const terms: typeof en = {
       PUSHBACK: "El servicio tiene demasiado trabajo. Inténtelo de nuevo en un minuto.",
     },
   },
+  declared: {
+    heading: "Declarados, y aún sin inscribir",
+    text: "Un funcionario solicita la inscripción, y un registrador la aprueba.",
+    go: (number) => `Solicitar la inscripción de ${number}`,
+    incomplete: "El servicio aún está leyendo este registro, así que pueden faltar nacimientos.",
+  },
   warnings: {
     DUPLICATE: "En el registro ya consta alguien parecido. Asegúrese de que no es la misma criatura.",
     REPEATED: "Una solicitud anterior pide lo mismo y sigue pendiente. Rechace esta si se envió dos veces.",
@@ -386,6 +392,7 @@ export const terms: typeof en = {
     IDENTITY: "Compruebe la identidad de la persona.",
     REPRESENTED:
       "Quienes no tienen llave de acceso no lo aprueban en persona. Compruebe el documento firmado o el poder de cada uno.",
+    REMAINDER: "Parte de la cuota sigue a nombre de la persona fallecida. Compruebe que no falta ningún heredero.",
     RUNS_OUT: "Vence pronto. Faltan aprobaciones, que se pueden dar hasta el",
   },
 };

@@ -64,6 +64,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get(`${register}/search`, `${register}/records/:number/map`, `${register}/applications`),
       ...get(
         `${register}/own-records`,
+        `${register}/declared`,
         `${register}/news`,
         `${register}/feed.atom`,
         `${register}/records/:number/feed.atom`,

@@ -27,39 +27,52 @@ const mostParties = 1000;
 /**
  * Finds the parties without a key whose names contain the words of `name`. People decide which of them are the same
  * person.
+ * @param isLost finds the parties with a key instead, for somebody who has lost theirs
  */
-export async function findUnidentified(context: ReadContext, rules: Rules, name: string): Promise<Unidentified> {
+export async function findUnidentified(
+  context: ReadContext,
+  rules: Rules,
+  name: string,
+  isLost: boolean,
+): Promise<Unidentified> {
   const { register } = rules;
   const isComplete = await context.words.catchUp(register);
   const parties: NamedParty[] = [];
   for await (const found of searchByWords(context, register, name, ["names"], Number.POSITIVE_INFINITY)) {
     if (parties.filter(({ pending }) => pending === undefined).length >= mostParties) return { parties, more: true };
     for (const record of found.filter(({ state }) => rules.held.includes(state)))
-      parties.push(...(await findIn(context, record, wordsOf(name)).catch(skipMismatch([]))));
+      parties.push(...(await findIn(context, record, wordsOf(name), isLost).catch(skipMismatch([]))));
   }
   return { parties, ...(!isComplete && { incomplete: true }) };
 }
 
-async function findIn(context: ReadContext, record: RecordState, typed: readonly string[]): Promise<NamedParty[]> {
+async function findIn(
+  context: ReadContext,
+  record: RecordState,
+  typed: readonly string[],
+  isLost: boolean,
+): Promise<NamedParty[]> {
   const { register, number, holders, entries } = record;
   const [{ names, fields }, [waiting]] = await Promise.all([
     openTexts(context, [record], ["all"]).then((textsOf) => textsOf(record)),
     context.reader.listWaiting(register, [number]),
   ]);
-  return [...partiesOf(record)].filter(isByName).flatMap((party) => {
-    const name = names.get(party) ?? "";
-    if (!hasWords(wordsOf(name), typed)) return [];
-    return {
-      record: number,
-      party,
-      name,
-      sameName: wordsOf(name).sort().join() === typed.toSorted().join(),
-      holder: holders.some((one) => one.party === party),
-      entries: entries.filter((one) => one.party === party).map(({ kind }) => kind),
-      ...(fields[0] !== undefined && { place: fields[0] }),
-      ...(waiting !== undefined && { pending: waiting.number }),
-    };
-  });
+  return [...partiesOf(record)]
+    .filter((party) => isByName(party) !== isLost)
+    .flatMap((party) => {
+      const name = names.get(party) ?? "";
+      if (!hasWords(wordsOf(name), typed)) return [];
+      return {
+        record: number,
+        party,
+        name,
+        sameName: wordsOf(name).sort().join() === typed.toSorted().join(),
+        holder: holders.some((one) => one.party === party),
+        entries: entries.filter((one) => one.party === party).map(({ kind }) => kind),
+        ...(fields[0] !== undefined && { place: fields[0] }),
+        ...(waiting !== undefined && { pending: waiting.number }),
+      };
+    });
 }
 
 /**

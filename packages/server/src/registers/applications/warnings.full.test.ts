@@ -72,3 +72,18 @@ test("a sale that somebody applies for twice is pointed out on the second applic
   assert.deepEqual(await warningsOf(different), []);
   assert.deepEqual(await warningsOf(second), [`REPEATED Application ${first.application} requests the same change.`]);
 });
+
+test("an inheritance that leaves a share with the person who has died is pointed out", async (t) => {
+  const { registrar, apply, ownTitle } = await startRegister(t);
+  const [owner, first, second] = [person(), person(), person()];
+  await ownTitle("1", owner);
+  const warningsOf = async (part: number): Promise<string[] | undefined> => {
+    const change = [first, second].map(
+      ({ party }): Change => ({ verb: "move", from: { party: owner.party }, to: { party }, share: [1, part] }),
+    );
+    const { application } = await apply({ record: "1", name: "inherit", change }, first);
+    return (await registrar.application("land", application)).warnings?.map(({ message }) => message);
+  };
+  assert.deepEqual(await warningsOf(3), ["1/3 stays with the holder who has died. Check that no heir is missing."]);
+  assert.deepEqual(await warningsOf(2), []);
+});

@@ -7,6 +7,7 @@ import {
   type RecordState,
   type Rules,
   type Step,
+  sharesKept,
   valuesIn,
 } from "@attestry/core/register";
 import type { ReadContext } from "../state/context.ts";
@@ -37,6 +38,7 @@ const finders: Readonly<Record<WarningCode, Find>> = {
   LATE: lateWarnings,
   IDENTITY: identityWarnings,
   REPRESENTED: representationWarnings,
+  REMAINDER: remainderWarnings,
   CHARGE: chargeWarnings,
   RUNS_OUT: timeWarnings,
 };
@@ -115,6 +117,15 @@ async function likenessWarnings({ rules, step, read, reader }: Warned): Promise<
   if (rules.held.length > 0 || to === undefined || to === record?.state) return [];
   const records = await reader.findAlike(step.register, step.record, step.at.number);
   return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
+}
+
+/** Warns of a share that stays with somebody who has died, as when an heir was left out. */
+async function remainderWarnings({ rules, step, read }: Warned): Promise<ApplicationWarning[]> {
+  const record = rules.steps[step.name]?.ground === "death" ? await read(step.record) : undefined;
+  return sharesKept(record?.holders ?? [], step.change).map((share) => ({
+    code: "REMAINDER",
+    message: `${share.join("/")} stays with the holder who has died. Check that no heir is missing.`,
+  }));
 }
 
 /** Warns of each charge that stays on the record in a transfer, since the buyer takes it over. */

@@ -8,7 +8,7 @@ import type { Case, Casework } from "../casework.ts";
 import type { Registers } from "../registers.ts";
 import { accountOf, security, tags, viewerOf } from "./access.ts";
 import { type ApplicationParams, applicationParams, applicationSchema } from "./application-schemas.ts";
-import { incomplete } from "./schemas.ts";
+import { incomplete, searchAnswer } from "./schemas.ts";
 import {
   behind,
   hash,
@@ -82,7 +82,7 @@ export async function addRegisterCasework(
   registers: Registers,
   casework: Casework,
 ): Promise<void> {
-  app.get<{ Params: RegisterParams; Querystring: { name: string } }>("/v1/registers/:register/parties", {
+  app.get<{ Params: RegisterParams; Querystring: { name: string; key?: "lost" } }>("/v1/registers/:register/parties", {
     config: { permission: "register:read" },
     schema: {
       tags,
@@ -90,10 +90,33 @@ export async function addRegisterCasework(
       description: "About 1,000 at most. Namesakes are listed too.",
       security,
       params: registerParams,
-      querystring: Type.Object({ name: text }, strict),
+      querystring: Type.Object(
+        {
+          name: text,
+          key: Type.Optional(Type.Literal("lost", { description: "Finds the parties who have a key instead" })),
+        },
+        strict,
+      ),
       response: { 200: unidentified, ...failures },
     },
-    handler: (request) => casework.unidentified(request.params.register, request.query.name, accountOf(request)),
+    handler: (request) =>
+      casework.unidentified(
+        request.params.register,
+        request.query.name,
+        accountOf(request),
+        request.query.key === "lost",
+      ),
+  });
+
+  app.get<{ Params: RegisterParams }>("/v1/registers/:register/declared", {
+    schema: {
+      tags,
+      summary: "List the declared births for whose registration nobody has applied",
+      description: "At most 100. For registrars, auditors, and officials who show a pass; empty for everybody else.",
+      params: registerParams,
+      response: { 200: searchAnswer, ...failures },
+    },
+    handler: async (request) => casework.declared(request.params.register, await viewerOf(registers, request)),
   });
 
   app.get<{ Params: ApplicationParams }>(`${application}/documents`, {

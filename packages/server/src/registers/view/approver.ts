@@ -40,6 +40,7 @@ export function warningsFor(rules: Rules, { step, approvals }: Application, rela
     LATE: examines && isGranted(grants, "application"),
     IDENTITY: examines,
     REPRESENTED: examines || isParty,
+    REMAINDER: examines || isParty,
     // A buyer may open the application by its link alone, without a pass, and must still be warned of charges.
     CHARGE: isStaff || (coversDecisions(grants) && isWithheld !== true),
     RUNS_OUT: examines || isParty,

@@ -4,7 +4,15 @@
  */
 
 import { recordStateOf } from "@attestry/core/client";
-import { commitStep, isForOthers, type Missing, notifiedRecord, type Party, preview } from "@attestry/core/register";
+import {
+  commitStep,
+  isDeclared,
+  isForOthers,
+  type Missing,
+  notifiedRecord,
+  type Party,
+  preview,
+} from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageProps } from "../../../page.ts";
@@ -18,6 +26,7 @@ import { Certificate } from "../certificate.tsx";
 import { Changes } from "../changes.tsx";
 import { afterwards, Compared } from "../compared.tsx";
 import type { ApplicationWords } from "../context.ts";
+import { Declared } from "../declared.tsx";
 import { Freezes } from "../freezes.tsx";
 import { HandOver } from "../hand-over.tsx";
 import { readRoute, readValues, recordHref } from "../hrefs.ts";
@@ -177,6 +186,9 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         <Next {...telling} application={application} rules={rules} applicant={step.applicant} />
       </Progress>
       {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
+      {application.state === "registered" && record && isDeclared(record) && (
+        <Declared terms={terms} only={record.number} />
+      )}
       {application.state === "registered" && isForOthers(step) && <Freezes terms={terms} links={record?.links} />}
       {isOpen && (
         <Warnings

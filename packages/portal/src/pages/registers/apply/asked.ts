@@ -7,6 +7,7 @@ import {
   hashOfValue,
   isByName,
   isRepresented,
+  mayNameTaker,
   nameFieldOf,
   type Party,
   parseMoney,
@@ -32,7 +33,7 @@ export function readDraft(draft: Draft, given: Form): Asked {
       return hashOfValue(salt, field, value);
     },
     partyOf({ code, name }) {
-      const isUnkeyed = isRepresented(given.form.rule) && code.trim() === "" && tidyText(name) !== "";
+      const isUnkeyed = mayNameTaker(given.form.rule) && code.trim() === "" && tidyText(name) !== "";
       return isUnkeyed ? sheet.hashed(partyField, tidyText(name)) : readParty(code);
     },
   };

@@ -1,5 +1,5 @@
 /** Form parts for shares: who gives one to whom, and who holds a new record. */
-import { isRepresented } from "@attestry/core/register";
+import { isRepresented, mayNameTaker } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
@@ -13,7 +13,7 @@ import { readParty, readShare } from "./typed.ts";
 
 export function MovePart({ words, form, people, draft, own, wrong, change }: PartWithPeopleProps): VNode {
   const { terms } = words;
-  const apply = isRepresented(form.rule)
+  const apply = mayNameTaker(form.rule)
     ? { ...words.apply, codeHint: words.apply.codeHintForRepresented }
     : words.apply;
   const taker = takerOf(form.rule);

@@ -1,6 +1,6 @@
 /** The page on which a registrar identifies a person or bank once, for all their titles and charges. */
 import { type NamedParty, recordStateOf } from "@attestry/core/client";
-import { draftIdentification, type Party, type Rules, stepHash } from "@attestry/core/register";
+import { draftIdentification, isByName, type Party, type Rules, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
@@ -27,11 +27,18 @@ type Words = typeof en;
 
 export function Page({ words, route }: PageProps<Words>): VNode {
   const { register } = readRoute(route);
-  const name = route.query.get("name") ?? "";
+  const [name, isLost] = [route.query.get("name") ?? "", route.query.has("lost")];
   return (
     <Staff words={words} needs={["register:decide"]} name="registers">
       {(session) => (
-        <Find key={`${register} ${name}`} words={words} register={register} name={name} session={session} />
+        <Find
+          key={`${register} ${isLost} ${name}`}
+          isLost={isLost}
+          words={words}
+          register={register}
+          name={name}
+          session={session}
+        />
       )}
     </Staff>
   );
@@ -41,20 +48,26 @@ interface FindProps {
   readonly words: Words;
   readonly register: string;
   readonly name: string;
+  /** Whether the person has a passkey in their records, and has lost it. */
+  readonly isLost: boolean;
   readonly session: Session;
 }
 
 function Find(props: FindProps): VNode {
-  const { words, register, name } = props;
+  const { words, register, name, isLost } = props;
   const { navigate } = useShell();
   const [typed, setTyped] = useState(name);
+  const [saysLost, setSaysLost] = useState(isLost);
   const { value, problem } = useRemote(async () => {
     if (name === "") return undefined;
-    return { rules: await fetchRules(register), ...(await whenIndexed(() => registers.unidentified(register, name))) };
+    return {
+      rules: await fetchRules(register),
+      ...(await whenIndexed(() => registers.unidentified(register, name, isLost))),
+    };
   }, name);
   const search = (event: Event): void => {
     event.preventDefault();
-    navigate(identificationHref(register, typed.trim()));
+    navigate(identificationHref(register, typed.trim(), saysLost));
   };
   return (
     <div class="registers">
@@ -65,6 +78,16 @@ function Find(props: FindProps): VNode {
       <p class="intro">{words.intro}</p>
       <form class="begin" onSubmit={search}>
         <TextField id="name" label={words.name} hint={words.nameHint} value={typed} onInput={setTyped} />
+        <div class="choices">
+          <label>
+            <input
+              type="checkbox"
+              checked={saysLost}
+              onChange={({ currentTarget }) => setSaysLost(currentTarget.checked)}
+            />
+            <span>{words.lost}</span>
+          </label>
+        </div>
         <div class="buttons">
           <button type="submit" class="usa-button usa-button--outline">
             {words.search}
@@ -74,7 +97,7 @@ function Find(props: FindProps): VNode {
       {problem && <Problem error={problem} />}
       <p role="status">
         {name !== "" && !value && !problem && words.loading}
-        {value?.parties.length === 0 && words.none}
+        {value?.parties.length === 0 && (isLost ? words.noneWithKey : words.none)}
       </p>
       {value !== undefined && value.parties.length > 0 && <Choose {...props} {...value} />}
     </div>
@@ -88,10 +111,11 @@ interface ChooseProps extends FindProps {
 
 /**
  * The parties whose name is exactly the one searched for. If two of them hold the same record, both are left out, since
- * they may be father and son.
+ * they may be father and son. So are parties with different keys, who may be namesakes.
  */
 function likely(parties: readonly NamedParty[]): Party[] {
   const same = parties.filter(({ sameName, pending }) => sameName && pending === undefined);
+  if (new Set(same.map(({ party }) => party).filter((party) => !isByName(party))).size > 1) return [];
   const isAlone = (one: NamedParty): boolean =>
     !one.holder || !same.some((other) => other !== one && other.holder && other.record === one.record);
   return same.filter(isAlone).map(({ party }) => party);

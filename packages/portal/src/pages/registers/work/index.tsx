@@ -12,6 +12,7 @@ import { useRemote } from "../../../remote.ts";
 import { useShell } from "../../../shell.ts";
 import type { words as en } from "../../../words/en/register-work.ts";
 import { fetchRules, registers } from "../api.ts";
+import { Declared } from "../declared.tsx";
 import {
   applicationHref,
   applyHref,
@@ -109,6 +110,7 @@ function Work({ words: usual, route }: PageProps<Words>): VNode {
           </a>
         </p>
       )}
+      {register === "births" && <Declared terms={words.terms} />}
       <Unlisted words={words} register={register} rules={rules} />
       <Proposals words={words} register={register} />
       <Begin words={words} register={register} rules={rules} />

@@ -1,0 +1,39 @@
+// A birth through the command line, in which each person is told what to do next and has only their own key.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+
+test("a declared birth stays on the work list until it is registered, and its parent can order the certificate", async (t) => {
+  const [home, office] = [temporaryHome(t), temporaryHome(t)];
+  const { url, data } = await startNotary(t, office, ["--no-ledger"]);
+  const as = async (who: string, ...words: string[]): Promise<string> => {
+    const { stdout, stderr } = await run(["register", ...words, "--key", `${who}.pem`, "--server", url], { home });
+    return stdout + stderr;
+  };
+  for (const name of ["clerk", "officer", "mother", "stranger"])
+    await run(["key", "new", "--out", `${name}.pem`, "--no-passphrase"], { home });
+  const admin = ["--server", url, "--data", data];
+  await run(["register", "appoint", "births", "clerk=clerk.pem", "officer=officer.pem", ...admin], { home });
+  const { values } = await runJson(["token", "add", "Olga", "--role", "registrar", ...admin], { home });
+  writeFileSync(join(home, "registrar.token"), values[0]?.token, { mode: 0o600 });
+  writeFileSync(join(home, "id.pdf"), "a passport");
+
+  await as("mother", "apply", "births", "B1", "declare", "--set", "name=Ana Diaz", "date-of-birth=2020-11-02");
+  assert.match(await as("clerk", "approve", "births", "1"), /now declared.*register apply births B1 register/s);
+  assert.match(await as("clerk", "work", "births"), /^Declared, and not yet registered.*\n +B1\n/m);
+  const token = ["--token-file", "registrar.token"];
+  assert.match(await as("officer", "work", "births", ...token), /B1 {2}Ana Diaz/);
+  for (const who of ["stranger", "mother"]) assert.doesNotMatch(await as(who, "work", "births"), /B1/);
+
+  await as("clerk", "apply", "births", "B1", "register");
+  assert.doesNotMatch(await as("clerk", "work", "births"), /Declared/);
+  assert.doesNotMatch(await as("officer", "approve", "births", "2", "--dry-run"), /Ana Diaz/);
+  assert.match(await as("officer", "approve", "births", "2", ...token), /name: Ana Diaz; date-of-birth: 2020-11-02/);
+  assert.doesNotMatch(await as("clerk", "work", "births"), /B1/);
+
+  const certify = ["apply", "births", "B1", "certify", "--instrument", "id.pdf"];
+  assert.match(await as("stranger", ...certify), /no record B1.*ask a clerk for the step "entitle"/);
+  assert.match(await as("mother", ...certify), /still to approve: somebody in office as clerk/);
+});

@@ -1,0 +1,38 @@
+/** Prints where an application stands, and who must do what next. */
+import { decodeBase64Url } from "@attestry/core";
+import type { ApplicationState } from "@attestry/core/client";
+import { parseStep } from "@attestry/core/register";
+import type { ExitCode } from "../command.ts";
+import { warnIfBehind } from "../settings/behind.ts";
+import { type Output, plain } from "../terminal/output.ts";
+import { type ApplicationWords, wordsFor } from "./words.ts";
+
+export function print(state: ApplicationState, output: Output, words: ApplicationWords = wordsFor([])): ExitCode {
+  const { application, record, state: is, reason, message, missing = [], until, step } = state;
+  output.value(state);
+  warnIfBehind(state, output);
+  const colour = is === "refused" ? "red" : is === "registered" ? "green" : "yellow";
+  output.line(
+    `Application ${application} on ${plain(record)}: ${output.style(colour, is)}. ${reason === "APPROVALS" ? "" : plain(message)}`.trimEnd(),
+  );
+  // Leave out blocking entries that no approval can override. Only another step can end those, and the application's
+  // message names that step.
+  const approvals = missing.filter(
+    ({ as, party, entry }) => entry === undefined || party !== undefined || as === "order",
+  );
+  for (const [at, one] of approvals.entries())
+    output.line(
+      `  ${words.isChoice(one, approvals[at - 1]) ? "or instead" : "still to approve"}: ${plain(words.missing(one))}`,
+    );
+  if (reason === "APPROVALS" && words.vacancies) output.line(`  ${plain(words.vacancies)}`);
+  if (is === "registered" && words.certificate) output.line(`  The certificate: ${plain(words.certificate)}`);
+  if (is === "registered" && words.leaves !== undefined)
+    output.line(`  ${plain(record)} is now ${plain(words.leaves)}.`);
+  if (is === "registered" && words.next) output.line(`  ${plain(words.next)}`);
+  if (is !== "waiting" && is !== "received") return is === "refused" ? 1 : 0;
+  if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
+  const { register } = parseStep(decodeBase64Url(step));
+  if (approvals.length > 0 || is === "received")
+    output.line(`  each with: attestry register approve ${plain(register)} ${application} --key KEY.pem`);
+  return 0;
+}
