@@ -21,7 +21,15 @@ const utf8Encoder = new TextEncoder();
 const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function encodeUtf8(text: string): Uint8Array {
-  return utf8Encoder.encode(text);
+  if (typeof text !== "string" || text.length > 64) return utf8Encoder.encode(text);
+  // V8 keeps up to 64 bytes in its heap, but the encoder always allocates outside of it, which takes several times as long.
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < bytes.length; at++) {
+    const unit = text.charCodeAt(at);
+    if (unit > 0x7f) return utf8Encoder.encode(text);
+    bytes[at] = unit;
+  }
+  return bytes;
 }
 
 /** @throws the given code when the bytes are not valid UTF-8. */
@@ -43,18 +51,27 @@ export function encodeHex(bytes: Uint8Array): string {
 
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
 export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): Uint8Array {
-  if (text.length % 2 === 1 || /[^0-9a-f]/.test(text))
-    throw new AttestryError(code, "The text is not lower-case hexadecimal.");
+  if (typeof text !== "string" || text.length % 2 === 1) throw notHex(code);
   // V8 keeps up to 64 bytes in its heap, but `fromHex` always allocates outside of it, which takes several times as long.
-  if (hasNativeCodecs && text.length > 128) return Uint8Array.fromHex(text);
+  if (hasNativeCodecs && text.length > 128 && !/[^0-9a-f]/.test(text)) return Uint8Array.fromHex(text);
   const bytes = new Uint8Array(text.length / 2);
-  for (let at = 0; at < bytes.length; at++) bytes[at] = 16 * hexDigitAt(text, 2 * at) + hexDigitAt(text, 2 * at + 1);
+  for (let at = 0; at < bytes.length; at++) {
+    const byte = (hexDigitAt(text, 2 * at) << 4) | hexDigitAt(text, 2 * at + 1);
+    if (byte < 0) throw notHex(code);
+    bytes[at] = byte;
+  }
   return bytes;
 }
 
+/** By character code: the digit's value, or -1. */
+const hexDigits = new Int8Array(128).map((_, unit) => "0123456789abcdef".indexOf(String.fromCharCode(unit)));
+
 function hexDigitAt(text: string, at: number): number {
-  const unit = text.charCodeAt(at);
-  return unit <= 0x39 ? unit - 0x30 : unit - 0x57; // "0" is 0x30, and "a" is 0x61
+  return hexDigits[text.charCodeAt(at)] ?? -1;
+}
+
+function notHex(code: ErrorCode): AttestryError {
+  return new AttestryError(code, "The text is not lower-case hexadecimal.");
 }
 
 export function encodeBase64(bytes: Uint8Array): string {

@@ -68,8 +68,21 @@ function digestFrom(text: string): Uint8Array {
   return bytes;
 }
 
+/**
+ * V8 keeps up to 64 bytes in its heap, and moves them to a new buffer when Node reads them. Copying them into one of
+ * these views, which has their length, takes a fraction of that time.
+ */
+const shortInput = new ArrayBuffer(64);
+const shortInputs = Array.from({ length: 65 }, (_, length) => new Uint8Array(shortInput, 0, length));
+
+function sha256(data: Uint8Array): Uint8Array {
+  const copy = data instanceof Uint8Array ? shortInputs[data.length] : undefined;
+  copy?.set(data);
+  return digestFrom(hash("sha256", copy ?? data, "latin1"));
+}
+
 export const provider: CryptoProvider = strictProvider({
-  sha256: (data: Uint8Array): Uint8Array => digestFrom(hash("sha256", data, "latin1")),
+  sha256,
 
   createSha256(): Sha256 {
     const state = createHash("sha256");

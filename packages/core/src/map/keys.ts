@@ -59,7 +59,7 @@ const idLength = 32;
  * newest.
  */
 export function withEntry(list: Uint8Array | undefined, index: number, toBeSigned: Uint8Array): Uint8Array | undefined {
-  const tag = sha256(toBeSigned).subarray(0, tagLength);
+  const tag = sha256(toBeSigned).slice(0, tagLength);
   const before = list ?? new Uint8Array();
   for (let at = indexLength; at < before.length; at += listedLength)
     if (before[at] === tag[0] && equalBytes(before.subarray(at, at + tagLength), tag)) return undefined;

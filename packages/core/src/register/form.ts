@@ -88,10 +88,12 @@ export function list<T>(form: Form<T>, most = 4096): Form<readonly T[]> {
 /** A map with exactly these keys. */
 export function map<T extends object>(forms: { readonly [K in keyof T]-?: Form<T[K]> }): Form<T> {
   const members = Object.entries(forms) as [string & keyof T, Form<unknown>][];
+  // In the order of deterministic CBOR, so that the writer need not sort each map.
+  const sorted = members.toSorted(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
   return {
     write: (value) => {
       const written: CborMap = new Map();
-      for (const [key, form] of members) {
+      for (const [key, form] of sorted) {
         const item = form.write(value[key]);
         if (item !== undefined) written.set(key, item);
       }
