@@ -55,6 +55,8 @@ export interface LogStateOptions extends ProvedSource {
 const nothing: Covered = { size: 0, rootHash: emptyRoot };
 /** The delay between a change and its saving, in milliseconds. */
 const saveDelay = 5000;
+/** While the log keeps growing, the map is saved only after this many delays: saving rewrites most of its file. */
+const delaysWhileBusy = 6;
 /** Buckets that are hashed without a pause. */
 const hashedAtOnce = 128;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
@@ -75,6 +77,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
   const lock = createLock();
   let timer: NodeJS.Timeout | undefined;
   let isSaved = true;
+  let delays = 0;
   let isClosed = false;
 
   /** Runs changes to the map or its file one at a time. A change is repeated if the file turns out to be damaged. */
@@ -116,6 +119,7 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
 
   /** A map that cannot be saved, as on a full disk, still serves from memory. */
   async function save(): Promise<void> {
+    delays = 0;
     if (isSaved) return;
     await file.save(covered).then(() => {
       isSaved = true;
@@ -135,7 +139,10 @@ export async function openLogState(options: LogStateOptions): Promise<OpenLogSta
       return isClosed || map.hashAhead(hashedAtOnce);
     };
     while (head().size === size && !(await change(hashSome))) await nextTurn();
-    if (head().size !== size) tidyLater();
+    if (head().size !== size) {
+      tidyLater();
+      if (++delays < delaysWhileBusy) return;
+    }
     await change(async () => (isClosed ? undefined : save()));
   }
 

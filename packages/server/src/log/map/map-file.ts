@@ -5,8 +5,10 @@
  */
 import { rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
 import { type BucketStore, bucketCount } from "@attestry/core/map";
+import { createBucketCache } from "./bucket-cache.ts";
 
 /** The part of the log that a map was built from. */
 export interface Covered {
@@ -32,8 +34,10 @@ const hashLength = 32;
 const slotLength = 2 * hashLength;
 const [empty, unhashed, hashed] = [0, 1, 2];
 
-/** The limit in bytes on cached buckets, and separately on unsaved ones. */
-const cacheBytes = 8 * 2 ** 20;
+/** The limits in bytes on all buckets in memory, and on the unsaved ones among them. */
+const [cacheBytes, unsavedBytes] = [24 * 2 ** 20, 20 * 2 ** 20];
+/** Buckets that are saved without a pause. */
+const savedAtOnce = 1024;
 
 const schema = `
   CREATE TABLE IF NOT EXISTS bucket (number INTEGER PRIMARY KEY, leaves BLOB NOT NULL);
@@ -100,10 +104,11 @@ function createMapFile(
   const part = (bucket: number, at: number, length = hashLength): Uint8Array =>
     slots.subarray(bucket * slotLength + at, bucket * slotLength + at + length);
   const states = covered === undefined ? new Uint8Array(bucketCount) : statesOf(slots);
-  const cached = new Map<number, Uint8Array>();
-  const unsaved = new Map<number, Uint8Array>();
+  /** The lengths of the unsaved buckets. */
+  const unsaved = new Map<number, number>();
+  const cache = createBucketCache(cacheBytes, (bucket) => unsaved.has(bucket));
   const changedSlots = new Set<number>();
-  const bytes = { cached: 0, unsaved: 0 };
+  let unsavedSize = 0;
 
   function load(bucket: number): Uint8Array {
     let leaves: unknown;
@@ -114,28 +119,21 @@ function createMapFile(
     }
     if (!(leaves instanceof Uint8Array) || !equalBytes(sha256(leaves), part(bucket, 0)))
       throw new DamagedMapError(`Bucket ${bucket} of the map was changed on the disk.`);
-    if (bytes.cached > cacheBytes) {
-      cached.clear(); // keys are random, so any bucket can be evicted
-      bytes.cached = 0;
-    }
-    cached.set(bucket, leaves);
-    bytes.cached += leaves.length;
+    cache.set(bucket, leaves);
     return leaves;
   }
 
   return {
     covered,
     get isFull() {
-      return bytes.unsaved > cacheBytes;
+      return unsavedSize > unsavedBytes;
     },
     has: (bucket) => states[bucket] !== empty,
-    read: (bucket) =>
-      states[bucket] === empty ? new Uint8Array() : (unsaved.get(bucket) ?? cached.get(bucket) ?? load(bucket)),
+    read: (bucket) => (states[bucket] === empty ? new Uint8Array() : (cache.get(bucket) ?? load(bucket))),
     write(bucket, leaves) {
-      bytes.unsaved += leaves.length - (unsaved.get(bucket)?.length ?? 0);
-      bytes.cached -= cached.get(bucket)?.length ?? 0;
-      cached.delete(bucket);
-      unsaved.set(bucket, leaves);
+      unsavedSize += leaves.length - (unsaved.get(bucket) ?? 0);
+      unsaved.set(bucket, leaves.length);
+      cache.set(bucket, leaves);
       changedSlots.add(bucket);
       states[bucket] = unhashed;
       slots.fill(0, bucket * slotLength + hashLength, (bucket + 1) * slotLength);
@@ -147,15 +145,18 @@ function createMapFile(
       states[bucket] = hashed;
     },
     async save(now) {
-      for (const [bucket, leaves] of unsaved) part(bucket, 0).set(sha256(leaves));
-      const signature = (await signer?.sign(toBeSigned(now, slots))) ?? new Uint8Array(1);
       database.exec("BEGIN IMMEDIATE");
       try {
-        for (const bucket of Uint16Array.from(changedSlots).sort()) {
-          const leaves = unsaved.get(bucket);
-          if (leaves !== undefined) putBucket.run(bucket, leaves);
+        for (const [at, bucket] of Uint16Array.from(changedSlots).sort().entries()) {
+          if (at % savedAtOnce === savedAtOnce - 1) await nextTurn(); // lets requests run
+          if (unsaved.has(bucket)) {
+            const leaves = cache.get(bucket) as Uint8Array;
+            part(bucket, 0).set(sha256(leaves));
+            putBucket.run(bucket, leaves);
+          }
           putSlot.run(bucket, part(bucket, 0, slotLength));
         }
+        const signature = (await signer?.sign(toBeSigned(now, slots))) ?? new Uint8Array(1);
         putSaved.run(now.size, now.rootHash, signature);
         database.exec("COMMIT");
       } finally {
@@ -163,7 +164,7 @@ function createMapFile(
       }
       unsaved.clear();
       changedSlots.clear();
-      bytes.unsaved = 0;
+      unsavedSize = 0;
     },
     close: () => database.close(),
   };

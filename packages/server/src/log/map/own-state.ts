@@ -156,7 +156,7 @@ export function createOwnState(log: LogState, keys: readonly PublicKey[], curren
 
 /** Computes the fact's next version, with its one-time name and masked value. Unlike `Facts`, it needs no map. */
 export function nextFact(secret: Uint8Array, fact: Pick<Fact, "name" | "version">, value: Uint8Array): StatedFact {
-  const { oneTimeName, mask } = nextVersions.get(fact) ?? blind(secret, fact.name, fact.version + 1);
+  const { oneTimeName, mask } = blind(secret, fact.name, fact.version + 1);
   return { name: oneTimeName, value: masked(value, mask) };
 }
 
@@ -190,22 +190,13 @@ function findFact(
   return first;
 }
 
-type Blinded = ReturnType<typeof blind>;
-
-/**
- * Caches the first unused version of each fact that was read. The search has already computed it, and a write needs it.
- */
-const nextVersions = new WeakMap<object, Blinded>();
-
 /** Versions have no gaps, so the newest is found by doubling, then halving. */
 function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, name: string): Fact {
   let newest: Fact = { name, version: 0, value: undefined, index: undefined };
-  let next: Blinded | undefined;
   const exists = (version: number): boolean => {
     const blinded = blind(secret, name, version);
     const found = findFact(map, own, blinded.oneTimeName);
-    if (found === undefined) next = blinded;
-    else newest = { name, version, value: masked(found.value, blinded.mask), index: found.index };
+    if (found !== undefined) newest = { name, version, value: masked(found.value, blinded.mask), index: found.index };
     return found !== undefined;
   };
   let absent = 1;
@@ -214,7 +205,6 @@ function readFact(map: MapReader, own: readonly OwnKey[], secret: Uint8Array, na
     const middle = Math.floor((absent + newest.version) / 2);
     if (!exists(middle)) absent = middle;
   }
-  nextVersions.set(newest, next as Blinded);
   return newest;
 }
 
@@ -230,5 +220,7 @@ function blind(secret: Uint8Array, name: string, version: number): { oneTimeName
 }
 
 function masked(value: Uint8Array, mask: Uint8Array): Uint8Array {
-  return mask.map((byte, at) => byte ^ (value[at] as number));
+  const bytes = new Uint8Array(mask.length);
+  for (let at = 0; at < bytes.length; at++) bytes[at] = (mask[at] as number) ^ (value[at] as number);
+  return bytes;
 }

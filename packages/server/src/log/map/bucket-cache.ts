@@ -1,0 +1,85 @@
+/**
+ * The map's buckets in memory, packed into large blocks. An array for each of 65,536 buckets would take as much memory
+ * again as their content, and slow down every garbage collection. Bytes in a block are never overwritten, so a bucket
+ * that was returned stays as it is.
+ */
+import { bucketCount } from "@attestry/core/map";
+
+export interface BucketCache {
+  get(bucket: number): Uint8Array | undefined;
+  /** Stores a copy. */
+  set(bucket: number, bytes: Uint8Array): void;
+}
+
+interface Block {
+  readonly bytes: Uint8Array;
+  /** The buckets that were written to it. Some have a newer copy in a later block. */
+  readonly buckets: number[];
+  used: number;
+}
+
+const blockLength = 2 ** 18;
+
+/**
+ * @param limit in bytes. Beyond it, the buckets that were stored longest ago are dropped.
+ * @param mustStay whether a bucket may not be dropped, even beyond the limit
+ */
+export function createBucketCache(limit: number, mustStay: (bucket: number) => boolean): BucketCache {
+  /** The oldest first. */
+  const blocks: Block[] = [];
+  const blockOf = new Array<Block | undefined>(bucketCount).fill(undefined);
+  const [offsets, lengths] = [new Uint32Array(bucketCount), new Uint32Array(bucketCount)];
+  let [size, allocated] = [0, 0];
+
+  function get(bucket: number): Uint8Array | undefined {
+    const offset = offsets[bucket] as number;
+    return blockOf[bucket]?.bytes.subarray(offset, offset + (lengths[bucket] as number));
+  }
+
+  function drop(bucket: number): void {
+    size -= lengths[bucket] as number;
+    lengths[bucket] = 0;
+    blockOf[bucket] = undefined;
+  }
+
+  function append(bucket: number, bytes: Uint8Array): void {
+    let block = blocks.at(-1);
+    if (block === undefined || block.used + bytes.length > block.bytes.length) {
+      block = { bytes: new Uint8Array(Math.max(blockLength, bytes.length)), buckets: [], used: 0 };
+      blocks.push(block);
+      allocated += block.bytes.length;
+    }
+    block.bytes.set(bytes, block.used);
+    block.buckets.push(bucket);
+    size += bytes.length - (lengths[bucket] as number);
+    blockOf[bucket] = block;
+    offsets[bucket] = block.used;
+    lengths[bucket] = bytes.length;
+    block.used += bytes.length;
+  }
+
+  /** Moves the buckets that stay to the newest block. */
+  function freeOldest(): void {
+    const oldest = blocks.shift() as Block;
+    allocated -= oldest.bytes.length;
+    for (const bucket of oldest.buckets) {
+      if (blockOf[bucket] !== oldest) continue;
+      if (size > limit && !mustStay(bucket)) drop(bucket);
+      else append(bucket, get(bucket) as Uint8Array);
+    }
+  }
+
+  /** Replaced buckets may take a third as much memory as current ones. */
+  const isTooLarge = (): boolean => size > limit || allocated > (4 / 3) * size + 2 * blockLength;
+
+  return {
+    get,
+    set(bucket, bytes) {
+      const before = allocated;
+      append(bucket, bytes);
+      // At most eight blocks for each new one, since freeing a block gains nothing if all its buckets must stay.
+      const most = allocated === before ? 0 : Math.min(8, blocks.length - 1);
+      for (let freed = 0; freed < most && isTooLarge(); freed++) freeOldest();
+    },
+  };
+}
