@@ -13,6 +13,7 @@ import {
   signStatement,
   thumbprintUri,
 } from "@attestry/core";
+import { withSigningThread } from "../keys/batch-signer.ts";
 import { openOrCreateSigner } from "../keys/file-signer.ts";
 import { readOwnKeys } from "../keys/own-keys.ts";
 import { createSeal, createSealCheck, type IsSealed, type SealedContent } from "../keys/seal.ts";
@@ -84,7 +85,7 @@ export interface NotaryIssuerParts {
  */
 export async function openNotaryIssuer(parts: NotaryIssuerParts): Promise<NotaryIssuer> {
   const { notary, path, passphrase, now } = parts;
-  const signer = await openOrCreateSigner(path, { passphrase });
+  const signer = withSigningThread(await openOrCreateSigner(path, { passphrase }));
   const { publicKey } = signer;
   const readKeys = (): Promise<PublicKey[]> => readOwnKeys({ keys: dirname(path) });
   const keys = await readKeys();

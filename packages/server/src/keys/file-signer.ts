@@ -13,7 +13,8 @@ export interface Passphrase {
   readonly passphrase?: string | undefined;
 }
 
-const digestOf: Readonly<Record<Algorithm, string | null>> = {
+/** The hash function of each algorithm, as `sign` of `node:crypto` takes it. */
+export const digestOf: Readonly<Record<Algorithm, string | null>> = {
   ES256: "sha256",
   ES384: "sha384",
   EdDSA: null,

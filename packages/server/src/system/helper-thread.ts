@@ -3,6 +3,7 @@
  * when it has been idle for a while, so that it takes no memory in between. Its module must answer each task with one
  * message.
  */
+import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
 import { AttestryError } from "@attestry/core";
 
@@ -25,12 +26,30 @@ interface Running<Answer> {
 /** Milliseconds without a task after which the thread ends. */
 const longestIdle = 10_000;
 
+/** The options that give the main thread a large heap, as in `packages/cli/bin/up.options`. */
+const heapOptions = process.execArgv.filter((one) => /^--(m(in|ax)-semi|initial-old)-space-size=/.test(one));
+const starting = new Set<symbol>();
+
+/**
+ * V8 applies the process's heap options to each new thread, in place of its `resourceLimits`. That would cost 20 MB a
+ * thread, so they are cleared while threads start. Returns the function that ends this, which may be called twice.
+ */
+function suspendHeapOptions(): () => void {
+  const thread = Symbol();
+  if (starting.size === 0) for (const option of heapOptions) setFlagsFromString(option.replace(/=.*/, "=0"));
+  starting.add(thread);
+  return () => {
+    if (starting.delete(thread) && starting.size === 0) for (const option of heapOptions) setFlagsFromString(option);
+  };
+}
+
 export function createHelperThread<Order, Answer>(module: URL, workerData: unknown): HelperThread<Order, Answer> {
   let running: Running<Answer> | undefined;
   let idleTimer: NodeJS.Timeout | undefined;
   let ended: Promise<unknown> | undefined;
 
   function start(): Running<Answer> {
+    const restoreHeapOptions = suspendHeapOptions();
     const worker = new Worker(module, {
       workerData,
       execArgv: [], // a thread does not accept the options of `node --eval`
@@ -39,6 +58,7 @@ export function createHelperThread<Order, Answer>(module: URL, workerData: unkno
       stderr: true,
       resourceLimits: { maxYoungGenerationSizeMb: 8 },
     });
+    worker.once("online", restoreHeapOptions).once("exit", restoreHeapOptions);
     const waiting: Running<Answer>["waiting"] = [];
     worker.on("message", (answer: Answer) => {
       waiting.shift()?.resolve(answer);

@@ -1,0 +1,52 @@
+/**
+ * Makes many signatures with one message to a thread. Handing a single signature to Node's thread pool takes the main
+ * thread almost as long as making it.
+ */
+import type { Signer } from "@attestry/core/signing";
+import { createHelperThread } from "../system/helper-thread.ts";
+import { type Packed, pack, unpack } from "../system/packed.ts";
+import { digestOf, threadKey } from "./file-signer.ts";
+import type { SigningKey } from "./signing-thread.ts";
+
+/** For fewer signatures, starting the thread takes longer than it saves. */
+const fewestOnThread = 400;
+
+interface Wanted {
+  readonly data: Uint8Array;
+  readonly resolve: (signature: Uint8Array | Promise<Uint8Array>) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** Signatures that are asked for without an `await` between them form a batch. Only a key from a file gets a thread. */
+export function withSigningThread(signer: Signer): Signer {
+  const key = threadKey(signer);
+  if (key === undefined) return signer;
+  const { publicKey } = signer;
+  const signingKey: SigningKey = { key, digest: digestOf[publicKey.algorithm] };
+  const module = new URL("./signing-thread.ts", import.meta.url);
+  const thread = createHelperThread<Packed<Uint8Array>, Packed<Uint8Array>>(module, signingKey);
+  const wanted: Wanted[] = [];
+
+  async function signOnThread(batch: readonly Wanted[]): Promise<void> {
+    const packed = pack(batch.map(({ data }) => data));
+    const signatures = unpack(await thread.ask(packed, [packed.bytes.buffer]));
+    for (const [at, { resolve }] of batch.entries()) resolve((signatures[at] as Uint8Array).slice());
+  }
+
+  function signWanted(): void {
+    const batch = wanted.splice(0);
+    if (batch.length < fewestOnThread) for (const { data, resolve } of batch) resolve(signer.sign(data));
+    else
+      signOnThread(batch).catch((error: unknown) => {
+        for (const { reject } of batch) reject(error);
+      });
+  }
+
+  return {
+    publicKey,
+    sign: (data) =>
+      new Promise((resolve, reject) => {
+        if (wanted.push({ data, resolve, reject }) === 1) queueMicrotask(signWanted);
+      }),
+  };
+}

@@ -1,0 +1,16 @@
+/** The thread of `withSigningThread`. Its data is the key, and the name of its hash function. */
+import { type KeyObject, sign } from "node:crypto";
+import { parentPort, workerData } from "node:worker_threads";
+import { type Packed, pack, unpack } from "../system/packed.ts";
+
+export interface SigningKey {
+  readonly key: KeyObject;
+  readonly digest: string | null;
+}
+
+const { key, digest }: SigningKey = workerData;
+
+parentPort?.on("message", (all: Packed<Uint8Array>) => {
+  const packed = pack(unpack(all).map((data) => sign(digest, data, { key, dsaEncoding: "ieee-p1363" })));
+  parentPort?.postMessage(packed, [packed.bytes.buffer]);
+});
