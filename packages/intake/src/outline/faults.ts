@@ -88,7 +88,20 @@ function edgesOf(polygons: readonly Rings[], pointOf: (x: number, y: number) => 
 }
 
 function overlap(a: readonly Edge[], b: readonly Edge[]): boolean {
+  if (a.some((line) => separates(line, a, b))) return false; // as for most neighbours, and much quicker to tell
   return reachesInto(a, b) || reachesInto(b, a) || anyCross(a, b, tolerance.overlap);
+}
+
+/**
+ * Whether the outlines lie on opposite sides of a line. Each may pass it by a fifth of the tolerance, which is too
+ * little for the other tests to find an overlap.
+ */
+function separates(line: Edge, a: readonly Edge[], b: readonly Edge[]): boolean {
+  const [dx, dy] = [line[1][0] - line[0][0], line[1][1] - line[0][1]];
+  const margin = (tolerance.overlap / 5) * Math.sqrt(dx * dx + dy * dy);
+  const isOn = (side: 1 | -1, edges: readonly Edge[]): boolean =>
+    edges.every((edge) => side * sideOf(edge[0], line) > -margin);
+  return margin > 0 && ((isOn(1, b) && isOn(-1, a)) || (isOn(-1, b) && isOn(1, a)));
 }
 
 /**

@@ -53,10 +53,10 @@ function polygonsOf(geometry: unknown): unknown[] {
 
 /** Leaves out heights. @throws for anything but closed rings */
 function checkPolygon(polygon: unknown): Polygon {
-  const rings = (polygon as Point[][]).map((ring) => ring.map(([x, y]): Point => [x, y]));
+  const rings = (polygon as Point[][]).map((ring) => ring.map((point): Point => [point[0], point[1]]));
   const isRing = (ring: readonly Point[]): boolean =>
     ring.length > 3 &&
-    ring.every(([x, y]) => Number.isFinite(x) && Number.isFinite(y)) &&
+    ring.every((point) => Number.isFinite(point[0]) && Number.isFinite(point[1])) &&
     ring[0]?.[0] === ring.at(-1)?.[0] &&
     ring[0]?.[1] === ring.at(-1)?.[1];
   if (rings.length === 0 || !rings.every(isRing)) throw new RangeError("not a polygon");
@@ -72,6 +72,6 @@ export function writePolygons(polygons: readonly Polygon[]): string {
 
 export function isInDegrees(polygons: readonly Polygon[]): boolean {
   return polygons.every((rings) =>
-    rings.every((ring) => ring.every(([x, y]) => Math.abs(x) <= 180 && Math.abs(y) <= 90)),
+    rings.every((ring) => ring.every((point) => Math.abs(point[0]) <= 180 && Math.abs(point[1]) <= 90)),
   );
 }

@@ -3,7 +3,7 @@ import type { RegisterClient } from "@attestry/core/client";
 import type { Gathered, GatheredRecord, RefusedRow } from "./records.ts";
 
 /** The most records in one request, and the most characters that they may have together. */
-const batchLength = 2000;
+const batchLength = 4000;
 const batchSize = 4_000_000;
 
 export interface Outcome {

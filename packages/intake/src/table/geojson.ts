@@ -44,20 +44,23 @@ function parse(text: string): { readonly features: readonly Feature[]; readonly 
   return { features: features.concat(uncut.map(featureOf)), crs: asText(crs?.properties?.["name"]) || undefined };
 }
 
+const [quote, comma, backslash] = [0x22, 0x2c, 0x5c];
+const [openingBracket, closingBracket, openingBrace, closingBrace] = [0x5b, 0x5d, 0x7b, 0x7d];
+
 /** The positions of the brackets of the list `features`, and of the commas between its items. None if it is not found. */
 function findFeatures(text: string): number[] {
   const opening = /"features"\s*:\s*\[/y;
   const cuts: number[] = [];
   for (let at = 0, depth = 0; at < text.length; at++) {
-    const character = text[at];
-    if (character === '"') {
+    const unit = text.charCodeAt(at);
+    if (unit === quote) {
       opening.lastIndex = at;
       if (depth === 1 && opening.test(text)) cuts.push(opening.lastIndex - 1);
-      for (at++; at < text.length && text[at] !== '"'; ) at += text[at] === "\\" ? 2 : 1;
-    } else if (character === "{" || character === "[") depth++;
-    else if (character === "}" || character === "]") {
+      for (at++; at < text.length && text.charCodeAt(at) !== quote; ) at += text.charCodeAt(at) === backslash ? 2 : 1;
+    } else if (unit === openingBrace || unit === openingBracket) depth++;
+    else if (unit === closingBrace || unit === closingBracket) {
       if (--depth === 1 && cuts.length > 0) return [...cuts, at];
-    } else if (character === "," && depth === 2 && cuts.length > 0) cuts.push(at);
+    } else if (unit === comma && depth === 2 && cuts.length > 0) cuts.push(at);
   }
   return [];
 }

@@ -8,15 +8,18 @@ export interface JsonShape {
   readonly depth: number;
 }
 
+const [quote, comma, backslash] = [0x22, 0x2c, 0x5c];
+const [openingBracket, closingBracket, openingBrace, closingBrace] = [0x5b, 0x5d, 0x7b, 0x7d];
+
 /** For text that is not JSON the result means nothing. */
 export function measureJson(text: string): JsonShape {
   let [containers, commas, level, depth] = [0, 0, 0, 0];
   for (let at = 0; at < text.length; at++) {
-    const character = text[at];
-    if (character === '"') at = endOfString(text, at);
-    else if (character === ",") commas++;
-    else if (character === "}" || character === "]") level--;
-    else if (character === "{" || character === "[") {
+    const unit = text.charCodeAt(at);
+    if (unit === quote) at = endOfString(text, at);
+    else if (unit === comma) commas++;
+    else if (unit === closingBrace || unit === closingBracket) level--;
+    else if (unit === openingBrace || unit === openingBracket) {
       containers++;
       depth = Math.max(depth, ++level);
     }
@@ -25,7 +28,10 @@ export function measureJson(text: string): JsonShape {
 }
 
 function endOfString(text: string, start: number): number {
-  let at = start + 1;
-  while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1;
-  return at;
+  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+    let backslashes = 0;
+    while (text.charCodeAt(at - 1 - backslashes) === backslash) backslashes++;
+    if (backslashes % 2 === 0) return at;
+  }
+  return text.length;
 }

@@ -13,7 +13,7 @@ function open({ path, settings }: BulkFile): DatabaseSync {
   try {
     opened.exec(settings);
     // Large transactions change the same index pages again and again, and a checkpoint copies each page only once.
-    opened.exec("PRAGMA wal_autocheckpoint = 16000");
+    opened.exec("PRAGMA wal_autocheckpoint = 32000");
     return opened;
   } catch (error) {
     opened.close();

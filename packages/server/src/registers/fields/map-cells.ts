@@ -39,8 +39,10 @@ export function boxOf(geometry: object | undefined): Box | undefined {
   let [west, south, east, north] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const point of coordinates.flat(type === "Polygon" ? 1 : 2)) {
     if (!Array.isArray(point) || typeof point[0] !== "number" || typeof point[1] !== "number") return undefined;
-    [west, east] = [Math.min(west, point[0]), Math.max(east, point[0])];
-    [south, north] = [Math.min(south, point[1]), Math.max(north, point[1])];
+    west = Math.min(west, point[0]);
+    east = Math.max(east, point[0]);
+    south = Math.min(south, point[1]);
+    north = Math.max(north, point[1]);
   }
   if (![west, south, east, north].every((edge) => Math.abs(edge) < 1e9)) return undefined;
   return { west, south, east, north, inDegrees: west >= -180 && east <= 180 && south >= -90 && north <= 90 };

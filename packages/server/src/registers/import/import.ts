@@ -30,7 +30,7 @@ import type { ReadContext, RegisterContext, Transaction } from "../state/context
 import { takeOver } from "../state/imported.ts";
 import type { CheckedSecrets } from "../state/values.ts";
 import type { Secret } from "../store.ts";
-import { sealAhead } from "./seal-ahead.ts";
+import { type SealValue, sealAhead } from "./seal-ahead.ts";
 import { isSameRecord, oldRecordOf, parseEnd } from "./table-record.ts";
 
 export interface ImportOptions {
@@ -61,8 +61,10 @@ export interface RefusedRecord {
 
 /** How many records are decided before yielding to the event loop: about twenty milliseconds of work. */
 const atOnce = 100;
-/** Records that go into the log together. */
+/** Records that are read and encrypted together. */
 const pieceLength = 500;
+/** Records that go into the log together. A commit rewrites whole pages of the indexes, so larger ones cost less. */
+const commitLength = 1000;
 /** For fewer records, starting the thread that encrypts takes longer than it saves. */
 const fewestSealedAhead = 1000;
 
@@ -89,7 +91,7 @@ export function importRecords(context: RegisterContext, register: string, option
     const [opened, refused]: [Opened[], RefusedRecord[]] = [[], []];
     let unchanged = 0;
     for (const { from, names, sealing } of await preparePieces(evaluator, secrets, records)) {
-      const seal = await sealing;
+      const sealerOf = await sealing;
       for (const [offset, record] of records.slice(from, from + pieceLength).entries()) {
         if (offset % atOnce === atOnce - 1) await setImmediate(); // lets other requests run
         const known = await evaluator.read(record.number);
@@ -98,7 +100,7 @@ export function importRecords(context: RegisterContext, register: string, option
           unchanged += 1;
           continue;
         }
-        const result = known === undefined ? await open(record, seal) : existing(known);
+        const result = known === undefined ? await open(record, sealerOf(record)) : existing(known);
         if ("why" in result) refused.push({ at: from + offset, number: record.number, ...result });
         else opened.push(result);
       }
@@ -117,7 +119,7 @@ interface Piece {
   readonly from: number;
   /** The names stored for those of the piece's records that already exist. */
   readonly names: Awaited<ReturnType<typeof openNames>>;
-  readonly sealing: Promise<Secrets["seal"]>;
+  readonly sealing: ReturnType<typeof sealAhead>;
 }
 
 /** Reads the records that exist, a piece at a time, and starts to encrypt the values of the others. */
@@ -153,7 +155,7 @@ interface OpenerContext {
 function createOpener(
   { notaryParty, now }: ReadContext,
   { rules, evaluator, secrets, source, last }: OpenerContext,
-): (record: OldRecord, seal: Secrets["seal"]) => Promise<Opened | Refusal> {
+): (record: OldRecord, seal: SealValue) => Promise<Opened | Refusal> {
   const { register } = rules;
   const opensAs = rules.steps[takeOver]?.to;
   const keyNames = new Map<Party, Secret>();
@@ -170,7 +172,7 @@ function createOpener(
     const sealed: Secret[] = [];
     const change: Change[] = [];
     const addValue = (field: string, value: string): Hash => {
-      const { digest, secret } = seal(field, tidyText(value));
+      const { digest, secret } = seal(field, value);
       sealed.push(secret);
       return digest;
     };
@@ -244,8 +246,8 @@ function createOpener(
  */
 async function registerAll(tx: Transaction, register: string, opened: readonly Opened[]): Promise<void> {
   const inFlight: Promise<void>[] = [];
-  for (let at = 0; at < opened.length; at += pieceLength) {
-    const piece = opened.slice(at, at + pieceLength);
+  for (let at = 0; at < opened.length; at += commitLength) {
+    const piece = opened.slice(at, at + commitLength);
     const events = await Promise.all(piece.map((one) => approve(tx, register, one)));
     if (inFlight.length > 1) await inFlight.shift();
     const secrets = piece.flatMap((one) => one.secrets);

@@ -5,27 +5,36 @@ import { nameFieldOf, partyField } from "@attestry/core/register";
 import type { NewValue, Sealed } from "../secrets/sealer.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 
+/** Tidies a record's value and encrypts it under a new hash. */
+export type SealValue = (field: string, given: string) => Sealed;
+
 /**
- * Returns a `seal` that has the values of these records ready. It hands each out once, so equal values still get
- * different hashes, and it encrypts any other value itself.
+ * Returns a `SealValue` for each record, with the values of these records ready. It hands each out once, so equal
+ * values still get different hashes, and it encrypts any other value itself.
  */
-export async function sealAhead(secrets: Secrets, records: readonly OldRecord[]): Promise<Secrets["seal"]> {
-  const values = records.flatMap(valuesOf);
-  const sealed = values.length === 0 ? [] : await secrets.sealMany(values);
-  const ready = new Map<string, Map<string, Sealed[]>>();
-  for (const [at, { field, value }] of values.entries()) {
-    const byValue = ready.get(field) ?? new Map<string, Sealed[]>();
-    const equal = byValue.get(value) ?? [];
-    equal.push(sealed[at] as Sealed);
-    ready.set(field, byValue.set(value, equal));
-  }
-  return (field, value) => ready.get(field)?.get(value)?.pop() ?? secrets.seal(field, value);
+export async function sealAhead(
+  secrets: Secrets,
+  records: readonly OldRecord[],
+): Promise<(record: OldRecord) => SealValue> {
+  const values = records.map(valuesOf);
+  const tidied = values.flat().map(({ field, value }) => ({ field, value: tidyText(value) }));
+  const sealed = tidied.length === 0 ? [] : await secrets.sealMany(tidied);
+  let next = 0;
+  const ready = new Map(
+    records.map((record, at) => [record, values[at]?.map(({ field, value }) => ({ field, value, at: next++ }))]),
+  );
+  return (record) => (field, given) => {
+    const own = ready.get(record) ?? [];
+    const position = own.findIndex((one) => one.field === field && one.value === given);
+    const [found] = position < 0 ? [] : own.splice(position, 1);
+    return found === undefined ? secrets.seal(field, tidyText(given)) : (sealed[found.at] as Sealed);
+  };
 }
 
 function valuesOf({ holders, entries = [], fields = {} }: OldRecord): NewValue[] {
   const values: NewValue[] = [];
   const add = (field: string, value: string | undefined): void => {
-    if (value !== undefined) values.push({ field, value: tidyText(value) });
+    if (value !== undefined) values.push({ field, value });
   };
   for (const { name, key } of [...holders, ...entries]) add(key === undefined ? partyField : nameFieldOf(key), name);
   for (const { text } of entries) add("name", text);

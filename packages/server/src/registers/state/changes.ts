@@ -78,7 +78,7 @@ export async function draftSteps(
     await draft.load("titles", register, after.filter(isNew).flatMap(parcelsOf)); // only a new record gets parcels
     await draft.load("extracts", register, after.flatMap((one) => (isNew(one) ? [] : one.number))); // biome-ignore format: one line
   }
-  const given = new Map(secrets.map(({ digest, tag }) => [encodeHex(digest), tag]));
+  let given: Map<string, Uint8Array | undefined> | undefined; // most imports never need it
   const entries: NewEntry[] = [];
   for (const step of steps) {
     const { register, number, body, after, application } = step;
@@ -88,7 +88,10 @@ export async function draftSteps(
       await draftApplication(draft, application);
       await draftSuccession(drafting, after);
     }
-    if (application !== undefined || after.some(hasKeys)) await draftValues(drafting, step, before, given);
+    if (application !== undefined || after.some(hasKeys)) {
+      given ??= new Map(secrets.map(({ digest, tag }) => [encodeHex(digest), tag]));
+      await draftValues(drafting, step, before, given);
+    }
     const [subject = "", ...others] = after.map((record) => drafting.subjectOf(register, record.number));
     const also = others.filter((other) => other !== subject);
     const about = { contentType: stepContentType, subject, ...(also.length > 0 && { also }) };

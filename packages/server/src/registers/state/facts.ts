@@ -72,16 +72,21 @@ export function fits({ value = nothing }: Pick<Fact, "value">, stored: ItemValue
 
 /** Canonical JSON: members are sorted, undefined ones are omitted, and bytes are written as `x` followed by hex. */
 function canonical(value: unknown): string {
-  if (typeof value === "string") return JSON.stringify(value.toWellFormed()); // as a database stores it
+  if (typeof value === "string") return quoted(value.toWellFormed()); // as a database stores it
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
   if (value instanceof Uint8Array) return `x${encodeHex(value)}`;
   if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
   let members = "";
   for (const name of Object.keys(value).sort()) {
     const member = (value as Record<string, unknown>)[name];
-    if (member !== undefined) members += `${members && ","}${JSON.stringify(name)}:${canonical(member)}`;
+    if (member !== undefined) members += `${members && ","}${quoted(name)}:${canonical(member)}`;
   }
   return `{${members}}`;
+}
+
+/** Does what `JSON.stringify` does, in less time for text that needs no escapes. */
+function quoted(text: string): string {
+  return /[^ !#-[\]-~]/.test(text) ? JSON.stringify(text) : `"${text}"`;
 }
 
 /** A register's counters, which are stored as a fact. */
