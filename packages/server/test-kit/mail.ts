@@ -41,14 +41,17 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
   execFileSync("openssl", request.split(" "), { cwd: folder, stdio: "ignore" });
   const events = new EventEmitter();
   const [received, passwords]: [Mail[], string[]] = [[], []];
+  /** The clients' ports. The server calls `onConnect` only after 100 ms, when it may be up again. */
+  const cameWhileDown = new Set<number | undefined>();
   const smtp = new SMTPServer({
     key: readFileSync(join(folder, "key.pem")),
     cert: readFileSync(join(folder, "cert.pem")),
     disableReverseLookup: true,
     closeTimeout: 1,
-    onConnect(_session, done) {
-      done(server.isDown ? Object.assign(new Error("Not now"), { responseCode: 421 }) : undefined);
-      if (server.isDown) events.emit("refusal");
+    onConnect({ remotePort }, done) {
+      const isRefused = cameWhileDown.delete(remotePort) || server.isDown;
+      done(isRefused ? Object.assign(new Error("Not now"), { responseCode: 421 }) : undefined);
+      if (isRefused) events.emit("refusal");
     },
     onAuth({ password }, _session, done) {
       passwords.push(String(password));
@@ -66,6 +69,7 @@ export async function startMailServer(t: TestContext, options: SMTPServerOptions
     },
     ...options,
   });
+  smtp.server.on("connection", ({ remotePort }) => server.isDown && cameWhileDown.add(remotePort));
   smtp.on("error", () => {}); // a client that distrusts the certificate hangs up
   await once(smtp.listen(0, "127.0.0.1"), "listening");
   t.after(() => new Promise<void>((resolve) => smtp.close(resolve)));
