@@ -24,7 +24,7 @@ export interface ProcessRecord {
   readonly ipc: string;
 }
 
-/** Identifies a process while it starts, until it listens. */
+/** The file that records a node's process from its start until it listens on its port. */
 const startingFile = (folder: string): string => join(folder, "starting.json");
 const recordFile = (folder: string): string => join(folder, "process.json");
 export const logFile = (folder: string): string => join(folder, "node.log");

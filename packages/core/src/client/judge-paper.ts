@@ -21,7 +21,7 @@ export interface PaperQuestion extends Pick<PaperFacts, "register" | "record" | 
 
 /**
  * - `issued`: the log has an extract with exactly these facts, and its issuer signed them
- * - `not_issued`: they are damaged, changed or invented, or belong to another record or version
+ * - `not_issued`: the facts are damaged, changed or invented, or belong to another record or version
  * - `unknown`: the notary cannot be reached or may lack entries, or its proof is not trusted
  */
 export type PaperAnswer =

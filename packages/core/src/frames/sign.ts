@@ -23,7 +23,7 @@ export interface IndexedVideo {
   /** Milliseconds. */
   readonly duration: number;
   /**
-   * The leaves of its tree.
+   * The encoded marks, which become the leaves of the Merkle tree that the device signs.
    * @param room the limit on their total size in bytes; a long video gets longer runs to fit
    */
   marks(room: number, prefixes?: Prefixes): Uint8Array[];
@@ -154,7 +154,7 @@ function pictureStarts(track: HashedTrack, cuts: readonly Cut[], longest: number
   return starts;
 }
 
-/** Sound and data begin a run with the picture, so that a clip can cut all tracks at the same time. */
+/** Where the runs of a sound or data track begin: with the picture's runs, so that a clip can cut all tracks at once. */
 function otherStarts(track: HashedTrack, bounds: readonly number[], longest: number): number[] {
   const { times } = track;
   const starts: number[] = [];
@@ -195,8 +195,8 @@ function withTrimmedStarts(track: HashedTrack, cuts: readonly Cut[], starts: rea
   const possible = (isPicture ? cuts.map(({ position }) => position) : [...track.times.keys()]).filter(
     (at) => at >= from,
   );
-  // An open key frame precedes pictures that are shown before it, so no cut follows it. ffmpeg ends a track there
-  // anyway.
+  // In an open group of pictures, frames stored after the key frame are shown before it, so `cuts` has no position
+  // right after that key frame. ffmpeg may still end a track there.
   const later = isPicture ? [...track.times.keys()].slice(possible[0] === first ? first : first + 1) : [];
   const afterKeys = later.filter((at) => track.entryAt(at - 1) !== "none");
   const all = [...starts, ...possible.slice(0, mostHidden), ...afterKeys.slice(0, mostHiddenKeys)];
@@ -214,7 +214,8 @@ function toRuns(track: HashedTrack, channel: number, origin: number, starts: rea
   return groups.map(({ start, times, from }, number) => {
     const last = times.reduce((most, time) => Math.max(most, time));
     const own = Math.round(last + durationAt(track, start + times.indexOf(last)));
-    // After a hidden open key frame, the run after the next begins earlier.
+    // A hidden key frame of an open group of pictures is a run of its own, and is shown later than the run after it.
+    // So a picture's run ends with the earlier of the next two.
     const following = groups.slice(number + 1, number + (track.track.kind === "picture" ? 3 : 2));
     const next = following.length === 0 ? undefined : Math.min(...following.map((group) => group.from));
     // A picture is shown until the next one. Sound and data may pause.

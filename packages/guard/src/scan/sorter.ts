@@ -7,7 +7,10 @@ import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { digitAt, digitOf, prefixes, prefixLength } from "../state/tree.ts";
 
-/** A line for each text of a bucket, in any order: its key, the text, and a line feed. They have a buffer of their own. */
+/**
+ * A line for each text of a bucket, in any order: its key, the text, and a line feed. The array shares its buffer with
+ * no other, so it can be transferred to a thread.
+ */
 export type Lines = Uint8Array<ArrayBuffer>;
 
 export interface Line {

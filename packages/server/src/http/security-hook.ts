@@ -10,7 +10,7 @@ declare module "fastify" {
 }
 
 /**
- * Tokens and certificates have no sign-in: their first use from an address is written, and again after this interval.
+ * Tokens and certificates have no sign-in, so their use is logged in its place: once per address in this interval.
  */
 const hour = 3_600_000;
 const maxRemembered = 10_000;

@@ -23,7 +23,7 @@ export interface ChapterPage {
 }
 
 export interface SceneProps {
-  /** What the steps act on. */
+  /** The illustration beside the steps, which changes as they are done. */
   readonly picture: ComponentChildren;
   readonly children: ComponentChildren;
 }

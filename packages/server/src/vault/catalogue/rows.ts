@@ -25,7 +25,7 @@ export function toBytes(value: unknown): Uint8Array {
   throw new AttestryError("FATAL_CORRUPT", "The vault's catalogue has another value instead of bytes.");
 }
 
-/** A view that every driver accepts as bytes. */
+/** The same bytes as a `Buffer`, without copying: not every database driver accepts a plain `Uint8Array`. */
 export function fromBytes(bytes: Uint8Array): Uint8Array {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
