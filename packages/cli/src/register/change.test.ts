@@ -20,6 +20,7 @@ test("a share is sold with a mortgage for the buyer, and each has their own name
   assert.deepEqual([mortgage.party, mortgage.amount, mortgage.currency], [bank, 25_000_000, "EUR"]);
   assert.deepEqual(names, [`name of ${buyer.slice(0, 16)}: B. Diaz`, "name: Kent Bank"]);
   assert.deepEqual(read({})[1], [`name of ${buyer.slice(0, 16)}: B. Diaz`], "the buyer's name is not the lender's");
+  for (const blank of [{ set: ["address= "] }, { name: " " }]) assert.throws(() => read(blank), /is blank/);
 });
 
 test("a title's only holder need not be named, and the old loan ends before the new one takes its rank", () => {

@@ -68,16 +68,15 @@ export interface Given {
 /** @throws USAGE when the options do not say what to do, or name nobody on the record */
 export function readChange(given: ChangeOptions, { name, rule, record, others }: Given): Asked {
   const values: RegisterValue[] = [];
-  const hashed = (field: string, value: string): string => {
+  const salted = (field: string, value: string): Uint8Array => {
+    if (tidyText(value) === "")
+      throw new AttestryError("USAGE", `The value for "${field}" is blank. Give one, or leave out its option.`);
     const salt = new Uint8Array(randomBytes(16));
     values.push({ salt: encodeBase64Url(salt), field, value: tidyText(value) });
-    return fieldDigest(salt, field, tidyText(value));
+    return salt;
   };
-  const byName = (called: string): Party => {
-    const salt = new Uint8Array(randomBytes(16));
-    values.push({ salt: encodeBase64Url(salt), field: partyField, value: tidyText(called) });
-    return partyByName(salt, tidyText(called));
-  };
+  const hashed = (field: string, value: string): string => fieldDigest(salted(field, value), field, tidyText(value));
+  const byName = (called: string): Party => partyByName(salted(partyField, called), tidyText(called));
   const options = withOnlyHolder(mayNameTaker(rule) ? withPartiesByName(given, byName) : given, rule, record);
   const closes = record.version > 0 && rule.change.includes("close");
   const change = [
