@@ -69,10 +69,13 @@ export async function importTable(
   const seen = dryRun && { dryRun, table: describe(table), mapping: mappingJson(mapping), records: accepted };
   const remarks = Object.entries({ leftOut, warnings, notes }).filter(([, { length }]) => length > 0);
   output.value({ ...done, ...Object.fromEntries(remarks), ...seen });
-  if (dryRun) printTable(table, mapping, isProposed, output);
+  // A table with the usual columns needs no mapping, unless a refused row asks for a line in one.
+  const needsMapping = named === undefined && done.refused.some(({ why }) => why.includes("the mapping"));
+  if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
   printRecords(accepted, output);
   printWarnings(warnings, output);
   print(done, dryRun, output);
+  if (needsMapping && !dryRun) output.note("With --dry-run, the command prints a mapping to begin with.");
   for (const note of notes) output.note(plain(note));
   if (leftOut.length > 0) output.note(plain(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
   return done.refused.length === 0 ? 0 : 1;
@@ -143,6 +146,7 @@ function counted(value: number, what: "record" | "row"): string {
 
 const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {
   crossed: "its outline crosses itself",
+  "doubtful-name": "its names may not be one holder each, and are taken as the mapping says",
   duplicate: "it has the same name and date of birth as",
   overlap: "its outline overlaps that of",
   "no-outline": "it has no outline of an area, so it is on no map",

@@ -30,12 +30,16 @@ export function addressColumns(table: Table, columns: readonly string[]): string
     columns.filter((column) => new RegExp(`^(property|prop|site|situs)(${part})$`).test(nameOf(column))).slice(0, 1);
   if (find(parts.street).length > 0) return Object.values(parts).flatMap(find);
   // The columns of the file of parcels come last.
-  const likely = columns.findLast((column) => ofAnybody.test(nameOf(column)) && !hasMailboxes(table, column));
+  const likely = columns.findLast((column) => ofAnybody.test(nameOf(column)) && !isForMail(table, column));
   return likely === undefined ? [] : [likely];
 }
 
-function hasMailboxes({ columns, rows }: Table, column: string): boolean {
+/** An address beside a post office box, a country or a line for the mail is part of a postal address. */
+function isForMail({ columns, rows }: Table, column: string): boolean {
   const at = columns.indexOf(column);
+  const beside = columns.slice(Math.max(0, at - 2), at + 3).filter((one) => one !== column);
+  if (beside.some((one) => /^(pobox|careof|attention|attn|(own|owner)?countr|citystate)/.test(plainName(one))))
+    return true;
   return rows.some(({ cells }) => forMail.test(cells[at] ?? ""));
 }
 

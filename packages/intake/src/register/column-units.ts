@@ -1,24 +1,28 @@
 /** Units in a column's header: "Acres", "Fläche (ha)", "Ownership %". */
 
 const areaUnits: readonly (readonly [head: RegExp, unit: string])[] = [
-  [/\b(acres?|acreage)\b|\w ac$/, "acres"],
+  [/(acres?|acreage)\b|\w ac$/, "acres"],
   [/\b(hectares?|hectareas|hektar)\b|\w ha$/, "ha"],
-  [/\b(sq ?ft|ft2|square feet)\b/, "sq ft"],
-  [/\bkm2\b/, "km2"],
+  [/(sq ?(ft|feet)|\bft2|\bsquare feet)\b|\w sf$|^(lot|land)sf$/, "sq ft"],
+  [/\b(sq ?yds?|yd2|square yards)\b/, "sq yd"],
+  [/\b(km2|sq ?km)\b/, "km2"],
+  [/(m2|\bqm|sq ?m|\bsquare met(re|er)s)\b/, "m2"],
+  [/\w (ar|ares)$/, "ares"],
 ];
 
 /** The unit as `parseArea` reads it; undefined if the header names none. */
 export function areaUnitOf(head: string): string | undefined {
-  const words = wordsOf(head);
+  const words = wordsOf(head.replace(/[([]a[)\]]| in a$/, " ares"));
   return areaUnits.find(([name]) => name.test(words))?.[1];
 }
 
 /** True for headers such as "Acres" or "GIS_ACRES", false for "Price per acre" or "Building sq ft". */
 export function isLandAreaHead(head: string): boolean {
   const about =
-    /^(land|lot|parcel|deed|deeded|gis|calc|calculated|total|legal|area|size|in|acres|acreage|hectares|hektar|ha|ac)$/;
+    /^(land|lot|parcel|deed|deeded|gis|calc|calculated|total|legal|area|size|in|acres|acreage|hectares|hektar|ha|ac|sq|ft|ft2|sqft|sf|m2|sqm|(gis|calc|deed|lot|land)acres?)$/;
   return (
     areaUnitOf(head) !== undefined &&
+    !/^(total )?sq ?(ft|m)$/.test(wordsOf(head)) && // as often the size of the house
     wordsOf(head)
       .split(" ")
       .every((word) => about.test(word))
@@ -26,15 +30,20 @@ export function isLandAreaHead(head: string): boolean {
 }
 
 export function isPercentHead(head: string): boolean {
-  return head.includes("%") || /\b(percent|percentage|pct|prozent|porcentaje)\b/.test(wordsOf(head));
+  return head.includes("%") || /(percent|percentage|perc|pct|prozent|porcentaje)(\d|\b|own)/.test(wordsOf(head));
+}
+
+export function isBareNumber(cell: string): boolean {
+  return /^[\d.,'’\s]+(E[+-]?\d+)?$/i.test(cell);
 }
 
 /** Appends the unit to a cell that is a bare number. */
 export function withOwnUnit(cell: string, unit: string | undefined): string {
-  return unit !== undefined && /^[\d.,'’\s]+$/.test(cell) ? `${cell} ${unit}` : cell;
+  return unit !== undefined && isBareNumber(cell) ? `${cell} ${unit}` : cell;
 }
 
-function wordsOf(head: string): string {
+/** A head's words in lower case, without accents: "lot sq ft" for LotSqFt. */
+export function wordsOf(head: string): string {
   const spaced = head
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .normalize("NFKD")

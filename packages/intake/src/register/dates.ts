@@ -6,8 +6,28 @@
 export const dayOrders = ["day-month-year", "month-day-year"] as const;
 export type DayOrder = (typeof dayOrders)[number];
 
-/** A date may end in 00:00, which databases add. Any other time of day does not match, since it would be lost. */
-const written = /^(\d{1,4})([./-])(\d{1,2})\2(\d{2,4})(?:[ T]00:00(?::00(?:\.0+)?)?Z?)?$/;
+/** A date may end in midnight, which databases add. Any other time of day does not match, since it would be lost. */
+const midnight = /[ T](0?0:00(:00(\.0+)?)?(Z|\+00(:?00)?)?|12:00(:00)? ?AM)$/i;
+const inDigits = /^(\d{1,4})([./-])(\d{1,2})\2(\d{1,4})$/;
+const months = "january february march april may june july august september october november december".split(" ");
+
+/** A date's numbers in the order written, and the mark between them. With a month's name, the year comes first. */
+function partsOf(text: string): readonly string[] {
+  const day = text.trim().replace(midnight, "");
+  const [, ...parts] = inDigits.exec(day) ?? [];
+  if (parts.length > 0) return parts;
+  const named =
+    /^(?<day>\d{1,2})(?:st|nd|rd|th)?[ -](?<month>[a-z]{3,9})\.?,?[ -](?<year>\d{4})$/i.exec(day) ??
+    /^(?<month>[a-z]{3,9})\.? (?<day>\d{1,2})(?:st|nd|rd|th)?,? (?<year>\d{4})$/i.exec(day);
+  const { year = "", month = "?", day: number = "" } = named?.groups ?? {};
+  const at = months.findIndex((name) => name.startsWith(month.toLowerCase()));
+  return at < 0 ? [] : [year, "-", String(at + 1), number];
+}
+
+/** The first days of .NET, SQL Server, Access and Excel, which their exports have in place of an unknown date. */
+export function isZeroDay(day: string): boolean {
+  return ["0001-01-01", "1753-01-01", "1899-12-30"].includes(day);
+}
 
 /** Whether there are non-empty cells and all of them look like dates. @param texts the column's cells */
 export function areDays(texts: Iterable<string>): boolean {
@@ -20,10 +40,18 @@ export function areDays(texts: Iterable<string>): boolean {
   return isAny;
 }
 
-/** A few cells such as "unknown" do not make a column of dates into text. */
+/**
+ * Cells such as "unknown" do not make a column of dates into text, however many they are. A column with times of day
+ * stays text, so that they are kept.
+ */
 export function areMostlyDays(texts: readonly string[]): boolean {
-  const filled = texts.filter((text) => text !== "");
-  return filled.length > 0 && filled.filter((text) => areDays([text])).length * 2 >= filled.length;
+  const filled = texts.filter((text) => /\d/.test(text));
+  const others = filled.filter((text) => !areDays([text]));
+  const hasTimes = others.some((text) => /\d[ T]\d{1,2}:\d\d/.test(text));
+  const words = new Set(texts.filter((text) => !/\d/.test(text)));
+  return (
+    filled.length > 0 && others.length * 2 <= filled.length && !hasTimes && words.size <= Math.max(3, filled.length)
+  );
 }
 
 /** Undefined if every date is ambiguous, or the column has both orders. */
@@ -31,7 +59,7 @@ export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
   const shown = new Set<DayOrder>();
   let isUnclear = false;
   for (const text of texts) {
-    const [, first = "", mark, second = ""] = written.exec(text) ?? [];
+    const [first = "", mark, second = ""] = partsOf(text);
     if (mark === "." || first.length === 4 || Number(first) === Number(second) || !areDays([text])) continue;
     if (Number(first) > 12) shown.add("day-month-year");
     else if (Number(second) > 12) shown.add("month-day-year");
@@ -43,7 +71,7 @@ export function dayOrderOf(texts: Iterable<string>): DayOrder | undefined {
 
 /** Returns the form 2008-11-10; undefined for an invalid date or a two-digit year, whose century is unknown. */
 export function parseDay(text: string, order: DayOrder): string | undefined {
-  const [, first = "", mark, second = "", third = ""] = written.exec(text.trim()) ?? [];
+  const [first = "", mark, second = "", third = ""] = partsOf(text);
   const [year, month, day] =
     first.length === 4
       ? [first, second, third]
@@ -52,6 +80,7 @@ export function parseDay(text: string, order: DayOrder): string | undefined {
         : [third, second, first];
   if (year.length !== 4) return undefined;
   const iso = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
+  if (iso < "1000" && !isZeroDay(iso)) return undefined;
   const time = Date.parse(`${iso}T00:00:00Z`);
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(iso) ? iso : undefined;
 }

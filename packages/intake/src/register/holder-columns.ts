@@ -1,11 +1,10 @@
 /** Reads the holders of a table's row. */
 import type { OldHolder } from "@attestry/core/client";
-import type { Row } from "../table/csv.ts";
-import type { Table } from "../table/table.ts";
+import { isSameName, type Table } from "../table/table.ts";
 import { isPercentHead, withOwnUnit } from "./column-units.ts";
-import { headOf, type Mapping, type Read, type TextOf, Unreadable } from "./mapping.ts";
-import { overlookedReader } from "./named-columns.ts";
-import { parseShare } from "./share.ts";
+import { findDoubt, isAddition, whyNoName, withoutCareOf, withoutLink } from "./holder-names.ts";
+import { headOf, type Mapping, type Read, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { parseShare, type Share } from "./share.ts";
 
 /** The notary's limit, in characters. */
 const longestName = 512;
@@ -15,83 +14,155 @@ const longestName = 512;
  */
 const firstGroup = 1_000_000;
 
+export interface RowHolders {
+  readonly holders: readonly OldHolder[];
+  /** A line for the mail that stood among the names: "C/O Ann Ash". */
+  readonly careOf: string;
+  /** Whether the names were in doubt, and the mapping said how to take them. */
+  readonly wasInDoubt: boolean;
+}
+
+/** A holder's name, and the text of their own share. A holder without one holds the first holder's share jointly. */
+interface Named {
+  readonly name: string;
+  readonly share: string | undefined;
+}
+
 /** Returns a function that reads a row's holders, or throws `Unreadable`. */
 export function holdersReader(
   table: Table,
   text: TextOf,
   mapping: Mapping,
   hasHolders: boolean,
-): (cells: readonly string[]) => OldHolder[] {
-  return withFurtherHolders(table, text, mapping, holderReader(table, text, mapping, hasHolders));
-}
-
-function holderReader(
-  table: Table,
-  text: TextOf,
-  mapping: Mapping,
-  hasHolders: boolean,
-): (cells: readonly string[]) => OldHolder | undefined {
-  const [name, share, joint, key] = [mapping.holder, mapping.share, mapping.joint, mapping.key].map(text) as [
-    Read,
-    Read,
-    Read,
-    Read,
+): (cells: readonly string[]) => RowHolders {
+  const further = [
+    ...(mapping.jointHolders ?? []).map((column) => ({ holder: [column], share: undefined })),
+    ...(mapping.furtherHolders ?? []),
   ];
-  // In a "%" column, spreadsheets may also store a half as 0.5.
-  const isAboveOne = ({ cells }: Row): boolean => Number(share(cells).replace(",", ".")) > 1;
-  const unit = isPercentHead(headOf(mapping.share)) && table.rows.some(isAboveOne) ? "%" : undefined;
-  const groups = new Map<string, number>();
+  const columns = [mapping, ...further].map(({ holder, share }) => ({
+    name: text(holder),
+    share: share && shareReader(table, text, share),
+  }));
+  const [joint, key] = [text(mapping.joint), text(mapping.key)];
+  const isLiteral = mapping.isOwn === true || (mapping.holder !== undefined && "text" in mapping.holder);
+  const [groups, rowGroups] = [new Map<string, number>(), new Map<string, number>()];
+  const at = table.columns.findIndex((column) => isSameName(column, headOf(mapping.holder)));
+  const isFamilyFirst = table.rows.some(({ cells }) => /^[\p{L}'-]+, ?\p{L}/u.test(cells[at] ?? ""));
   return (cells) => {
-    const [person, thumbprint] = [name(cells).replace(/\s+/g, " "), key(cells)];
-    if (person === "" && thumbprint === "") {
-      if (mapping.isOwn || !hasHolders) return undefined;
+    const written = columns.map(({ name, share }) => ({ name: name(cells), share: share?.(cells) }));
+    const thumbprint = key(cells);
+    if (written[0]?.name === "" && thumbprint === "") {
+      if (mapping.isOwn || !hasHolders) return { holders: [], careOf: "", wasInDoubt: false };
       throw new Unreadable(
         mapping.holder === undefined
-          ? 'no column is mapped to the holder; map one, or set "holder": {"text": "…"} for all rows'
+          ? 'no column is mapped to the holder; map one: "holder": "COLUMN", or set "holder": {"text": "…"} for all rows'
           : "it has no holder",
       );
     }
-    if (person.length > longestName) throw new Unreadable(`its holder is longer than ${longestName} characters`);
     if (thumbprint !== "" && !/^[0-9a-f]{64}$/.test(thumbprint))
       throw new Unreadable(`"${thumbprint}" is not a key thumbprint: 64 hexadecimal digits`);
-    const part = mapping.share === undefined ? ([1, 1] as const) : parseShare(withOwnUnit(share(cells), unit));
-    if (typeof part === "string") throw new Unreadable(part);
-    const group = joint(cells);
-    if (group !== "" && !groups.has(group))
-      groups.set(group, /^\d{1,9}$/.test(group) ? Number(group) : groups.size + 1);
-    return {
-      ...(person !== "" && { name: person }),
-      ...(thumbprint !== "" && { key: thumbprint }),
-      share: part,
-      ...(group !== "" && { joint: groups.get(group) as number }),
-    };
+    const { named, ...remarks } =
+      isLiteral || thumbprint !== ""
+        ? { named: written.filter(({ name }, at) => at === 0 || name !== ""), careOf: "", wasInDoubt: false }
+        : readNames(written, mapping, isFamilyFirst);
+    const [first, ...others] = named as [Named, ...Named[]];
+    const sharing = 1 + others.filter(({ share }) => share === undefined).length;
+    const [above, below] = first.share === undefined ? [1, 1] : readShare(first.share);
+    const common: Share = sharing === 1 ? [above, below] : readShare(`${above}/${below * sharing}`);
+    const label = joint(cells);
+    const rowGroup = sharing > 1 ? numberOf(rowGroups, first.name || thumbprint, firstGroup) : undefined;
+    const group = label === "" ? rowGroup : /^\d{1,9}$/.test(label) ? Number(label) : numberOf(groups, label, 1);
+    const holders = named.map(({ name, share }, at): OldHolder => {
+      if (name.length > longestName) throw new Unreadable(`its holder is longer than ${longestName} characters`);
+      const isApart = at > 0 && share !== undefined;
+      return {
+        ...(name !== "" && { name: name.replace(/\s+/g, " ") }),
+        ...(at === 0 && thumbprint !== "" && { key: thumbprint }),
+        share: isApart ? readShare(share) : common,
+        ...(group !== undefined && (!isApart || label !== "") && { joint: group }),
+      };
+    });
+    return { holders, ...remarks };
   };
 }
 
-/** A table gives no shares for several holders in one row, so they can only be joint holders. */
-function withFurtherHolders(
-  table: Table,
-  text: TextOf,
-  mapping: Mapping,
-  first: (cells: readonly string[]) => OldHolder | undefined,
-): (cells: readonly string[]) => OldHolder[] {
-  const findFurther = overlookedReader(table, text, mapping, mapping.holder);
-  const groups = new Map<string, number>();
-  const others = (mapping.jointHolders ?? []).map((column) => text([column]));
-  return (cells) => {
-    const column = findFurther(cells);
-    if (column !== undefined)
-      throw new Unreadable(
-        `"${column}" names a further holder; map it with "jointHolders": ["${column}"], or give each holder a row with their share`,
-      );
-    const holder = first(cells);
-    const names = others.map((read) => read(cells).replace(/\s+/g, " ")).filter((name) => name !== "");
-    if (holder === undefined || names.length === 0) return holder === undefined ? [] : [holder];
-    const share = parseShare(`${holder.share[0]}/${holder.share[1] * (names.length + 1)}`);
-    if (typeof share === "string") throw new Unreadable(share);
-    const who = holder.name ?? holder.key ?? "";
-    const joint = holder.joint ?? groups.get(who) ?? firstGroup + groups.size;
-    groups.set(who, joint);
-    return [{ ...holder, share, joint }, ...names.map((name) => ({ name, share, joint }))];
+function numberOf(groups: Map<string, number>, label: string, first: number): number {
+  if (!groups.has(label)) groups.set(label, first + groups.size);
+  return groups.get(label) as number;
+}
+
+function readShare(text: string): Share {
+  const share = parseShare(text);
+  if (typeof share === "string") throw new Unreadable(share);
+  return share;
+}
+
+function shareReader(table: Table, text: TextOf, source: Source): Read {
+  const read = text(source);
+  // Two columns are a numerator and a denominator.
+  if (Array.isArray(source) && source.length === 2) return (cells) => read(cells).replace(/^(\d+) (\d+)$/, "$1/$2");
+  // In a "%" column, spreadsheets may also store a half as 0.5.
+  const isAboveOne = (cells: readonly string[]): boolean => {
+    try {
+      return Number(read(cells).replace(",", ".")) > 1;
+    } catch {
+      return false; // the row is refused when it is read
+    }
   };
+  const unit = isPercentHead(headOf(source)) && table.rows.some(({ cells }) => isAboveOne(cells)) ? "%" : undefined;
+  return (cells) => withOwnUnit(read(cells), unit);
+}
+
+/** @throws Unreadable */
+function readNames(
+  written: readonly Named[],
+  { holderSeparator, doubtfulNames }: Mapping,
+  isFamilyFirst: boolean,
+): { named: readonly Named[]; careOf: string; wasInDoubt: boolean } {
+  const lines = written.map(({ name, share }) => ({ ...withoutCareOf(name), share }));
+  const careOf = lines.flatMap((line) => line.careOf || []).join(", ");
+  if (lines[0]?.name === "") throw new Unreadable(`"${careOf}" is a line for the mail, not a holder; write the holder`);
+  const orphan = lines.find(({ name, share = "" }) => name === "" && /[1-9]/.test(share));
+  if (orphan !== undefined) throw new Unreadable(`the share ${orphan.share} has no holder; write the holder`);
+  const filled = lines.filter(({ name }) => name !== "");
+  const named = holderSeparator === undefined ? filled : filled.flatMap((one, at) => split(one, at, holderSeparator));
+  const names = named.map(({ name }) => name);
+  for (const name of names) {
+    const why = whyNoName(name);
+    if (why !== undefined) throw new Unreadable(`its holder "${name}" ${why}`);
+  }
+  const afterMail = lines.slice(lines.findIndex((line) => line.careOf !== "") + 1).find(({ name }) => name !== "");
+  const doubt =
+    careOf !== "" && afterMail !== undefined
+      ? `"${afterMail.name}" may be a further holder, or continue "${careOf}"`
+      : findDoubt(names, isFamilyFirst);
+  if (doubt !== undefined && doubtfulNames === undefined) throw new Unreadable(`${doubt}; ${cureOf(names)}`);
+  const hasOwnShares = named.slice(1).some(({ share }) => share !== undefined);
+  if (names.length === 1 || (doubt !== undefined && doubtfulNames === "one holder" && !hasOwnShares))
+    return { named: [{ name: names.join(" "), share: named[0]?.share }], careOf, wasInDoubt: doubt !== undefined };
+  const apart: Named[] = [];
+  for (const { name, share } of named) {
+    const before = isAddition(name) ? apart.pop() : undefined;
+    apart.push(before ? { ...before, name: `${before.name} ${name}` } : { name: withoutLink(name), share });
+  }
+  return { named: apart, careOf, wasInDoubt: doubt !== undefined };
+}
+
+/** Those in one cell hold jointly, which only the first holder's share allows. */
+function split({ name, share }: Named, position: number, separator: string): Named[] {
+  const names = name.split(separator).flatMap((part) => part.trim() || []);
+  if (names.length < 2 || (position > 0 && share !== undefined)) return [{ name, share }];
+  return names.map((part, at) => ({ name: part, share: at === 0 ? share : undefined }));
+}
+
+function cureOf(names: readonly string[]): string {
+  const [separator] = /[;|\n]/.exec(names.join()) ?? [];
+  const asOne = '"doubtfulNames": "one holder"';
+  const line =
+    separator !== undefined
+      ? `"holderSeparator": ${JSON.stringify(separator)} to make joint holders of the parts`
+      : names.length === 1
+        ? `${asOne} to keep the text as one name`
+        : `${asOne} to join the cells, or "doubtfulNames": "a holder in each cell"`;
+  return `give each holder a row, or add to the mapping ${line}`;
 }

@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import { isSameName, type Table } from "../table/table.ts";
 import { decodeCell } from "./cell.ts";
-import { areDays, type DayOrder, dayOrderOf, dayOrders, parseDay } from "./dates.ts";
+import { areDays, type DayOrder, dayOrderOf, dayOrders, isZeroDay, parseDay } from "./dates.ts";
 
 /** Columns, whose texts are joined by a space; one text for all rows; or a column of dates in any format. */
 export type Source = readonly string[] | { readonly text: string } | DaySource;
@@ -13,13 +13,31 @@ interface DaySource {
   readonly order?: DayOrder | undefined;
 }
 
+/** A further holder in the same row. One without a share holds the first holder's share jointly. */
+interface FurtherHolder {
+  readonly holder: Source;
+  readonly share?: Source;
+}
+
+const waysWithDoubt = ["one holder", "a holder in each cell"] as const;
+
+/** The text that a proposal has where only a person knows the answer. Rows that need the answer are refused. */
+export const unanswered = "?";
+
 export interface Mapping {
   readonly number: Source;
   /** The record's status. Only records that are in force are imported. */
   readonly state?: Source;
+  /** The texts of `state` that mean "in force". Default: the name that the rules have for that state. */
+  readonly inForce?: readonly string[];
   readonly holder?: Source;
   /** Columns with further holders in the same row. All hold the row's share jointly. */
   readonly jointHolders?: readonly string[];
+  readonly furtherHolders?: readonly FurtherHolder[];
+  /** The text between joint holders in one cell. */
+  readonly holderSeparator?: string;
+  /** How to take a row whose cells are not clearly one holder each. Without this, it is refused. */
+  readonly doubtfulNames?: (typeof waysWithDoubt)[number];
   readonly share?: Source;
   /** Holders with the same text in this column hold their share jointly. */
   readonly joint?: Source;
@@ -28,6 +46,8 @@ export interface Mapping {
   /** The survey's number of the land, and its area with its unit, or in square metres. */
   readonly parcel?: Source;
   readonly area?: Source;
+  /** The unit of areas that are bare numbers. */
+  readonly areaUnit?: Source;
   /** An entry's kind as the rules name it ("mortgage"), its beneficiary, and its particulars. */
   readonly entry?: Source;
   readonly entryHolder?: Source;
@@ -40,6 +60,8 @@ export interface Mapping {
   readonly text?: Source;
   /** Other columns to keep, by field name. */
   readonly fields?: Readonly<Record<string, Source>>;
+  /** Columns that are left out on purpose, and so raise no question. */
+  readonly ignore?: readonly string[];
   /** Whether `export` wrote the table; its rows need not have a holder. */
   readonly isOwn?: boolean;
 }
@@ -57,6 +79,7 @@ const parts = [
   "key",
   "parcel",
   "area",
+  "areaUnit",
   "entry",
   "entryHolder",
   "entryKey",
@@ -64,7 +87,9 @@ const parts = [
   "currency",
   "until",
   "text",
+  "ignore",
 ] as const;
+const otherMembers = ["furtherHolders", "holderSeparator", "doubtfulNames", "inForce"];
 export type Part = (typeof parts)[number];
 
 /** The text of a mapping file (JSON). @throws USAGE_FILE */
@@ -74,7 +99,7 @@ export function parseMapping(text: string, path: string): Mapping {
   };
   const readSource = (value: unknown, name: string): Source => {
     if (typeof value === "string") return [value];
-    if (Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string")) return value;
+    if (isTexts(value)) return value;
     if (isObject(value) && typeof value["text"] === "string" && Object.keys(value).length === 1)
       return { text: value["text"] };
     if (isObject(value) && typeof value["date"] === "string") {
@@ -93,16 +118,42 @@ export function parseMapping(text: string, path: string): Mapping {
     refuse("It is not JSON. attestry register import --dry-run proposes a mapping.");
   }
   if (!isObject(file)) return refuse("It must be one JSON object.");
-  const { fields = {}, ...given } = file;
+  const { fields = {}, furtherHolders, holderSeparator, doubtfulNames, inForce, ...given } = file;
   const unknown = Object.keys(given).find((name) => !parts.includes(name as Part));
   if (unknown !== undefined)
-    refuse(`There is no "${unknown}" to map. The parts are ${parts.join(", ")}, and fields for all else.`);
+    refuse(
+      `There is no "${unknown}" to map. The parts are ${[...parts, ...otherMembers].join(", ")}, and fields for all else.`,
+    );
   if (given["number"] === undefined) refuse(`It does not say which column has the "number".`);
-  if (isObject(given["jointHolders"])) refuse(`"jointHolders" must be a list of columns.`);
+  for (const name of ["jointHolders", "ignore"])
+    if (isObject(given[name])) refuse(`"${name}" must be a list of columns.`);
+  if (furtherHolders !== undefined && !(Array.isArray(furtherHolders) && furtherHolders.every(isFurtherHolder)))
+    return refuse(`"furtherHolders" must be a list like [{"holder": "OWNER2", "share": "PCT2"}].`);
+  if (holderSeparator !== undefined && (typeof holderSeparator !== "string" || holderSeparator === ""))
+    return refuse(`"holderSeparator" must be a text such as ";".`);
+  const way = waysWithDoubt.find((one) => one === doubtfulNames);
+  if (doubtfulNames !== way) refuse(`"doubtfulNames" must be "${waysWithDoubt.join('" or "')}".`);
+  if (inForce !== undefined && !(isTexts(inForce) && given["state"] !== undefined))
+    return refuse(`"inForce" must list texts of the column "state", as in "state": "STATUS", "inForce": ["A"].`);
   if (!isObject(fields)) return refuse(`"fields" must be an object.`);
   const sources = (from: Readonly<Record<string, unknown>>): Record<string, Source> =>
     Object.fromEntries(Object.entries(from).map(([name, value]) => [name, readSource(value, name)]));
-  return { ...(sources(given) as { number: Source }), fields: sources(fields) };
+  return {
+    ...(sources(given) as { number: Source }),
+    ...(furtherHolders && { furtherHolders: furtherHolders.map((one) => sources(one) as { holder: Source }) }),
+    ...(holderSeparator !== undefined && { holderSeparator }),
+    ...(way && { doubtfulNames: way }),
+    ...(inForce && { inForce }),
+    fields: sources(fields),
+  };
+}
+
+function isTexts(value: unknown): value is string[] {
+  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string");
+}
+
+function isFurtherHolder(value: unknown): value is Readonly<Record<string, unknown>> {
+  return isObject(value) && "holder" in value && Object.keys(value).every((name) => /^(holder|share)$/.test(name));
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -110,9 +161,10 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 /** The columns that a mapping names. */
-export function columnsOf({ fields = {}, isOwn: _, ...rest }: Mapping): string[] {
-  return [...Object.values(rest), ...Object.values(fields)].flatMap((source) =>
-    "text" in source ? [] : "date" in source ? source.date : source,
+export function columnsOf(mapping: Mapping): string[] {
+  const further = (mapping.furtherHolders ?? []).flatMap(({ holder, share }) => [holder, share]);
+  return [...parts.map((part) => mapping[part]), ...further, ...Object.values(mapping.fields ?? {})].flatMap(
+    (source) => (source === undefined || "text" in source ? [] : "date" in source ? source.date : source),
   );
 }
 
@@ -179,18 +231,24 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
     const day = text === "" ? "" : parseDay(text.replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined)
       throw new Unreadable(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);
-    return day;
+    return isZeroDay(day) ? "" : day;
   };
 }
 
 /** The form in a mapping file: a single column is just its name. */
-export function mappingJson({ fields, isOwn: _, ...rest }: Mapping): object {
-  const write = (sources: Readonly<Record<string, Source>>): object =>
+export function mappingJson({ fields, furtherHolders, inForce, ignore, isOwn: _, ...rest }: Mapping): object {
+  const write = (sources: object): object =>
     Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [
         name,
         Array.isArray(source) && source.length === 1 ? source[0] : source,
       ]),
     );
-  return { ...write(rest as Readonly<Record<string, Source>>), ...(fields && { fields: write(fields) }) };
+  return {
+    ...write(rest),
+    ...(furtherHolders && { furtherHolders: furtherHolders.map(write) }),
+    ...(inForce && { inForce }),
+    ...(ignore && { ignore }),
+    ...(fields && { fields: write(fields) }),
+  };
 }

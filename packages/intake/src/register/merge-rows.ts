@@ -10,6 +10,8 @@ export interface ReadRow {
   readonly holders: readonly OldHolder[];
   /** Whether the table says what the holder's share is. */
   readonly hasShare: boolean;
+  /** Whether the names were in doubt, and the mapping said how to take them. */
+  readonly wasInDoubt: boolean;
   readonly parcel: Parcel | undefined;
   readonly entry: OldEntry | undefined;
   readonly fields: Readonly<Record<string, string>>;
@@ -79,7 +81,7 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
   const everybody = new Set(rows.map(namesOf));
   const charged = rows.filter(({ entry }) => entry !== undefined);
   const groups = [...Map.groupBy(charged, ({ entry }) => JSON.stringify(entry)).values()];
-  checkDistinct(groups.map(([first]) => first as ReadRow));
+  checkDistinct(groups);
   return groups.map(([first, ...others]) => {
     const { entry, row } = first as ReadRow;
     const same = [first as ReadRow, ...others];
@@ -92,20 +94,35 @@ function entriesOf(rows: readonly ReadRow[]): OldEntry[] {
   });
 }
 
-/** @throws Contradiction if two entries differ only in how the name is written, or in details that one row leaves out */
-function checkDistinct(rows: readonly ReadRow[]): void {
-  const likeness = ({ entry }: ReadRow): string =>
-    JSON.stringify([entry?.kind, entry?.text, entry?.name?.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "")]);
-  const mayBeOne = ({ entry: a }: ReadRow, { entry: b }: ReadRow): boolean =>
-    (["key", "amount", "currency", "until"] as const).every(
+/**
+ * @param groups the rows of each entry
+ * @throws Contradiction if two entries differ only in how the name is written, or in details that one row leaves out
+ */
+function checkDistinct(groups: readonly (readonly ReadRow[])[]): void {
+  const lettersOf = ({ entry }: ReadRow): string => entry?.name?.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "") ?? "";
+  const mayBeOne = (rows: readonly ReadRow[], others: readonly ReadRow[]): boolean => {
+    const [one, other] = [rows[0], others[0]] as [ReadRow, ReadRow];
+    const [a, b] = [one.entry, other.entry];
+    const agrees = (["key", "amount", "currency", "until"] as const).every(
       (detail) => a?.[detail] === undefined || b?.[detail] === undefined || a[detail] === b[detail],
     );
-  for (const alike of Map.groupBy(rows, likeness).values())
-    for (const [at, one] of alike.entries()) {
-      const other = alike.slice(at + 1).find((later) => mayBeOne(one, later));
+    if (!agrees) return false;
+    if (lettersOf(one) === lettersOf(other)) return true;
+    // On the rows of different holders, "Kent Bank Ltd" or the same sum is likely the other row's entry again.
+    const isAlike =
+      lettersOf(one).includes(lettersOf(other)) ||
+      lettersOf(other).includes(lettersOf(one)) ||
+      (a?.amount !== undefined && a.amount === b?.amount);
+    return isAlike && !rows.some((row) => others.some((later) => namesOf(later) === namesOf(row)));
+  };
+  for (const alike of Map.groupBy(groups, ([first]) =>
+    JSON.stringify([first?.entry?.kind, first?.entry?.text]),
+  ).values())
+    for (const [at, rows] of alike.entries()) {
+      const [[one], [other] = []] = [rows, alike.slice(at + 1).find((later) => mayBeOne(rows, later))];
       if (other !== undefined)
         throw new Contradiction(
-          `rows ${one.row} and ${other.row} have nearly the same ${one.entry?.kind}, which may be one or two; write it alike in both, or tell them apart by their text`,
+          `rows ${one?.row} and ${other.row} have nearly the same ${other.entry?.kind}, which may be one or two; write it alike in both, or tell them apart by their text`,
         );
     }
 }

@@ -1,9 +1,12 @@
 /** What databases, spreadsheets and people write into a cell that has no value. */
-import { type TextOf, Unreadable } from "./mapping.ts";
+import { type Read, type TextOf, Unreadable } from "./mapping.ts";
 
 /** "Na" and "Nan" are names, so those markers count only as programs write them. */
-const isNoValue = (text: string): boolean =>
+export const isNoValue = (text: string): boolean =>
   /^(NA|NaN|nan|\\N)$/.test(text) || /^(null|<null>|\(null\)|none|#?n\/a|n\.a\.|#nv|[-–—]+)$/i.test(text);
+
+/** What a column has that says whether there is something, such as a lender. */
+export const isNo = (text: string): boolean => /^(no?|nein|non|false|f|0|nil|keine?r?)$/i.test(text);
 
 const formulaError = /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$/;
 
@@ -13,12 +16,18 @@ const formulaError = /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$
  */
 export function withoutMarkers(text: TextOf): TextOf {
   return (source) => {
-    const read = text(source);
-    if (source === undefined || "text" in source) return read;
-    return (cells) => {
-      const value = read(cells);
-      if (formulaError.test(value)) throw new Unreadable(`it has the spreadsheet's error ${value} in place of a value`);
-      return value.split(" ").every(isNoValue) ? "" : value;
-    };
+    if (source === undefined || "text" in source) return text(source);
+    const readOne =
+      (read: Read): Read =>
+      (cells) => {
+        const value = read(cells);
+        if (formulaError.test(value))
+          throw new Unreadable(`it has the spreadsheet's error ${value} in place of a value`);
+        return value.split(" ").every(isNoValue) ? "" : value;
+      };
+    if (!Array.isArray(source) || source.length < 2) return readOne(text(source));
+    // A missing middle name must not make "Al NULL Ash".
+    const parts = source.map((column) => readOne(text([column])));
+    return (cells) => parts.flatMap((read) => read(cells) || []).join(" ");
   };
 }

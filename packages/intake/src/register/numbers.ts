@@ -6,11 +6,14 @@
 /** The mark before the decimals. */
 export type DecimalMark = "." | ",";
 
+/** Assessors write .72 for 0.72. */
+const withZero = (text: string): string => text.trim().replace(/^(?=[.,]\d)/, "0");
+
 /** The column's decimal mark; undefined if every number is ambiguous. @param texts its cells */
 export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined {
   let isUnclear = false;
   for (const text of texts) {
-    const [digits = ""] = /\d[\d.,]*/.exec(text.replace(/(?<=\d)['’\s](?=\d{3})/g, "")) ?? [];
+    const [digits = ""] = /\d[\d.,]*/.exec(withZero(text).replace(/(?<=\d)['’\s](?=\d{3})/g, "")) ?? [];
     const marks = digits.match(/[.,]/g) ?? [];
     const [first, last] = [marks[0], marks.at(-1) as DecimalMark | undefined];
     if (last === undefined) continue;
@@ -23,26 +26,38 @@ export function decimalMarkOf(texts: Iterable<string>): DecimalMark | undefined 
 }
 
 /** Undefined when it is not a number. */
-function parseNumber(text: string, mark: DecimalMark): number | undefined {
+export function parseNumber(text: string, mark: DecimalMark): number | undefined {
+  // A mark that groups digits is followed by three, or in India by two and then three. Otherwise 12,5 would be 125.
+  if ((mark === "." ? /,(?!\d{3}(?!\d)|\d\d,)|\..*,/ : /\.(?!\d{3}(?!\d))|,.*\./).test(text)) return undefined;
   const grouping = mark === "." ? /[,'’\s]/g : /[.'’\s]/g;
-  const plain = text.trim().replace(grouping, "").replace(",", ".");
+  const plain = withZero(text).replace(grouping, "").replace(",", ".");
   return /^-?\d+(\.\d+)?(E[+-]?\d{1,2})?$/i.test(plain) ? Number(plain) : undefined;
 }
 
 /** Square meters per unit, by the names that offices use. */
 const units: readonly (readonly [name: RegExp, squareMetres: number])[] = [
   [/^(m2|m²|qm|sqm|sq\.? ?m|square met(re|er)s?)?$/i, 1],
-  [/^(a|ar|are|ares)$/i, 100],
+  [/^(a|[Aa]r|[Aa]res?|ARES?|AR)$/, 100], // assessors write "A" for acres
   [/^(ha|hectares?|hektar)$/i, 10_000],
   [/^(ac|acres?)$/i, 4046.8564224],
   [/^(ft2|ft²|sq\.? ?ft|sf|square feet)$/i, 0.09290304],
+  [/^(yd2|yd²|sq\.? ?yds?|square yards)$/i, 0.83612736],
   [/^(km2|km²)$/i, 1_000_000],
 ];
 
+export function squareMetresOf(unit: string): number | undefined {
+  return units.find(([name]) => name.test(unit))?.[1];
+}
+
+export function isAreaUnit(text: string): boolean {
+  return text.length > 1 && squareMetresOf(text) !== undefined;
+}
+
 /** Parses an area, with or without a unit, into whole square meters, or returns why it cannot. */
 export function parseArea(text: string, mark: DecimalMark | undefined): number | { readonly why: string } {
-  const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(text.trim()) ?? [];
-  const factor = units.find(([name]) => name.test(unit.trim()))?.[1];
+  const [, digits = "", unit = ""] = /^(\d[\d.,'’\s]*(?:E[+-]?\d+)?)(.*)$/i.exec(withZero(text)) ?? [];
+  const factor = squareMetresOf(unit.trim());
+  if (unit.trim() === "A") return { why: `its area "${text}" may be in acres or ares; write "ac" or "ares"` };
   if (digits === "" || factor === undefined)
     return { why: `its area "${text}" is not a number of square meters, ares, hectares, acres or square feet` };
   if (mark === undefined && /[.,]/.test(digits))
@@ -50,5 +65,7 @@ export function parseArea(text: string, mark: DecimalMark | undefined): number |
       why: `its area "${text}" can be read in two ways: set the decimal mark with --decimal, "." or ","`,
     };
   const value = parseNumber(digits, mark ?? ".");
-  return value === undefined ? { why: `its area "${text}" is not a number` } : Math.round(value * factor);
+  return value === undefined
+    ? { why: `its area "${text}" is not a number with the decimal mark "${mark}"; write the whole column alike` }
+    : Math.round(value * factor);
 }

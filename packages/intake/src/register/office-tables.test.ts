@@ -106,7 +106,7 @@ test("a table of births has a record in each row, with the fields that its rules
   );
   assert.deepEqual(
     records.map(({ record }) => record),
-    [{ number: "B2", holders: [], fields: { Vorname: "Max", name: "Roth", "place-of-birth": "Thun" } }],
+    [{ number: "B2", holders: [], fields: { name: "Max Roth", "place-of-birth": "Thun" } }],
   );
 });
 

@@ -44,7 +44,7 @@ export function chooseMapping(
  * the file of parcels.
  */
 export interface ImportWarning {
-  readonly code: "crossed" | "duplicate" | "overlap" | "no-outline" | "no-value" | "unowned";
+  readonly code: "crossed" | "doubtful-name" | "duplicate" | "overlap" | "no-outline" | "no-value" | "unowned";
   readonly row: number;
   readonly number: string;
   /** The record that it overlaps or repeats, or the field that has no value. */
@@ -83,11 +83,12 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
   const column = head === "" ? -1 : read.table.columns.findIndex((name) => isSameName(name, head));
   const numberOf = readerOf(read.table, mapping.number) ?? String;
   const table = column < 0 ? read.table : await convertOutlines(read.table, { column, crs: options.crs, numberOf });
-  const gathered = gatherRecords(table, mapping, options);
+  const { doubtful, notes, ...gathered } = gatherRecords(table, mapping, options);
   const taken = columnsOf(mapping);
   return {
     ...gathered,
     warnings: [
+      ...doubtful.map((row) => ({ code: "doubtful-name" as const, ...row })),
       ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
       ...findMissingValues(gathered.records, options.expected ?? []),
       ...(options.hasHolders ? [] : findDuplicates(gathered.records)),
@@ -95,6 +96,8 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
     ],
     notes: [
       ...(table.notes ?? []),
+      ...notes,
+      ...firstOfCentury(gathered.records),
       ...(options.hasHolders ? addressNotes(table, mapping) : []),
       ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
     ],
@@ -104,6 +107,18 @@ export async function planImport(read: Joined, mapping: Mapping, options: PlanOp
 
 const bareAmounts =
   'Amounts without a currency are taken as cents: 80000 is 800.00. Otherwise add one to the mapping: "currency": {"text": "USD"}.';
+
+/** SQL Server and Excel turn an empty date into this day, on which somebody may also have been born. */
+function firstOfCentury(records: readonly GatheredRecord[]): string[] {
+  const rows = records
+    .filter(({ record }) => record.fields?.["date-of-birth"] === "1900-01-01")
+    .flatMap(({ rows }) => rows);
+  return rows.length === 0
+    ? []
+    : [
+        `Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows: ${rows.slice(0, 20).join(", ")}.`,
+      ];
+}
 
 function hasBareAmounts({ records }: Gathered): boolean {
   return records.some(({ record }) => record.entries?.some(({ amount, currency }) => amount && !currency));

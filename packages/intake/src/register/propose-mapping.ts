@@ -2,10 +2,13 @@
 import { isWellKnownText } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { addressColumns } from "./address-columns.ts";
-import { isLandAreaHead, isPercentHead } from "./column-units.ts";
+import { findUnitColumn } from "./areas.ts";
+import { areaUnitOf, isBareNumber, isLandAreaHead, isPercentHead, wordsOf } from "./column-units.ts";
 import { areMostlyDays } from "./dates.ts";
-import { columnsOf, type Mapping, type Part, type Source, usual } from "./mapping.ts";
-import { furtherHolderColumns, nameColumns, namedColumns, plainName } from "./named-columns.ts";
+import { holderColumnsOf, splitNameOf } from "./holder-heads.ts";
+import { columnsOf, type Mapping, type Source, unanswered, usual } from "./mapping.ts";
+import { namedColumns, plainName } from "./named-columns.ts";
+import { findOpenColumns } from "./open-columns.ts";
 
 /**
  * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
@@ -23,83 +26,136 @@ export function usualMapping(table: Table, hasHolders: boolean): Mapping | undef
     return { ...usual, ...named, ...(Object.keys(fields).length > 0 && { fields }) };
   }
   if (!has("number")) return undefined;
-  const others = table.columns.filter((column) => column !== "" && !isSameName(column, "number"));
-  return { number: ["number"], fields: fieldsOf(table, others, hasHolders) };
+  return withFields(table, { number: ["number"] }, hasHolders);
 }
 
 /** The usual names of these columns in some countries' registers, without accents. */
-const names: Readonly<Partial<Record<Part, readonly string[]>>> = {
+const names = {
   number: [
     "number", "registrationnumber", "registrationno", "regnr", "regno", "registernummer", "casenumber", "caseno", "aktenzeichen",
-    "ordernumber", "certificatenumber", "titlenumber", "titleno", "recordnumber", "titelnummer", "nummer", "numero", "parcelnumber", "parcelno", "parcelnum", "parcelid", "mapparid", "parid", "apn", "pin", "folio",
-    "landnr", "grundstuecknummer", "grundstuecknr", "grundbuchblatt", "blatt", "flurstueck", "flurstuecknr", "egrid", "egrid1",
-    "numero", "matricula", "finca", "fastighet", "fastighetsbeteckning", "parnum", "plotnumber", "nummer", "nr", "no",
-  ], // biome-ignore format: a list of words
-  holder: [
-    "holder", "owner", "ownername", "proprietor", "eigentuemer", "eigentum", "eigen", "inhaber", "proprietaire", "titulaire",
-    "propietario", "titular", "eigandi", "agare", "lagfarenagare", "party", "name",
-  ], // biome-ignore format: a list of words
-  share: ["share", "fraction", "part", "anteil", "quote", "quotepart", "cuota", "participacion", "andel", "hlutfall"],
+    "ordernumber", "certificatenumber", "certificateno", "statefilenumber", "entrynumber", "entryno", "titlenumber", "titleno",
+    "recordnumber", "titelnummer", "nummer", "numero", "parcelnumber", "parcelno", "parcelnum", "parcelid", "mapparid", "parid",
+    "apn", "pin", "pinnum", "gpin", "pid", "parno", "printkey", "sbl", "maplot", "taxlot", "tlid", "tmk", "bbl", "folio", "landnr",
+    "grundstuecknummer", "grundstuecknr", "grundbuchblatt", "blatt", "flurstueck", "flurstuecknr", "egrid", "egrid1", "matricula",
+    "finca", "fastighet", "fastighetsbeteckning", "parnum", "plotnumber", "plotno", "nr", "no",
+  ],
+  share: ["share", "share1", "shares", "ownershare", "ownershipshare", "fraction", "part", "anteil", "eigentumsanteil", "quote", "quotepart", "cuota", "participacion", "andel", "hlutfall"],
   parcel: ["parcel", "parcelle", "parcela", "parzelle", "flurstueck", "spatialunit", "parcelnumber", "plotnumber", "egrid"],
-  area: ["area", "aream2", "flaeche", "surface", "superficie", "contenance", "areal"],
-}; // biome-ignore format: a list of words
+}; // biome-ignore format: lists of words
+
+/** Numbers that are not a record's: of a house, a telephone or an owner, or only of the row. */
+const otherNumber =
+  /haus|house|street|addr|phone|owner|company|unit|book|page|numberof|^(object|o|f|g|row|global|uu)id|^(shape|geom|centroid)/;
 
 /**
- * Proposes a mapping from the columns' names and cells; the user adds what is missing.
+ * Proposes a mapping from the columns' names and cells; the user adds what is missing. A column that raises a question
+ * is left out, so that the question is asked.
  * @param hasHolders whether the register's records have holders
  */
 export function proposeMapping(table: Table, hasHolders = true): Mapping {
-  const { columns } = table;
-  const taken = new Set<string>();
-  const find = (part: Part): string | undefined => {
-    const free = columns.filter((column) => column !== "" && !taken.has(column));
-    const plain = (column: string): string => plainName(column);
-    const found =
-      names[part]?.map((name) => free.find((column) => plain(column) === name)).find((column) => column !== undefined) ??
-      // The longest match wins: "Flurstücksnummer" is a better guess than "Hausnummer". A parcel type is not a parcel.
-      names[part]?.filter(({ length }) => length > 4 && part !== "parcel").toSorted((a, b) => b.length - a.length).map((name) => free.find((column) => plain(column).includes(name))).find((column) => column !== undefined); // biome-ignore format: one line
-    if (found !== undefined) taken.add(found);
-    return found;
-  };
-  const number = find("number") ?? firstCode(table);
-  if (number !== undefined) taken.add(number);
-  const wanted = hasHolders ? (["holder", "share", "area", "parcel"] as const) : [];
-  const split = nameColumns(columns);
-  const found = wanted.flatMap((part) => {
-    if (part === "holder" && split.length > 0) {
-      for (const one of split) taken.add(one);
-      return [[part, split] as const];
-    }
-    const column = find(part) ?? columns.find((one) => !taken.has(one) && isByUnit(part, one, columns));
-    const source = column === undefined ? [] : part === "area" ? withUnit(column, columns) : [column];
-    for (const one of source) taken.add(one);
-    return source.length === 0 ? [] : [[part, source] as const];
-  });
-  const jointHolders = furtherHolderColumns(table, found.find(([part]) => part === "holder")?.[1] ?? []);
-  const mapping: Mapping = {
-    number: number === undefined ? [] : [number],
-    ...Object.fromEntries(found),
-    ...(jointHolders.length > 0 && { jointHolders }),
-    ...(hasHolders && namedColumns(columns.filter((column) => !taken.has(column)))),
-  };
-  const rest = columns.filter((column) => column !== "" && !columnsOf(mapping).includes(column));
+  const number = findNumber(table);
+  let mapping: Mapping = { number: number === undefined ? [] : [number] };
+  for (const propose of hasHolders ? [proposeHolders, proposeArea, proposeParcel, proposeEntry] : [])
+    mapping = { ...mapping, ...propose(freeColumns(table, mapping), table) };
+  return withFields(table, mapping, hasHolders);
+}
+
+function freeColumns({ columns }: Table, mapping: Mapping): string[] {
+  const taken = columnsOf(mapping);
+  return columns.filter((column) => column !== "" && !taken.some((one) => isSameName(one, column)));
+}
+
+function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mapping {
+  const open = findOpenColumns(table, mapping, hasHolders).map(({ column }) => column);
+  const rest = freeColumns(table, mapping).filter((column) => !open.includes(column));
+  return { ...mapping, ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders) }) };
+}
+
+/** The column with the earliest of these names. */
+function findNamed(columns: readonly string[], wanted: readonly string[]): string | undefined {
+  return wanted.flatMap((name) => columns.filter((column) => plainName(column) === name))[0];
+}
+
+function cellsOf({ columns, rows }: Table, column: string): string[] {
+  const at = columns.indexOf(column);
+  return rows.map(({ cells }) => cells[at]?.trim() ?? "");
+}
+
+function findNumber(table: Table): string | undefined {
+  const columns = table.columns.filter((column) => column !== "" && !otherNumber.test(plainName(column)));
+  // The longest match wins: "Flurstücksnummer (alt)" has "flurstueck" as well as "nummer".
+  const long = names.number.filter(({ length }) => length > 4).toSorted((a, b) => b.length - a.length);
+  const [like] = long.flatMap((name) => columns.filter((column) => plainName(column).includes(name)));
+  const [first = ""] = table.columns;
+  return (
+    findNamed(columns, names.number) ??
+    like ??
+    (columns.includes(first) && areCodes(cellsOf(table, first)) ? first : undefined)
+  );
+}
+
+/** Names, counts and coordinates are not record numbers. */
+function areCodes(cells: readonly string[]): boolean {
+  return (
+    cells.length > 0 &&
+    cells.every((cell) => /\d/.test(cell) && !/,|\.\d{4}/.test(cell)) &&
+    new Set(cells).size === cells.length
+  );
+}
+
+function proposeHolders(columns: readonly string[]): Partial<Mapping> {
+  const [first, ...further] = holderColumnsOf(columns);
+  const share =
+    findNamed(columns, names.share) ?? columns.find((one) => isPercentHead(one) && /own|interest|eigent/i.test(one));
+  const fraction = [
+    ["numerator", "zaehler", "numerateur"],
+    ["denominator", "nenner", "denominateur"],
+  ].flatMap((words) => columns.find((one) => words.some((word) => plainName(one).endsWith(word))) ?? []);
+  const isPlain = further.every((one) => one.holder.length === 1 && one.share === undefined);
   return {
-    ...mapping,
-    ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders) }),
+    ...(first && { holder: first.holder }),
+    ...(share !== undefined && { share: [share] }),
+    ...(fraction.length === 2 && { share: fraction }),
+    ...first,
+    ...(further.length > 0 &&
+      (isPlain ? { jointHolders: further.flatMap(({ holder }) => holder) } : { furtherHolders: further })),
   };
 }
 
-/** The first column, if it has a unique code in each row. Names and counts are not record numbers. */
-function firstCode({ columns, rows }: Table): string | undefined {
-  const codes = rows.map(({ cells }) => cells[0]?.trim() ?? "");
-  const isCode = codes.every((code) => /\d/.test(code)) && new Set(codes).size === codes.length;
-  return isCode && codes.length > 0 ? columns[0] : undefined;
+const metricArea = /^(grundstu(e?)cks|amtliche ?)?(flae?che|surface|superficie|contenance|areal)\b/;
+const anyArea = /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?size$/;
+
+/** A column whose unit is known is preferred. For another, the unit is left to the outlines or to a person. */
+function proposeArea(columns: readonly string[], table: Table): Partial<Mapping> {
+  const paired = columns
+    .map((column) => withUnit(column, columns))
+    .find((both) => both.length > 1 && /area|size|flae?che|surface|superficie/.test(wordsOf(both[0] ?? "")));
+  if (paired !== undefined) return { area: paired };
+  const likely = columns.filter((column) => metricArea.test(wordsOf(column)) || anyArea.test(wordsOf(column)));
+  const known = likely.find((column) => areaUnitOf(column) !== undefined) ?? columns.find(isLandAreaHead);
+  if (known !== undefined) return { area: [known] };
+  // An assessor's AREA may also be the name of a district.
+  const column = likely.find((one) => cellsOf(table, one).some((cell) => /^[.,]?\d/.test(cell)));
+  if (column === undefined) return {};
+  const unit = findUnitColumn(table, []);
+  if (unit !== undefined) return { area: [column], areaUnit: [unit] };
+  // Where the metric system is the only one, whole numbers are square meters. Fractions may be hectares.
+  const bare = cellsOf(table, column).filter(isBareNumber);
+  const isClear = bare.length === 0 || (metricArea.test(wordsOf(column)) && !bare.some((cell) => /[.,]/.test(cell)));
+  return { area: [column], ...(!isClear && { areaUnit: { text: unanswered } }) };
 }
 
-/** An area column is used only if its unit is known, since it may be in acres or square feet. */
-function isByUnit(part: Part, column: string, columns: readonly string[]): boolean {
-  if (part === "share") return isPercentHead(column) && /own|interest|eigent/i.test(column);
-  return part === "area" && (withUnit(column, columns).length > 1 || isLandAreaHead(column));
+function proposeParcel(columns: readonly string[]): Partial<Mapping> {
+  const column = findNamed(columns, names.parcel);
+  return column === undefined ? {} : { parcel: [column] };
+}
+
+/** Without a currency a whole number would be cents, which no office's table means. */
+function proposeEntry(columns: readonly string[], table: Table): Partial<Mapping> {
+  const named = namedColumns(columns);
+  const amount = named["amount"];
+  const isBare = Array.isArray(amount) && cellsOf(table, amount[0]).some((cell) => /^0*[1-9]\d*$/.test(cell));
+  return { ...(isBare && { currency: { text: unanswered } }), ...named };
 }
 
 /** An area's unit is often in a separate column: DEED_AREA, DEED_AREA_UNIT. */
@@ -115,16 +171,16 @@ function isUnitOf(column: string, area: string): boolean {
 
 /** Maps each column to a field with its own name, or with the name that the rules use. */
 function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean): Record<string, Source> {
-  const hasName = columns.some((column) => plainName(column) === "name");
-  const [joined, split] = hasHolders
-    ? ["address", addressColumns(table, columns)]
-    : ["name", hasName ? [] : nameColumns(columns)];
-  const known = new Set(split.length > 0 ? [joined] : []);
+  const joined = Object.entries(
+    hasHolders
+      ? { address: addressColumns(table, columns) }
+      : Object.fromEntries(Object.entries(people).map(([field, who]) => [field, splitNameOf(columns, who)])),
+  ).filter(([, split]) => split.length > 0);
+  const known = new Set(joined.map(([field]) => field));
   const fields = columns
-    .filter((column) => !split.includes(column))
+    .filter((column) => !joined.some(([, split]) => split.includes(column)))
     .map((column) => {
-      const position = table.columns.indexOf(column);
-      const cells = table.rows.map(({ cells }) => cells[position]?.trim() ?? "");
+      const cells = cellsOf(table, column);
       const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
       // A column `address` that is not the land's address is renamed, since a field of that name is public.
       const ownersAddress = column === "address" ? "postal address" : undefined;
@@ -133,8 +189,15 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
       known.add(name);
       return [name, areMostlyDays(cells) ? { date: column } : [column]];
     });
-  return { ...Object.fromEntries(fields), ...(split.length > 0 && { [joined]: split }) };
+  return Object.fromEntries([...fields, ...joined]);
 }
+
+/** The words by which a head says whose name it has a part of. */
+const people = {
+  name: "child|baby|kind|kindes|enfant|",
+  mother: "mother|mutter|mere|madre",
+  father: "father|vater|pere|padre",
+};
 
 /** The field's name in the rules of births, so that their steps can correct it later. */
 function birthField(column: string): string | undefined {
@@ -143,10 +206,10 @@ function birthField(column: string): string | undefined {
 }
 
 const birthFields: Readonly<Record<string, readonly string[]>> = {
-  name: ["name", "childsname", "fullname", "nom", "nombre", "kind"],
-  "date-of-birth": ["dateofbirth", "birthdate", "dob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento"],
+  name: ["name", "childsname", "childname", "nameofchild", "fullname", "nom", "nombre", "kind"],
+  "date-of-birth": ["dateofbirth", "birthdate", "dob", "born", "dateborn", "childsdateofbirth", "childdob", "geburtsdatum", "geburtstag", "datedenaissance", "fechadenacimiento"],
   "place-of-birth": ["placeofbirth", "birthplace", "geburtsort", "lieudenaissance", "lugardenacimiento"],
   sex: ["sex", "gender", "geschlecht", "sexe", "sexo"],
-  mother: ["mother", "mothersname", "mutter", "mere", "madre"],
-  father: ["father", "fathersname", "vater", "pere", "padre"],
+  mother: ["mother", "mothersname", "mothername", "nameofmother", "mutter", "mere", "madre"],
+  father: ["father", "fathersname", "fathername", "nameoffather", "vater", "pere", "padre"],
 }; // biome-ignore format: a list of words

@@ -3,15 +3,25 @@ import { tidyText } from "@attestry/core";
 import type { OldEntry, OldRecord } from "@attestry/core/client";
 import { parseMoney } from "@attestry/core/register";
 import type { Row } from "../table/csv.ts";
-import { isSameName, surplusOf, type Table } from "../table/table.ts";
-import { areaUnitOf, withOwnUnit } from "./column-units.ts";
+import { surplusOf, type Table } from "../table/table.ts";
+import { parcelReader } from "./areas.ts";
 import { holdersReader } from "./holder-columns.ts";
-import { asDays, headOf, type Mapping, type Read, readerOf, type Source, type TextOf, Unreadable } from "./mapping.ts";
+import { isPlaceholder, whyNoName } from "./holder-names.ts";
+import {
+  asDays,
+  type Mapping,
+  type Read,
+  readerOf,
+  type Source,
+  type TextOf,
+  Unreadable,
+  unanswered,
+} from "./mapping.ts";
 import { mergeRows, type ReadRow } from "./merge-rows.ts";
 import { moneyProblems } from "./money.ts";
-import { overlookedReader } from "./named-columns.ts";
-import { withoutMarkers } from "./no-value.ts";
-import { type DecimalMark, decimalMarkOf, parseArea } from "./numbers.ts";
+import { isNo, withoutMarkers } from "./no-value.ts";
+import type { DecimalMark } from "./numbers.ts";
+import { findOpenColumns } from "./open-columns.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {
@@ -30,6 +40,13 @@ export interface Gathered {
   readonly refused: readonly RefusedRow[];
 }
 
+interface Remarks {
+  /** The rows of these records whose names were in doubt, and were taken as the mapping says. */
+  readonly doubtful: readonly { readonly row: number; readonly number: string }[];
+  /** About the table as a whole. */
+  readonly notes: readonly string[];
+}
+
 /** The notary's length limits, in characters. */
 const longest = { number: 128, field: 65_536 };
 
@@ -41,8 +58,8 @@ export interface GatherOptions {
 }
 
 /** @throws USAGE for a column that the table does not have */
-export function gatherRecords(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathered {
-  const read = rowReader(table, mapping, options);
+export function gatherRecords(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathered & Remarks {
+  const { read, notes } = rowReader(table, mapping, options);
   const refused: RefusedRow[] = [];
   const byNumber = new Map<string, ReadRow[]>();
   const broken = new Map<string, number>(); // the first row of a record that cannot be imported
@@ -59,15 +76,19 @@ export function gatherRecords(table: Table, mapping: Mapping, options: GatherOpt
     }
   }
   const records: GatheredRecord[] = [];
+  const doubtful: { row: number; number: string }[] = [];
   for (const [number, rows] of byNumber) {
     const other = broken.get(number);
     const why = other === undefined ? undefined : `row ${other} belongs to the same record and cannot be imported`;
     const record = why ?? mergeRows(rows, mapping.isOwn === true, options.hasHolders !== false);
     const checked = typeof record === "string" ? record : (findLarge(record) ?? record);
     if (typeof checked === "string") refused.push(...rows.map(({ row }) => ({ row, number, why: checked })));
-    else records.push({ rows: rows.map(({ row }) => row), record: checked });
+    else {
+      records.push({ rows: rows.map(({ row }) => row), record: checked });
+      for (const { row, wasInDoubt } of rows) if (wasInDoubt) doubtful.push({ row, number });
+    }
   }
-  return { records, refused };
+  return { records, refused, doubtful, notes };
 }
 
 function findLarge({ fields = {} }: OldRecord): string | undefined {
@@ -80,7 +101,7 @@ const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"
 const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
 
 const total =
-  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$/i;
+  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$|^\D+ (sub)?totals?:?$/i;
 
 /** What reports and database tools print between or below the rows: "Page 1 of 3", "(4 rows affected)", "Total 2020". */
 const footer =
@@ -90,18 +111,19 @@ function rowReader(
   table: Table,
   mapping: Mapping,
   { hasHolders = true, decimal }: GatherOptions,
-): (row: Row) => ReadRow | RefusedRow {
+): { read(row: Row): ReadRow | RefusedRow; readonly notes: readonly string[] } {
   const text = (source: Source | undefined): Read => {
     const read = readerOf(table, source);
     return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
   };
   const number = text(mapping.number);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
-  const state = text(mapping.state);
+  const state = stateReader(text, mapping);
   const said = mapping.isOwn ? text : withoutMarkers(text);
   const holders = holdersReader(table, said, mapping, hasHolders);
   const parcel = parcelReader(table, text, mapping, decimal);
-  const entry = entryReader(table, said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
+  const open = findOpenColumns(table, mapping, hasHolders);
+  const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
   const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
     name,
     (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
@@ -109,12 +131,14 @@ function rowReader(
   const surplus = surplusOf(table);
   const isHeading = (cells: readonly string[]): boolean =>
     table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
-  return ({ row, cells }) => {
+  const read = ({ row, cells }: Row): ReadRow | RefusedRow => {
     const named = number(cells);
     if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
     if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
     if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
     if (footer.test(named) && !mapping.isOwn) return { row, why: `it is a footer ("${named}"), not a record` };
+    if (table.columns.length > 1 && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named) && !hasHolders && isAlone(cells))
+      return { row, why: `it has only the text "${named}", as a heading or a footer does` };
     if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
     if (/^\d([.,]\d+)?E\+\d+$/.test(named))
       return {
@@ -125,21 +149,42 @@ function rowReader(
     try {
       const fault = surplus(cells) ?? table.faults?.get(row);
       if (fault !== undefined) throw new Unreadable(fault);
+      const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
+      if (question !== undefined) throw new Unreadable(question);
       const values = fields.map(([name, get]) => [name, get(cells)] as const);
+      const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
+      if (sum !== undefined && !mapping.isOwn)
+        throw new Unreadable(`it is a row of totals ("${sum[1]}"), not a record`);
+      const { careOf, ...held } = holders(cells);
       return {
         row,
         number: named,
         state: state(cells),
-        holders: holders(cells),
+        ...held,
         hasShare: mapping.share !== undefined,
-        parcel: parcel(cells, named),
+        parcel: parcel.read(cells, named),
         entry: entry(cells),
-        fields: Object.fromEntries(values.filter(([, value]) => value !== "")),
+        fields: Object.fromEntries([["care of", careOf], ...values].filter(([, value]) => value !== "")),
       };
     } catch (error) {
       if (error instanceof Unreadable) return { row, number: named, why: error.message };
       throw error;
     }
+  };
+  return { read, notes: parcel.notes };
+}
+
+function isAlone(cells: readonly string[]): boolean {
+  return cells.filter((cell) => cell.trim() !== "").length === 1;
+}
+
+/** With `inForce`, the state is decided here, and the notary is told none. */
+function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
+  const read = text(state);
+  if (inForce === undefined) return read;
+  return (cells) => {
+    if (inForce.some((one) => one.toLowerCase() === read(cells).toLowerCase())) return "";
+    throw new Unreadable(`its state "${read(cells)}" is not among the mapping's "inForce"`);
   };
 }
 
@@ -149,27 +194,7 @@ function withoutControls(text: string): string {
   return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
 }
 
-function parcelReader(
-  table: Table,
-  text: TextOf,
-  mapping: Mapping,
-  decimal: DecimalMark | undefined,
-): (cells: readonly string[], record: string) => ReadRow["parcel"] {
-  const [number, area] = [text(mapping.parcel), text(mapping.area)];
-  const [column = ""] = Array.isArray(mapping.area) ? mapping.area : [];
-  const hasPoint = mapping.area === undefined || table.numeric?.some((name) => isSameName(name, column));
-  const mark = hasPoint ? "." : (decimal ?? decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
-  const unit = areaUnitOf(headOf(mapping.area));
-  return (cells, record) => {
-    const written = withOwnUnit(area(cells), unit);
-    const size = written === "" ? 0 : parseArea(written, mark);
-    if (typeof size === "object") throw new Unreadable(size.why);
-    const land = number(cells) || (size > 0 && !mapping.isOwn ? record : "");
-    return land === "" ? undefined : { number: land, ...(size > 0 && { area: size }) };
-  };
-}
-
-function entryReader(table: Table, text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
+function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
   const [kind, name, key, amount, currency, until, words] = [
     mapping.entry,
     mapping.entryHolder,
@@ -179,12 +204,11 @@ function entryReader(table: Table, text: TextOf, mapping: Mapping): (cells: read
     mapping.until,
     mapping.text,
   ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
-  const findFurther = overlookedReader(table, text, mapping, mapping.entryHolder);
   return (cells) => {
-    const column = findFurther(cells);
-    if (column !== undefined)
-      throw new Unreadable(`"${column}" names the holder of a further entry; give each entry a row`);
-    const about = { name: name(cells), key: key(cells), until: until(cells), text: words(cells) };
+    const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
+    const why = holder === "" || mapping.isOwn ? undefined : whyNoEntryHolder(holder);
+    if (why !== undefined) throw new Unreadable(`its entry's holder "${holder}" ${why}`);
+    const about = { name: holder, key: key(cells), until: until(cells), text: words(cells) };
     const [what, sum] = [kind(cells), amount(cells)];
     const isNone =
       (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
@@ -197,6 +221,11 @@ function entryReader(table: Table, text: TextOf, mapping: Mapping): (cells: read
   };
 }
 
+function whyNoEntryHolder(name: string): string | undefined {
+  if (/[;|]/.test(name)) return "seems to be several; give each entry a row";
+  return isPlaceholder(name) || /^[yx]$/i.test(name) ? "names nobody; write the name" : whyNoName(name);
+}
+
 /**
  * Tables that Attestry wrote have amounts in minor units, such as cents; other tables have amounts as people write
  * them.
@@ -204,7 +233,11 @@ function entryReader(table: Table, text: TextOf, mapping: Mapping): (cells: read
 function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
   if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
     return { amount: Number(sum), ...(currency !== "" && { currency }) };
-  const money = parseMoney(sum, currency);
+  const money = parseMoney(sum, currency === unanswered ? "" : currency);
   if (typeof money === "object") return money;
+  if (money === "currency")
+    throw new Unreadable(
+      `the amount "${sum}" ${moneyProblems[money]}, or put into the mapping "currency": {"text": "USD"}`,
+    );
   throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`);
 }

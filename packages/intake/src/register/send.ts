@@ -47,9 +47,12 @@ export function acceptedOf({ records }: Gathered, { refused }: Outcome): Gathere
   return records.filter(({ rows }) => !rows.some((row) => refusedRows.has(row)));
 }
 
-/** A sample for a person to check. It has up to three records of each kind: from one row or several, with or without entries. */
+/** A sample for a person to check. It has up to three records of each kind: from one row or several, with one holder or several, with or without entries. */
 export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
-  const kinds = Map.groupBy(records, ({ rows, record }) => `${rows.length > 1} ${record.entries !== undefined}`);
+  const kinds = Map.groupBy(
+    records,
+    ({ rows, record }) => `${rows.length > 1} ${record.holders.length > 1} ${record.entries !== undefined}`,
+  );
   return [...kinds.values()].flatMap((some) => some.slice(0, 3)).sort((a, b) => (a.rows[0] ?? 0) - (b.rows[0] ?? 0));
 }
 

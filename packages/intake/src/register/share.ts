@@ -11,7 +11,9 @@ export function parseShare(text: string): Share | string {
   if (whole === "") return isDate(text) ? dateReason(text) : `"${text}" is not a share; write it like 1/2`;
   const below = BigInt(denominator ?? 10n ** BigInt(decimals.length)) * (percent === undefined ? 1n : 100n);
   const above = BigInt(whole + decimals);
-  if (above === 0n || above > below) return `a share is above 0 and at most 1, not ${text}`;
+  const cure =
+    above > below && denominator === undefined && !percent ? "; for percent, add % to the column's head" : "";
+  if (above === 0n || above > below) return `a share is above 0 and at most 1, not ${text}${cure}`;
   const common = divisor(above, below);
   const share: Share = [Number(above / common), Number(below / common)];
   return share[1] <= Number.MAX_SAFE_INTEGER ? share : `the share ${text} is too precise to be stored`;

@@ -35,6 +35,15 @@ export const words = {
     address: "Address of the land (public)",
     outline: "Outline",
   },
+  areaUnit: "Unit of the area",
+  areaUnits: {
+    "?": "As the file shows",
+    m2: "Square meters",
+    "sq ft": "Square feet",
+    acres: "Acres",
+    ares: "Ares",
+    ha: "Hectares",
+  },
   more: "More settings",
   settings: {
     on: {
@@ -62,6 +71,7 @@ export const words = {
     `Row ${row}${number ? `, ${number}` : ""}:`,
   warnings: {
     crossed: "its outline crosses itself",
+    "doubtful-name": "its names may not be one holder each, and are taken as the mapping says",
     duplicate: "it has the same name and date of birth as",
     overlap: "its outline overlaps that of",
     "no-outline": "it has no outline of an area, so it is on no map",

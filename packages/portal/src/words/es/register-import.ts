@@ -35,6 +35,15 @@ export const words: typeof en = {
     address: "Dirección de la finca (pública)",
     outline: "Contorno",
   },
+  areaUnit: "Unidad de la superficie",
+  areaUnits: {
+    "?": "Según el archivo",
+    m2: "Metros cuadrados",
+    "sq ft": "Pies cuadrados",
+    acres: "Acres",
+    ares: "Áreas",
+    ha: "Hectáreas",
+  },
   more: "Más ajustes",
   settings: {
     on: {
@@ -62,6 +71,7 @@ export const words: typeof en = {
   row: ({ row, number }) => `Fila ${row}${number ? `, ${number}` : ""}:`,
   warnings: {
     crossed: "su contorno se cruza consigo mismo",
+    "doubtful-name": "puede que sus nombres no sean un titular cada uno; se toman como indica la correspondencia",
     duplicate: "tiene el mismo nombre y la misma fecha de nacimiento que",
     overlap: "su contorno se superpone al de",
     "no-outline": "no tiene contorno, así que no figura en ningún mapa",

@@ -21,6 +21,10 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   const heading = (name: string): Promise<void> => page.getByRole("heading", { name }).waitFor();
   await table.setInputFiles(testFile("titles.xlsx", new TextEncoder().encode("%PDF-1.7")));
   await page.getByRole("alert").getByText("This is a PDF document.").waitFor();
+  await table.setInputFiles(testFile("lots.csv", new TextEncoder().encode("APN,OWNER,AREA\n1-1,Al Ash,1000")));
+  await page.getByText('"AREA" does not say its unit').waitFor();
+  await page.getByLabel(words.areaUnit).selectOption("sq ft");
+  await page.getByText("1-1, 93 m²").waitFor();
   await table.setInputFiles(sample("owners.xlsx"));
   await page.getByText("Choose one with --sheet: About, Owners.").waitFor();
   await page.locator("#sheet").fill("Owners");

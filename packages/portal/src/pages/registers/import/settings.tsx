@@ -22,6 +22,7 @@ type MappingFile = Sources & { readonly fields?: Sources };
 
 const members = ["number", "holder", "share", "parcel", "area"] as const;
 const fields = ["address", "outline"] as const;
+const askedUnit = { text: "?" };
 
 export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput, onCheck }: SettingsProps): VNode {
   const text = (name: keyof ImportWords["settings"]): VNode => (
@@ -52,6 +53,9 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
       />
     );
   };
+  const unit = (mapping["areaUnit"] as { readonly text?: string } | undefined)?.text;
+  const setUnit = (next: string): void =>
+    onCheck({ ...settings, mapping: JSON.stringify({ ...mapping, areaUnit: { text: next } }, undefined, 2) });
   return (
     <form onSubmit={submit}>
       {isJoined && text("on")}
@@ -60,6 +64,15 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
           <h2>{words.columns}</h2>
           <div class="import__fields">
             {members.slice(0, read.hasHolders ? undefined : 1).map((name) => column(name, mapping[name]))}
+            {unit !== undefined && (
+              <ChoiceField
+                id="area-unit"
+                label={words.areaUnit}
+                options={Object.entries(words.areaUnits)}
+                value={unit}
+                onChange={setUnit}
+              />
+            )}
             {read.hasHolders && fields.map((name) => column(name, mapping.fields?.[name]))}
           </div>
         </>
@@ -88,7 +101,8 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
 /** Maps `name` to a column. That column is then no longer imported as an extra field under its own name. */
 function remap({ fields: kept = {}, ...parts }: MappingFile, name: string, column: string): MappingFile {
   const others = Object.fromEntries(Object.entries(kept).filter(([field]) => field !== column));
-  const chosen = { [name]: column || undefined };
+  // The unit of another area column is asked for again, unless its head or the outlines tell it.
+  const chosen = { [name]: column || undefined, ...(name === "area" && { areaUnit: column ? askedUnit : undefined }) };
   return fields.some((field) => field === name)
     ? { ...parts, fields: { ...others, ...chosen } }
     : { ...parts, ...chosen, fields: others };

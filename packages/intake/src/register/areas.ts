@@ -1,0 +1,128 @@
+/** Reads a row's parcel and its area. A bare number is square meters only if nothing speaks against that. */
+import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
+import { isSameName, type Table } from "../table/table.ts";
+import { areaUnitOf, isBareNumber, wordsOf } from "./column-units.ts";
+import { columnsOf, headOf, type Mapping, type Read, type TextOf, Unreadable, unanswered } from "./mapping.ts";
+import type { ReadRow } from "./merge-rows.ts";
+import { type DecimalMark, decimalMarkOf, isAreaUnit, parseArea, parseNumber, squareMetresOf } from "./numbers.ts";
+
+export interface ParcelReader {
+  /** @throws Unreadable */
+  read(cells: readonly string[], record: string): ReadRow["parcel"];
+  readonly notes: readonly string[];
+}
+
+/** How many rows are enough to tell a column's unit. */
+const sampleLength = 200;
+
+export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decimal?: DecimalMark): ParcelReader {
+  const [number, area, stated] = [text(mapping.parcel), text(mapping.area), text(mapping.areaUnit)];
+  const [column = ""] = Array.isArray(mapping.area) ? mapping.area : [];
+  const hasPoint = mapping.area === undefined || table.numeric?.some((name) => isSameName(name, column));
+  const mark = hasPoint ? "." : (decimal ?? decimalMarkOf(table.rows.map(({ cells }) => area(cells))));
+  const isAsked = mapping.areaUnit !== undefined && "text" in mapping.areaUnit && mapping.areaUnit.text === unanswered;
+  const isStated = mapping.areaUnit !== undefined && !isAsked;
+  const headed = areaUnitOf(headOf(mapping.area));
+  const isKnown = column === "" || mapping.isOwn === true || isStated || headed !== undefined;
+  const inferred = isKnown ? { unit: headed ?? "" } : inferUnit(table, text, mapping, { column, area, mark, isAsked });
+  const withUnit = (cells: readonly string[]): string => {
+    const cell = area(cells);
+    if (!isBareNumber(cell)) return cell;
+    if (!/[1-9]/.test(cell)) return "";
+    if ("why" in inferred) throw new Unreadable(inferred.why);
+    const unit = (isStated && stated(cells)) || inferred.unit;
+    if (isStated && unit === "") throw new Unreadable(`its area ${cell} has no unit; write one beside it`);
+    return `${cell} ${unit}`.trim();
+  };
+  return {
+    notes: "note" in inferred ? [inferred.note] : [],
+    read(cells, record) {
+      const written = withUnit(cells);
+      const size = written === "" ? 0 : parseArea(written, mark);
+      if (typeof size === "object") throw new Unreadable(size.why);
+      const land = number(cells) || (size > 0 && !mapping.isOwn ? record : "");
+      return land === "" ? undefined : { number: land, ...(size > 0 && { area: size }) };
+    },
+  };
+}
+
+interface AreaColumn {
+  readonly column: string;
+  readonly area: Read;
+  readonly mark: DecimalMark | undefined;
+  /** Whether the mapping leaves the unit open. Otherwise it implies square meters. */
+  readonly isAsked: boolean;
+}
+
+type Inferred = { readonly unit: string } | { readonly unit: string; readonly note: string } | { readonly why: string };
+
+/** The unit of a column whose head names none, or the question that its rows are refused with. */
+function inferUnit(
+  table: Table,
+  text: TextOf,
+  mapping: Mapping,
+  { column, area, mark, isAsked }: AreaColumn,
+): Inferred {
+  const unitColumn = findUnitColumn(table, columnsOf(mapping));
+  if (unitColumn !== undefined)
+    return { why: `its area may have its unit in "${unitColumn}"; add to the mapping "areaUnit": "${unitColumn}"` };
+  const outline = text(mapping.fields?.["outline"] ?? mapping.fields?.["geometry"]);
+  const step = Math.ceil(table.rows.length / sampleLength);
+  const sample = table.rows.flatMap(({ cells }, at) => {
+    const value = at % step === 0 && isBareNumber(area(cells)) && parseNumber(area(cells), mark ?? ".");
+    return value ? [{ value, drawn: drawnArea(outline(cells)) }] : [];
+  });
+  const measured = sample.filter(({ drawn }) => drawn > 0);
+  const fits = (unit: string): boolean =>
+    measured.filter(({ value, drawn }) => Math.abs((value * (squareMetresOf(unit) ?? 0)) / drawn - 1) < 0.1).length *
+      2 >
+    measured.length;
+  const unit = ["m2", "sq ft", "acres", "ha", "ares"].find(fits);
+  if (unit === "m2") return { unit };
+  if (unit !== undefined && isAsked) return { unit, note: `${column} is read in ${unit}, which fits the outlines.` };
+  if (unit !== undefined)
+    return { why: `by the outlines, "${column}" is in ${unit}; add to the mapping "areaUnit": {"text": "${unit}"}` };
+  // A map's own column has the unit of its coordinate system. Few parcels are smaller than 10 m², and many than 10 acres.
+  const isDoubtful =
+    /^(shape|st) ?(st ?)?are/.test(wordsOf(column)) ||
+    /[([].*\p{L}.*[)\]]| (in|en) \p{L}/u.test(column) ||
+    sample.filter(({ value }) => value < 10).length * 2 > sample.length;
+  if (!isAsked && !isDoubtful) return { unit: "" };
+  return {
+    why: `"${column}" does not say its unit; put into the mapping "areaUnit": {"text": "m2"}, or "sq ft", "acres", "ares" or "ha"`,
+  };
+}
+
+/** A column such as UNITS with texts such as AC, unless it is among those `taken`. A flat's unit "A" is no such text. */
+export function findUnitColumn({ columns, rows }: Table, taken: readonly string[]): string | undefined {
+  return columns.find(
+    (column, at) =>
+      /(units?|uom|einheit|unite|unidad|measure)\b/.test(wordsOf(column)) &&
+      !taken.some((one) => isSameName(one, column)) &&
+      rows.some(({ cells }) => {
+        const cell = cells[at]?.trim() ?? "";
+        return isAreaUnit(cell) || (/^[AS]$/.test(cell) && /area|lot|land|size/i.test(column));
+      }),
+  );
+}
+
+const metresPerDegree = 111_195;
+
+/** In square meters, to about one percent; 0 if the cell has no outline. */
+function drawnArea(cell: string): number {
+  const shape = readShape(cell);
+  if (shape.kind !== "area") return 0;
+  const latitude = shape.polygons[0]?.[0]?.[0]?.[1] ?? 0;
+  const scale = isInDegrees(shape.polygons) ? metresPerDegree ** 2 * Math.cos((latitude * Math.PI) / 180) : 1;
+  const signed = shape.polygons.flatMap((rings) => rings.map((ring, at) => (at === 0 ? 1 : -1) * ringArea(ring)));
+  return scale * signed.reduce((sum, one) => sum + one, 0);
+}
+
+function ringArea(ring: Polygon[number]): number {
+  const [[left, bottom] = [0, 0]] = ring;
+  const twice = ring.reduce((sum, [x, y], at) => {
+    const [nextX, nextY] = ring[at + 1] ?? [x, y];
+    return sum + (x - left) * (nextY - bottom) - (nextX - left) * (y - bottom);
+  }, 0);
+  return Math.abs(twice) / 2;
+}

@@ -1,0 +1,121 @@
+/**
+ * Tells from a table's header which columns name holders and their shares. A head counts only if all of it is
+ * understood, so OWNER_ADDR, OWNER_TYPE and "Previous Owner" are never taken for the holder.
+ */
+import { isPercentHead } from "./column-units.ts";
+import { plainName } from "./named-columns.ts";
+
+/** The columns of one holder in a row. */
+export interface HolderColumns {
+  readonly holder: readonly string[];
+  readonly share?: readonly string[];
+}
+
+export const holderWord =
+  "owner|ownr|holder|proprietor|eigentuemer(?:in)?|eigentum|inhaber|proprietaire|titulaire|propietario|proprietario|titular|eigenaar|eigandi|agare";
+/** Words that mean the holder only as a whole head, or as its only noun. */
+const shortWord = "own|ow|eigen|party";
+const current = "current|curr|cur|registered|legal|record|land|property|parcel|lagfaren";
+const nameWord = "(?:full)?(?:names?|nme|nam|nm|na)";
+
+/** The parts of a split name, in the order in which they are written. */
+const nameParts = {
+  given: "firstname|givennames?|forenames?|christiannames?|first|frst|fname|vornamen?|prenoms?|nombres?",
+  middle: "middlenames?|middleinitial|middle|mname|mi",
+  family: "lastname|familyname|surname|last|lname|nachname|familienname|apellidos?|primerapellido|apellido1",
+  secondFamily: "segundoapellido|apellido2",
+  suffix: "namesuffix|suffix",
+} as const;
+const anyPart = Object.values(nameParts).join("|");
+
+const ordinals: Readonly<Record<string, number>> = {
+  primary: 1, main: 1, first: 1, "1st": 1, a: 1, second: 2, secondary: 2, "2nd": 2, b: 2, third: 3, "3rd": 3, c: 3,
+  fourth: 4, d: 4, co: 0, joint: 0, mit: 0, additional: 0, addl: 0, add: 0, other: 0,
+}; // biome-ignore format: a table; 0 is a further holder without a number
+const ordinal = Object.keys(ordinals).filter(({ length }) => length > 1).join("|"); // biome-ignore format: one line
+
+const holderHead = new RegExp(
+  `^(?:nameof(?:the)?)?(?<before>${ordinal})?(?:${current})?(?<noun>${holderWord}|${shortWord})?s?(?<inner>\\d{1,2})?(?:${nameWord}|(?<part>${anyPart}))?(?<after>\\d{1,2})?$`,
+);
+const shareWord = "shares?|fraction|pct|perc|percent|percentage|interest|anteil|quotepart|cuota|participacion";
+const shareHead = new RegExp(
+  `^(?<before>${ordinal})?(?:${holderWord}|own|ownership)?s?(?<inner>\\d{1,2})?(?<word>(?:${shareWord})*)(?:owned|own|ownership|owner)?(?<after>\\d{1,2})?$`,
+);
+
+interface Head {
+  readonly column: string;
+  /** Which holder of the row: "1", "2", or "co" and a number for heads such as "Co-owner 1". */
+  readonly place: string;
+  readonly groups: Readonly<Record<string, string | undefined>>;
+}
+
+function headsOf(columns: readonly string[], pattern: RegExp): Head[] {
+  return columns.flatMap((column) => {
+    const numbered = column.replace(/(?<=[ _(])[A-D](?=\)?$|[ _])/i, (letter) => `${ordinals[letter.toLowerCase()]}`);
+    const groups = pattern.exec(plainName(numbered))?.groups;
+    if (groups === undefined || plainName(column) === "") return [];
+    const [said, digits] = [ordinals[groups["before"] ?? ""], groups["inner"] ?? groups["after"]];
+    const number = Number(digits ?? (said || 1));
+    return [{ column, place: said === 0 ? `co${number}` : String(number), groups }];
+  });
+}
+
+/** The holders that a row can name, the first one first. None if no head clearly names a first holder. */
+export function holderColumnsOf(columns: readonly string[]): HolderColumns[] {
+  const all = headsOf(columns, holderHead).filter(({ column }) => !/[%#]/.test(column));
+  const withNoun = all.filter(({ groups }) => groups["noun"] !== undefined);
+  const hasFirst = withNoun.some(({ place }) => place === "1");
+  // Beside OWNER, a column NAME is more likely the name of a street or an estate.
+  const heads = hasFirst ? withNoun : all.filter(({ column, groups }) => groups["part"] || /name/i.test(column));
+  const places = [...Map.groupBy(heads, ({ place }) => place)].sort(([a], [b]) => a.localeCompare(b, "en", numeric));
+  const named = places.map(([place, own]) => ({ place, holder: nameOf(own) })).filter(({ holder }) => holder.length);
+  if (named[0]?.place !== "1") return [];
+  const shares = shareHeads(columns);
+  const isPaired = shares.some(({ place }) => place !== "1" && named.some((one) => one.place === place));
+  return named.map(({ place, holder }) => {
+    const share = isPaired ? shares.find((one) => one.place === place)?.column : undefined;
+    return { holder, ...(share !== undefined && { share: [share] }) };
+  });
+}
+
+const numeric = { numeric: true };
+
+function nameOf(heads: readonly Head[]): string[] {
+  const wholes = heads.filter(({ groups }) => groups["part"] === undefined).map(({ column }) => column);
+  const isPart = (part: string, { groups }: Head): boolean => new RegExp(`^(${part})$`).test(groups["part"] ?? "");
+  const split = joinParts((part) => heads.find((head) => isPart(part, head))?.column, wholes);
+  return split.length > 0 ? split : wholes.toSorted((a, b) => b.length - a.length).slice(0, 1);
+}
+
+/**
+ * The columns of a split name; none if it is not split. Beside "Vorname" or "Prénom", a plain "Name" or "Nom" is the
+ * family name; beside "Surname", it is the given name.
+ */
+function joinParts(find: (part: string) => string | undefined, wholes: readonly string[]): string[] {
+  const [given, middle, family, ...rest] = Object.values(nameParts).map(find);
+  const plain = wholes.find((column) => /(^|[^a-z])(name|nom)\b/i.test(column) && !/full|owner/i.test(column));
+  const [first, last] = [given ?? (family && plain), family ?? (given && plain)];
+  if (first === undefined || last === undefined || (given && family && wholes.length > 0)) return [];
+  return [first, middle, last, ...rest].filter((column) => column !== undefined);
+}
+
+/**
+ * The columns of a person's split name, such as a mother's; none if it is not split.
+ * @param who a pattern for the word that says whose name it is
+ */
+export function splitNameOf(columns: readonly string[], who: string): string[] {
+  const matching = (part: string): string[] =>
+    columns.filter((column) =>
+      new RegExp(`^((${who})s?(${part})|(${part})(of|der|des|du|dela|del|de)?(${who}))$`).test(plainName(column)),
+    );
+  return joinParts((part) => matching(part)[0], matching("(full)?name|nom"));
+}
+
+function shareHeads(columns: readonly string[]): Head[] {
+  return headsOf(columns, shareHead).filter(({ column, groups }) => groups["word"] !== "" || isPercentHead(column));
+}
+
+/** Columns that may have a holder's share, such as PCT or "Interest". */
+export function shareColumnsOf(columns: readonly string[]): string[] {
+  return shareHeads(columns).map(({ column }) => column);
+}

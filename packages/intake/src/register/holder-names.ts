@@ -1,0 +1,140 @@
+/**
+ * Reads the cells that name a row's holders. Assessors write more than names there: a line for the mail, "ET AL", two
+ * people, a trust below its trustee, or the rest of a long name. Cells become holders only if each is one whole name.
+ */
+
+const anyOf = (words: string): RegExp => new RegExp(`(?<![\\p{L}\\p{N}])(${words})(?![\\p{L}\\p{N}])`, "iu");
+
+const forms =
+  "l\\.?l\\.?c|l\\.?l\\.?p|l\\.?p|ltd|limited|plc|inc|incorporated|corp|corporation|co(?!-| t)|company|gmbh|mbh|ag|kg|ohg|gbr|e\\.v|s\\.a|s\\.l|sarl|sas|sci|srl|ltda|b\\.v|n\\.v|pty";
+const legalForm = new RegExp(`(?<=\\S[ ,]+)(${forms})\\.?$`, "i");
+const trusts = "trusts?|trst|tr|rev(oc(able)?)?|irrev(ocable)?";
+const organisation = anyOf(
+  `${forms}|${trusts}|of|bank|savings|sons|söhne|brothers|bros|partners(hip)?|associates|assoc(iation)?|assn|holdings?|group|properties|realty|enterprises|services|farms|university|college|school|hospital|clinic|society|foundation|fund|club|council|authority|commission|board|department|dept|district|utilities|energy|electric|gas|water|railroad|railway|community|cent(er|re)|ctr|baptist|methodist|catholic|lutheran|presbyterian|stadt|gemeinde`,
+);
+const capacity = anyOf(
+  "(co-?)?(trustees?|ttees?|trs)|executors?|executrix|administrat(or|rix)|guardian|custodian|estate|(life|lf) (est|tenant|use)|l/e|deceased|dec'?d|f/?b/?o|d/?b/?a|a/k/a|aka|f/k/a|jtwros|j/t|tenants?|director|manager|mgr|mgmt|management|secretary|treasurer|president|pastor|chancellor|agent|attorney|office",
+);
+const unnamed = anyOf(
+  "et\\.? ?(als?|ux|vir|uxor)|(and|&) (others?|wife|husband|spouse|wf)|h/w|w/h|heirs|u\\. ?a\\.|und andere|erben(gemeinschaft)?|eheleute|y otros|et autres|consorts|mr\\.? (and|&) mrs",
+);
+/** A spaced "y" or "e" is left out: it is as often an initial, or part of one person's family name. */
+const conjunction = /\s*(?:[&+;|\n]|(?<=\p{L}{2})\s?\/\s?(?=\p{L}{2})|\s(?:and|or|with|und|et)\s)\s*/iu;
+const careOf = /(?:^|[\s,;(]+)(?:c\/o\b|care of\b|attn\b|attention\b|z\. ?hd\.|(?<!\d\s*)%(?=\s*[\p{L}\p{N}]))/iu;
+const postal =
+  /^(p\.? ?o\.? )?box \d|^(suite|ste|apt|unit) #?\d+$|^\d+\w? .*\b(st|street|rd|road|ave|avenue|ln|lane|dr|drive|way|blvd|ct|court|hwy)\.?$|\b[A-Z]{2},? \d{5}(-\d{4})?$/i;
+const placeholder =
+  /^(\(?(name |owner )?(unknown|unk|not (known|available|stated|on file)|withheld|redacted|confidential|suppressed|tbd|unbekannt|inconnu|desconocido)( owners?)?\)?|(current|property|no) (owner|resident)|owner( of record)?|occupant|x{3,}|yes|no|true|false)$/i;
+const ditto = /^((the )?same( as .*)?|as above|see .*above|ditto|do\.|dito|idem|desgl\.|dto\.|["〃]+)$/i;
+
+/** Why a text cannot be anybody's name, as the end of a sentence; undefined if it can. */
+export function whyNoName(text: string): string | undefined {
+  if (ditto.test(text)) return "refers to another row; write the name out";
+  return /\p{L}/u.test(text) ? undefined : "is not a name; correct the cell";
+}
+
+export function isPlaceholder(text: string): boolean {
+  return placeholder.test(text);
+}
+
+/** Splits "ACME LLC C/O J DOE" into the name and the line for the mail. Either may be empty. */
+export function withoutCareOf(text: string): { readonly name: string; readonly careOf: string } {
+  const at = text.search(careOf);
+  if (at < 0) return { name: text, careOf: "" };
+  return { name: text.slice(0, at), careOf: text.slice(at).replace(/^[\s,;]+/, "") };
+}
+
+/** "SMITH JOHN &" says that the next cell is a further holder. */
+export function withoutLink(text: string): string {
+  return text.replace(/(\s*[&+]|\s+and)$|^([&+]\s*|and\s+)/gi, "");
+}
+
+/**
+ * Why the cells may not be one holder each; undefined if they are.
+ * @param cells a row's filled cells, in order
+ * @param isFamilyFirst whether the table writes names as "Ash, Al", so that a comma does not part two people
+ */
+export function findDoubt(cells: readonly string[], isFamilyFirst: boolean): string | undefined {
+  const listed = cells.find((cell) => listsPeople(cell, isFamilyFirst));
+  if (listed !== undefined) return `"${listed}" seems to name several holders`;
+  if (cells.length === 1) return doubtOfName(cells[0] as string);
+  const names = cells.map(withoutLink);
+  const own = names.map(doubtOfName).find((doubt) => doubt !== undefined);
+  if (own !== undefined) return own;
+  if (names.at(-1) !== cells.at(-1) && cells.at(-1)?.startsWith(names.at(-1) ?? ""))
+    return `"${cells.at(-1)}" is followed by a holder whom the row does not name`;
+  const at = names.findIndex((name, at) => {
+    const [before = "", cell = ""] = [cells[at - 1], cells[at]];
+    const isLinked = !before.endsWith(names[at - 1] ?? "") || !cell.startsWith(name);
+    return at > 0 && !areTwo(names[at - 1] ?? "", name, isLinked);
+  });
+  return at < 0 ? undefined : `"${names[at]}" may be a further holder, or belong to the name "${names[at - 1]}"`;
+}
+
+function doubtOfName(name: string): string | undefined {
+  if (placeholder.test(name)) return `"${name}" names nobody`;
+  if (unnamed.test(name)) return `"${name}" stands for holders whom it does not name`;
+  if (/\d\s*%|(^|\s)\d+\/\d+(\s|$)/.test(name) && !legalForm.test(name)) return `"${name}" seems to include a share`;
+  if (postal.test(name)) return `"${name}" seems to be an address`;
+  if (isAddition(name)) return `"${name}" is not a whole name`;
+  return namesSeveral(name) ? `"${name.replaceAll("\n", " / ")}" seems to name several holders` : undefined;
+}
+
+const additions = new RegExp(`${capacity.source}|${unnamed.source}|${anyOf(`${forms}|jr|sr|ii|iii`).source}`, "giu");
+
+/** True for a cell such as "TRUSTEE", "ET AL" or "LLC", which can only belong to the name before it. */
+export function isAddition(cell: string): boolean {
+  return !/[\p{L}\p{N}]/u.test(cell.replace(additions, ""));
+}
+
+function namesSeveral(name: string): boolean {
+  const parts = name.split(conjunction);
+  if (parts.length === 1) return false;
+  if (parts.includes("") || /[;|]/.test(name)) return true;
+  // "Ash Ltd & Birch Ltd" and "Al Ash & Bo Birch Ltd" are two; "Ash & Sons Ltd" and "Kent Bank & Trust Co" are one.
+  if (parts.slice(0, -1).some((part) => legalForm.test(part) || /\S (trust|trst)$/i.test(part))) return true;
+  const [first = "", last = ""] = [parts[0], parts.at(-1)];
+  if (isWholePerson(first) && wordsOfName(last).length > 2) return true;
+  // "ASH, AL & BO TRUST" may be a person and a trust.
+  if (organisation.test(name) && !(name.includes(",") && anyOf(trusts).test(name))) return false;
+  return parts.some(hasWords); // "Marks & Spencer" is a firm
+}
+
+/** "Al Ash, Bo Birch" or "Al Ash y Bo Birch". */
+function listsPeople(name: string, isFamilyFirst: boolean): boolean {
+  if (name.includes(" y ") && name.split(" y ").every(isWholePerson)) return true;
+  if (!name.includes(",")) return false;
+  const people = name.split(",").filter((part) => isWholePerson(part) && !partOfFamilyName.test(part));
+  return people.length > (isFamilyFirst ? 2 : 1);
+}
+
+const partOfFamilyName = /^(van|von|de|del|di|da|la|le|st\.?|o|mac|mc) | (jr|sr|ii|iii|iv)\.?$/i;
+
+const isWholePerson = (text: string): boolean => hasWords(text) && isPerson(text);
+
+const hasWords = (text: string): boolean => /\S[\s,]+\S/.test(text);
+
+export function isPerson(text: string): boolean {
+  return /^[\p{L}\p{M}\s.,'’ʻ-]+$/u.test(text) && !organisation.test(text) && !capacity.test(text);
+}
+
+/** Whether two neighbouring cells are clearly two holders: two people, two companies, or linked by "&". */
+function areTwo(first: string, second: string, isLinked: boolean): boolean {
+  if (hasWords(first) && !hasWords(second) && /^\p{Script=Latin}/u.test(second)) return false;
+  if (isSamePerson(first, second)) return false;
+  // A trust and its trustee are one holder, and a life tenant holds no share beside the others.
+  if (capacity.test(first) !== capacity.test(second) || /^(of|for)\s/i.test(second)) return false;
+  if (legalForm.test(first) && legalForm.test(second)) return true;
+  // Below "ASH, AL", a cell without a comma is a given name or a business, not a name written the same way.
+  const isAlike = first.includes(",") === second.includes(",");
+  if (isPerson(first) && isPerson(second)) return isAlike || (isLinked && !first.includes(","));
+  return isLinked;
+}
+
+export function wordsOfName(name: string): string[] {
+  return name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+}
+
+function isSamePerson(a: string, b: string): boolean {
+  return wordsOfName(a).sort().join() === wordsOfName(b).sort().join();
+}

@@ -1,0 +1,220 @@
+// Tests that a table's holders, areas, states and dates are read rightly, or refused with the line that answers the doubt.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readTable } from "../table/table.ts";
+import { mappingJson, parseMapping } from "./mapping.ts";
+import { chooseMapping, type Plan, planImport } from "./plan.ts";
+
+/** As the command does it: the mapping of a dry run is saved, gets these lines, and is read again. */
+async function plan(text: string, lines = "", hasHolders = true): Promise<Plan> {
+  const table = readTable(new TextEncoder().encode(text), { wanted: [] });
+  const { mapping } = chooseMapping(table, undefined, hasHolders);
+  const saved = JSON.stringify({ ...mappingJson(mapping), ...JSON.parse(`{${lines}}`) });
+  return planImport({ table, unowned: [] }, parseMapping(saved, "saved"), { hasHolders });
+}
+
+/** The first record's holders, or why the first row is refused. */
+async function holdersOf(heads: string, cells: string, lines = ""): Promise<string> {
+  const { records, refused } = await plan(`APN,${heads}\n1-1,${cells}`, lines);
+  const holders = records[0]?.record.holders.map(
+    ({ name, share, joint }) => `${name} ${share.join("/")}${joint ? "j" : ""}`,
+  );
+  return holders?.join(" + ") ?? refused[0]?.why ?? "";
+}
+
+const both = "Al Ash 1/2j + Bo Ash 1/2j";
+
+test("holders are found under the heads that offices use, and nothing else is taken for one", async () => {
+  for (const heads of [
+    "Owner Name,Owner 2",
+    "OWN1,OWN2",
+    "own name,co own name",
+    "Owner A,Owner B",
+    "Primary Owner,Secondary Owner",
+    "PRIMARY_OW,ADD_OWNER",
+    "NAME1,NAME2",
+    "Eigentümer,Miteigentümer",
+  ])
+    assert.equal(await holdersOf(heads, "Al Ash,Bo Ash"), both, heads);
+  const split = "Owner1 First Name,Owner1 MI,Owner1 Last Name,Owner2 Last Name,Owner2 First Name";
+  assert.equal(await holdersOf(split, "Al,NULL,Ash,Ash,Bo"), both);
+  for (const heads of ["Name,Vorname", "Surname,Name"]) assert.equal(await holdersOf(heads, "Ash,Al"), "Al Ash 1/1");
+  for (const other of ["OWNER_ADDR", "OWNER_TYPE", "Previous Owner", "Last Owner", "Street Name"]) {
+    assert.equal(await holdersOf(`${other},OWNER_NM`, "Cy Cox,Al Ash"), "Al Ash 1/1", other);
+    assert.match(await holdersOf(other, "Cy Cox"), /no column is mapped to the holder/, other);
+  }
+});
+
+test("holders in one row get their own shares", async () => {
+  const shares = "Al Ash 3/4 + Bo Ash 1/4";
+  assert.equal(await holdersOf("OWNER1,PCT1,OWNER2,PCT2", "Al Ash,75,Bo Ash,25"), shares);
+  assert.equal(await holdersOf("Owner,Share,Co-owner,Co-owner share", "Al Ash,3/4,Bo Ash,1/4"), shares);
+  assert.equal(await holdersOf("Owner 1,Owner 1 %,Owner 2,Owner 2 %", "Al Ash,100,,0"), "Al Ash 1/1");
+  assert.match(await holdersOf("OWNER1,PCT1,OWNER2,PCT2", "Al Ash,75,,25"), /the share 25 % has no holder/);
+  assert.equal(await holdersOf("OWNER,Zähler,Nenner", "Al Ash,1,2"), "Al Ash 1/2");
+});
+
+test("a column that may name a holder or a share is asked about, and the line in the question answers it", async () => {
+  for (const [text, expected] of [
+    ["APN,OWNER,SPOUSE\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
+    ["APN,OWNER,NAME2\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
+    ["APN,OWNER,Spouse First Name,Spouse Last Name\n1,Al Ash,Bo,Birch", "Al Ash 1/2,Bo Birch 1/2"],
+    ["number,holder,share,Mortgage\n1,Al Ash,1,Kent Bank", "Al Ash 1/1"],
+    ["APN,OWNER,OWNER_EXT\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
+    ["APN,OWNER,Puoliso\n1,Al Ash,Bo Ash", "Al Ash 1/2,Bo Ash 1/2"],
+    ["APN,OWNER,PCT\n1,Al Ash,75\n1,Bo Ash,25", "Al Ash 3/4,Bo Ash 1/4"],
+    ["number,holder,share,holder2,share2\n1,Al Ash,3/4,Bo Ash,1/4", "Al Ash 3/4,Bo Ash 1/4"],
+  ] as const) {
+    const why = (await plan(text)).refused[0]?.why ?? "";
+    const [, yes, no] = /the mapping (".*?), (?:or|and) .*("ignore": .*)/.exec(why) ?? assert.fail(text);
+    const [answered] = (await plan(text, yes)).records;
+    assert.equal(answered?.record.holders.map(({ name, share }) => `${name} ${share.join("/")}`).join(), expected);
+    assert.notEqual((await plan(text, no)).refused[0]?.why, why);
+  }
+  assert.equal(await holdersOf("OWNER,MAIL_NAME,GRANTOR", "Al Ash,Bo Ash,Cy Ash"), "Al Ash 1/1");
+});
+
+test("a line for the mail becomes a field, not a holder", async () => {
+  for (const line of ["C/O Bo Birch", "ATTN: Tax Dept", "% Bo Birch", "%BIRCH BO"])
+    for (const cells of [`Acme LLC,${line}`, `Acme LLC ${line},`]) {
+      const [{ record } = assert.fail(cells)] = (await plan(`APN,OWNER1,OWNER2\n1,${cells}`)).records;
+      assert.deepEqual([record.holders, record.fields], [[{ name: "Acme LLC", share: [1, 1] }], { "care of": line }]);
+    }
+  assert.match(await holdersOf("OWNER1,OWNER2", "C/O Bo Birch,Al Ash"), /a line for the mail, not a holder/);
+});
+
+test("cells that are not clearly one holder each are refused, unless the mapping says how to take them", async () => {
+  const heads = "OWNER1,OWNER2";
+  for (const cells of [
+    ...["ET AL", "ET UX", "TRUSTEE", "ASH FAMILY TRUST", "LLC", "MARY", "ASH AL", "PO BOX 7"].map(
+      (one) => `Al Ash,${one}`,
+    ),
+    ...["ASH AL & BO", "Al and Bo Ash", "ASH AL &", "ASH AL ETUX", "Ash Ltd & Birch Ltd", "ASH AL 50%", "UNKNOWN"].map(
+      (one) => `${one},`,
+    ),
+    "Kent Land and Cattle,Company of Ohio",
+    "Kent Hospital,Executive Director",
+    "Kent Land Company,of Ohio LLC",
+  ]) {
+    assert.match(await holdersOf(heads, cells), /"doubtfulNames": "one holder"/, cells);
+    const { records, warnings } = await plan(`APN,${heads}\n1,${cells}`, '"doubtfulNames": "one holder"');
+    assert.deepEqual(records[0]?.record.holders, [{ name: cells.replace(",", " ").trim(), share: [1, 1] }]);
+    assert.deepEqual(warnings, [{ code: "doubtful-name", row: 2, number: "1" }]);
+  }
+  const apart = '"doubtfulNames": "a holder in each cell"';
+  assert.equal(await holdersOf(heads, "Al Ash,Acme LLC", apart), "Al Ash 1/2j + Acme LLC 1/2j");
+  assert.equal(await holdersOf(heads, "Al Ash,TRUSTEE", apart), "Al Ash TRUSTEE 1/1");
+  assert.equal(await holdersOf(heads, "Al Ash &,Bo Ash"), both);
+  for (const cells of ['"ASH, AL",BO C', "Al Ash Trust +,Al Ash Trustee"])
+    assert.match(await holdersOf(heads, cells), /may be a further holder, or belong to the name/);
+  assert.match(await holdersOf("OWNER", "Al Ash; Bo Ash"), /"holderSeparator": ";"/);
+  assert.equal(await holdersOf("OWNER", "Al Ash; Bo Ash", '"holderSeparator": ";"'), both);
+  for (const name of [
+    "Ash & Sons",
+    "Kent Bank & Trust Co",
+    "Ash & Birch",
+    "Ortega y Gasset",
+    "12 Mill St LLC",
+    "王小明",
+  ])
+    assert.equal(await holdersOf("OWNER", name), `${name} 1/1`);
+  for (const cell of ['"Al Ash, Bo Birch"', "Al Ash y Bo Birch", "Al Ash and Kent Farms LLC"])
+    assert.match(await holdersOf("OWNER", cell), /seems to name several holders/);
+  assert.deepEqual((await plan('APN,OWNER\n1,"Ash, Al"\n2,"Diaz Roth, Ana Eva"\n3,93 LLC')).refused, []);
+  for (const cell of ["ditto", '""""', "12"]) assert.match(await holdersOf("OWNER", cell, apart), /^its holder "/);
+});
+
+/** About 100 feet square. */
+const square = '"POLYGON ((0 0,0.000274 0,0.000274 0.000274,0 0.000274,0 0))"';
+
+test("an area's unit comes from its head, a column or the outlines, and is otherwise asked for", async () => {
+  for (const [heads, cells, expected, lines] of [
+    ["Fläche (a)", "12", 1200],
+    ["Fläche", "600", 600],
+    ["AREA_SQFT", "1000", 93],
+    ["GISACRES", ".5", 2023],
+    ["AREA,UNITS", "2,AC", 8094],
+    ["AREA,WKT", `10000,${square}`, 929],
+    ["Shape_Area,WKT", `929,${square}`, 929, '"area": "Shape_Area"'],
+    ["AREA", "1000", 93, '"areaUnit": {"text": "sq ft"}'],
+    ["X", "1000", 1000, '"area": "X"'],
+    ["AREA", "1000", /"AREA" does not say its unit.*"areaUnit"/],
+    ["Superficie", "1.5", /does not say its unit/],
+    ["X", "0.72", /does not say its unit/, '"area": "X"'],
+    ["Size (rai)", "12", /does not say its unit/, '"area": "Size (rai)"'],
+    ["Shape_Area", "1000", /does not say its unit/, '"area": "Shape_Area"'],
+    ["X,WKT", `10000,${square}`, /"areaUnit": \{"text": "sq ft"\}/, '"area": "X"'],
+    ["LOT_SIZE,LOT_UNITS", "2,A", /acres or ares/],
+  ] as const) {
+    const { records, refused } = await plan(`APN,OWNER,${heads}\n1,Al,${cells}`, lines);
+    if (typeof expected === "number") assert.equal(records[0]?.record.parcels?.[0]?.area, expected, heads);
+    else assert.match(refused[0]?.why ?? "imported", expected, heads);
+  }
+  const whyOf = async (text: string): Promise<string> => (await plan(text)).refused[0]?.why ?? "imported";
+  assert.match(await whyOf("number,holder,share,area,unit\n1,Al,1,20,acres"), /"areaUnit": "unit"/);
+  assert.match(await whyOf("APN;OWNER;Acres\n1;Al;0.5\n2;Bo;12,5"), /not a number with the decimal mark "\."/);
+});
+
+test("what has ended is not imported as in force", async () => {
+  for (const [head, live, ended] of [
+    ["STATUS", "Active", "RETIRED"],
+    ["Parcel Status", "A", "I"],
+    ["ACTIVE", "Y", "N"],
+    ["Discharged", "", "2019-01-01"],
+    ["Valid To", "9999-12-31", "2019-01-01"],
+    ["Role", "Joint tenant", "Former owner"],
+  ] as const) {
+    const { records, refused } = await plan(`APN,OWNER,${head}\n1,Al,${live}\n2,Bo,${ended}`);
+    assert.deepEqual([records.length, refused.map(({ row }) => row)], [1, [3]], head);
+  }
+  const coded = await plan("APN,OWNER,ST\n1,Al,1\n2,Bo,9", '"state": "ST", "inForce": ["1"]');
+  assert.deepEqual([coded.records.map(({ record }) => record.state), coded.refused[0]?.row], [[undefined], 3]);
+});
+
+test("no mortgage is made of a word for none, of another spelling, or of a sum without its currency", async () => {
+  const head = "APN,OWNER,SHARE,Mortgage Holder,Loan Amount\n";
+  assert.equal((await plan(`${head}1,Al,1,No,`)).records[0]?.record.entries, undefined);
+  for (const [rows, why] of [
+    ["1,Al,1,Kent Bank; Old Bank,", /seems to be several/],
+    ["1,Al,1,Yes,", /names nobody/],
+    ["1,Al,1,ditto,9 EUR", /refers to another row/],
+    ["1,Al,1,Kent Bank,80000", /"currency": \{"text": "USD"\}/],
+    ["1,Al,1/2,Kent Bank,\n1,Bo,1/2,Kent Bank Ltd.,", /nearly the same mortgage/],
+    ["1,Al,1/2,Kent Bank,9 EUR\n1,Bo,1/2,KB,9 EUR", /nearly the same mortgage/],
+  ] as const)
+    assert.match((await plan(head + rows)).refused[0]?.why ?? "imported", why, rows);
+});
+
+test("a row's own number, a coordinate and an owner's address are not proposed as the record's", async () => {
+  for (const first of ["OBJECTID", "House Number"])
+    await assert.rejects(plan(`${first},OWNER\n1,Al`), /"number" must be a column's name/);
+  const { records } = await plan('CENTROID,print_key,OWNER,po_box,street_add\n"6.5,9.1",65.69-1,Al,,9 Elm St');
+  assert.deepEqual([records[0]?.record.number, records[0]?.record.fields?.["address"]], ["65.69-1", undefined]);
+});
+
+test("births get whole names and real dates", async () => {
+  const births = (text: string): Promise<Plan> => plan(text, "", false);
+  const names = await births("Entry No,Forename,Surname,MOTHER_FORENAME,MOTHER_SURNAME\n1,Al,Ash,Bo,Birch");
+  assert.deepEqual(names.records[0]?.record.fields, { name: "Al Ash", mother: "Bo Birch" });
+  const cells = ["3/25/2020 12:00:00 AM", "25-Mar-2020", '"March 25, 2020"', "1899-12-30", "1900-01-01", "0202-03-25"];
+  const dates = await births(
+    `number,name,born\n${cells.map((cell, at) => `${at},Al,${cell}\n`).join("")}6 births,,\n7,Total,`,
+  );
+  assert.deepEqual(
+    dates.records.map(({ record }) => record.fields?.["date-of-birth"]),
+    ["2020-03-25", "2020-03-25", "2020-03-25", undefined, "1900-01-01"],
+  );
+  assert.match(dates.notes.join(), /1900-01-01.*: 6\./);
+  const times = await births("number,entered\n1,2008-02-20\n2,2008-02-21 11:03:19");
+  assert.equal(times.records[1]?.record.fields?.["entered"], "2008-02-21 11:03:19");
+  const unknown = await births("number,entered\n1,25.03.2020\n2,unknown\n3,unknown");
+  assert.deepEqual(
+    unknown.records.map(({ record }) => record.fields),
+    [{ entered: "2020-03-25" }],
+  );
+});
+
+test("a wrong line in a mapping is refused with an example", () => {
+  for (const line of ['"furtherHolders": ["B"]', '"doubtfulNames": true', '"inForce": ["A"]', '"holderSeparator": ""'])
+    assert.throws(() => parseMapping(`{"number": "N", ${line}}`, "m.json"), /" must /, line);
+});
