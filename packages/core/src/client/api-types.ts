@@ -169,6 +169,8 @@ export interface ApplicationState {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** The applicant has signed, but it stays `received` until an official or a holder signs too */
+  readonly signedByApplicant?: boolean;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
   readonly withheld?: boolean;
   /** What to check before approval, as far as it concerns the caller */
@@ -217,6 +219,8 @@ export interface ApplicationSummary {
   readonly until?: string;
   /** ISO 8601 */
   readonly lodgedAt: string;
+  /** The applicant has signed, but it stays `received` until an official or a holder signs too */
+  readonly signedByApplicant?: boolean;
   /** No official or holder has signed, so only parties see what it would change. `step` is a stand-in, which can be objected to but not approved */
   readonly withheld?: boolean;
   /** What to check before approval, as far as it concerns the caller */

@@ -14,7 +14,7 @@ import {
   openPage,
   screenshot,
 } from "../../../test-kit/browser.ts";
-import { openPhone } from "../../../test-kit/passkeys.ts";
+import { openOwnPhone, openPhone, passkeyHolder } from "../../../test-kit/passkeys.ts";
 import { testFile } from "../../../test-kit/records.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 
@@ -139,4 +139,15 @@ test("an owner splits a title and merges it with another, and each record links 
   await desk.getByText("Procede de KT1a, KT2").waitFor();
   assert.deepEqual(await desk.locator(".holders .who").allInnerTexts(), ["Ana Moreau"]);
   await look(desk, "record-merged-es");
+
+  // Somebody who is neither a holder, an official nor the heir applies for an inheritance, and learns who acts next.
+  const outsider = await openOwnPhone(t, `${site}/registers/land/apply?record=KT3&step=inherit`, passkeyHolder());
+  await outsider.locator("#to-code").fill(buyer.party);
+  await outsider.locator("input[type=file]").last().setInputFiles(deed);
+  await outsider.getByRole("button", { name: "Apply" }).click();
+  await outsider.getByRole("button", { name: "Approve with your passkey" }).click();
+  await outsider.getByRole("heading", { name: "You have approved" }).waitFor();
+  await outsider.getByText("It counts once an official or a holder approves it too.").waitFor();
+  await outsider.getByText("Still to approve: The registrar; A second registrar.").waitFor();
+  assert.equal(await outsider.getByText("Your approval is needed").count(), 0);
 });

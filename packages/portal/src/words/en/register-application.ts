@@ -16,6 +16,8 @@ export const words = {
     yours: "Your approval is needed",
     waiting: "Pending",
     received: "It counts once the applicant has approved it.",
+    receivedSigned:
+      "The applicant has approved it. It counts once an official or a holder approves it too. Send them its number or link today, because it is otherwise deleted after a day.",
     receivedYours: "It counts once you have approved it.",
     until: "Approvals can be given until",
     notice: "If nobody does, it is registered after",

@@ -17,6 +17,8 @@ export const words: typeof en = {
     yours: "Esto le espera a usted",
     waiting: "Todavía sin decidir",
     received: "Cuenta desde que la aprueba quien hace la solicitud.",
+    receivedSigned:
+      "Quien hace la solicitud ya la ha aprobado. Cuenta desde que la aprueba también un funcionario o un titular. Envíeles hoy su número o su enlace, porque si no se borra al cabo de un día.",
     receivedYours: "Cuenta desde que usted la aprueba.",
     until: "Se puede aprobar hasta el",
     notice: "Si nadie lo hace, se inscribe después del",

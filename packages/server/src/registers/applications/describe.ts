@@ -9,12 +9,12 @@ import { isoTime } from "../../system/iso-time.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { Outcome } from "./advance.ts";
-import { signedBy } from "./approvals.ts";
+import { signedBy, signersOf } from "./approvals.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { findWarnings, type WarningCode } from "./warnings.ts";
 
 /** The fields that do not depend on the current time. */
-function stateOf({ number, record, time, state, message, step, bytes }: Application): ApplicationState {
+function stateOf({ number, record, time, state, message, step, bytes, approvals }: Application): ApplicationState {
   return {
     application: number,
     record,
@@ -23,6 +23,7 @@ function stateOf({ number, record, time, state, message, step, bytes }: Applicat
     message,
     lodgedAt: isoTime(time),
     step: encodeBase64Url(bytes),
+    ...(state === "received" && signersOf(approvals).includes(step.applicant) && { signedByApplicant: true }),
   };
 }
 

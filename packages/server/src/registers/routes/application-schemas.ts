@@ -122,6 +122,11 @@ const summary = {
   ),
   until: Type.Optional({ ...time, description: "When it is decided again at the latest, ISO 8601" }),
   lodgedAt: time,
+  signedByApplicant: Type.Optional(
+    Type.Boolean({
+      description: "The applicant has signed, but it stays `received` until an official or a holder signs too",
+    }),
+  ),
   withheld: Type.Optional(
     Type.Boolean({
       description:

@@ -105,6 +105,7 @@ export function showApplication(
     objections,
     requests,
     warnings,
+    signedByApplicant,
   } = described;
   const { viewer, grants, readsFreeText, known, isWithheld } = relation;
   const own = [application.step.applicant, ...viewer.parties];
@@ -123,6 +124,7 @@ export function showApplication(
     ...(isWithheld && { step: encodeBase64Url(encodeStandIn(application.step)), withheld: true }),
     ...showReason(application, described, relation),
     ...(shownMissing && { missing: shownMissing }),
+    ...(signedByApplicant && { signedByApplicant }),
     ...(until && { until }),
     ...(objections && {
       objections: objections.map((one) =>

@@ -163,7 +163,10 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   const isOpen = isUndecided(application);
   const after = isOpen ? lookAhead(shown) : undefined;
   const needed = after?.decision === "possible" ? after.missing : [];
-  const missing = application.missing ?? needed;
+  const missing = isOpen ? stillMissing(shown) : (application.missing ?? []);
+  // The notary names no missing approvals while only strangers have signed.
+  const awaitsFirst = application.signedByApplicant && application.reason === "STRANGER";
+  const awaited = awaitsFirst ? { ...application, reason: "APPROVALS", missing } : application;
   const holdersOf = ({ as, party, entry }: Missing): Party[] =>
     (record?.entries ?? []).flatMap((one) =>
       (party ?? entry) === undefined && one.kind === as ? (one.party ?? []) : [],
@@ -182,8 +185,8 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   );
   const main = (
     <div>
-      <Progress words={words} application={application} isYours={isYours(missing)} heading={heading}>
-        <Next {...telling} application={application} rules={rules} applicant={step.applicant} />
+      <Progress words={words} application={awaited} isYours={isYours(missing)} heading={heading}>
+        <Next {...telling} application={awaited} rules={rules} applicant={step.applicant} />
       </Progress>
       {application.state === "registered" && record && <Certificate terms={terms} record={record} />}
       {application.state === "registered" && record && isDeclared(record) && (
@@ -255,14 +258,26 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
   );
 }
 
+/** The approvals that an undecided application lacks. If the notary names none, they are computed here. */
+function stillMissing(shown: Loaded): readonly Missing[] {
+  const { missing, state, reason, signedByApplicant } = shown.application;
+  if (missing !== undefined) return missing;
+  if (state === "waiting" && reason === undefined) return []; // it waits only for the ledger
+  const after = lookAhead(shown, signedByApplicant ? [shown.step.applicant] : []);
+  return after.decision === "possible" ? after.missing : [];
+}
+
 /** The resulting record and its required approvers, computed here from the rules in force. */
-function lookAhead({ step, rules, record, joined }: Loaded): ReturnType<typeof preview> {
+function lookAhead(
+  { step, rules, record, joined }: Loaded,
+  approvals: readonly Party[] = [],
+): ReturnType<typeof preview> {
   const now = Math.floor(Date.now() / 1000);
   const rule = rules.steps[step.name];
   const unseen = rule !== undefined && step.version > 0 ? notifiedRecord(rules, rule, step.record) : undefined;
   // The step's own rules hash is used, because an application stays valid when only the office holders in the rule file
   // change. The notary decides whether its rules still apply.
-  const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals: [], now };
+  const asked = { rules: { ...rules, hash: step.rules }, others: joined.map(recordStateOf), step, approvals, now };
   if (record !== undefined || unseen === undefined)
     return preview({ ...asked, record: record && recordStateOf(record) });
   // The form has already checked the commitment to a hidden record, with a hash that the notary sends only once.
