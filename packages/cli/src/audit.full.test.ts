@@ -135,7 +135,7 @@ const groups: readonly (readonly Tampering[])[] = [
     {
       what: "an issuer deleted",
       tamper: (data) => edit(data, "issuers.db", "DELETE FROM issuers WHERE issuer = 'https://clerk.example'"),
-      expected: ["issuer", "missing", /clerk\.example was enrolled by entry \d+.*backup/],
+      expected: ["issuer", "missing", /clerk\.example was enrolled by entry \d+.*repair --from BACKUP/],
     },
   ],
   [
