@@ -46,7 +46,9 @@ export async function feedRemuxed(
     let from = sought;
     const isOutside = (): boolean => video.currentTime < from || video.currentTime > Math.max(sought, bufferedTo()) + 1;
     video.addEventListener("seeking", () => isOutside() && left.abort(), { signal });
-    video.addEventListener("waiting", passHole, { signal });
+    // The position changes before "seeking" is fired. Meanwhile, the way from there to this run would look like a hole.
+    const passHoleInRun = (): void => (isOutside() ? undefined : passHole());
+    video.addEventListener("waiting", passHoleInRun, { signal });
     for await (const { bytes, at } of stream.fragmentsFrom(sought)) {
       if (at !== undefined) {
         while (!signal.aborted && bufferedTo() > video.currentTime + room)
@@ -63,7 +65,7 @@ export async function feedRemuxed(
       if (signal.aborted) return;
       buffer.appendBuffer(bytes as BufferSource);
       await event(buffer, ["updateend"], stop);
-      if (!signal.aborted) passHole();
+      if (!signal.aborted) passHoleInRun();
     }
     if (!signal.aborted) media.endOfStream();
     await event(video, [], signal);
