@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -19,7 +20,10 @@ testObjectStore(
 );
 
 test("filesystem: segments are the same with and without the system's cache", async (t) => {
-  const folder = temporaryFolder(t);
+  // Not in the temporary folder: that is often a tmpfs, which accepts direct writes from unaligned memory too.
+  const onDisk = join(import.meta.dirname, "../../../../../.tmp");
+  mkdirSync(onDisk, { recursive: true });
+  const folder = mkdtempSync(join(onDisk, "objects-"));
   const store = await openFsStore({ folder });
   const handle = await open(join(folder, "tap"), "w");
   const tapped: { write: unknown; writev: unknown } = Object.getPrototypeOf(handle);
@@ -38,6 +42,7 @@ test("filesystem: segments are the same with and without the system's cache", as
     Object.assign(tapped, { write, writev });
     await store.close();
     await handle.close();
+    rmSync(folder, { recursive: true });
   });
   const id = newObjectId();
   const segments = [0, 1, 2, 3, 4].map(() => randomSegment(segmentLength));
