@@ -20,7 +20,7 @@ import { registerBatches } from "./registration.ts";
 export const benchFabric: Bench = async ({ folder, quick }) => {
   if (lacksFabric) return skip("fabric", lacksFabric);
   const { network, options, close } = await createFabricSetting();
-  const ordering = setInterval(() => void network.order(), 500);
+  const blockTimer = setInterval(() => void network.order(), 500);
   try {
     const { name, channel, chaincode } = options;
     const configurations = network.blocks.slice(0, 1).map((block) => `0x${fabricBlockHash(block).toHex()}`);
@@ -30,7 +30,7 @@ export const benchFabric: Bench = async ({ folder, quick }) => {
     const anchored = await anchorOnce(data, anchoring, trusted);
     return [...(await timeVerifying("Fabric", anchored)), await compareRates("Fabric", data, anchoring, quick)];
   } finally {
-    clearInterval(ordering);
+    clearInterval(blockTimer);
     await close();
   }
 };

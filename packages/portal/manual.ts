@@ -71,7 +71,7 @@ async function render(
   }
 
   const pages: ManualPage[] = [];
-  // The set grows while it is read.
+  // The loop adds linked files to the set, and so visits them too.
   for (const file of wanted) {
     const text = readFileSync(join(root, file), "utf8");
     const markdown = file.endsWith(".md") ? text : `~~~~~~~~\n${text}\n~~~~~~~~`;

@@ -38,7 +38,7 @@ export function fileError(error: unknown, path: string, action: string): Attestr
   return new AttestryError(code, `${path} cannot be ${action}: ${reason}.`, { data, cause: error });
 }
 
-/** Errors that a wrong path or wrong permissions cause. They do not pass by themselves. */
+/** Errors that a wrong path or wrong permissions cause. Trying again does not help. */
 const wrongPath = new Set(["ENOTDIR", "EISDIR", "EEXIST", "EACCES", "EPERM", "EROFS", "ENAMETOOLONG", "ELOOP"]);
 
 /**

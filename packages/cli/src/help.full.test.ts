@@ -37,7 +37,7 @@ test("the overview names every command, and every command's help has examples", 
   }
 });
 
-test("both spellings name the same command", async (t) => {
+test("notarize and notarise are the same command", async (t) => {
   const home = temporaryHome(t);
   const [american, british] = await Promise.all(
     ["notarize", "notarise"].map((name) => run([name, "--help"], { home })),

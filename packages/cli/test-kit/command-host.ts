@@ -53,7 +53,7 @@ function countOpenFiles(): number {
     try {
       return fstatSync(Number(descriptor)).isFile();
     } catch {
-      return false; // the descriptor of the listing itself
+      return false; // the descriptor that was used to list the open files is closed by now
     }
   }).length;
 }

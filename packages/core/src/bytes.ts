@@ -105,7 +105,7 @@ function decodeStrictly(text: string, alphabet: "base64" | "base64url", code: Er
     const last = (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes.subarray(3 * whole));
     if (text.length === 4 * whole + last.length && text.endsWith(last)) return bytes;
   } catch {
-    // falls through to the one refusal below
+    // the error is thrown below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
 }

@@ -1,4 +1,4 @@
-/** The other forms in which a proof file reaches a verifier. */
+/** Reads proof files that were saved in another form: as base64, or as `.tlog-proof`. */
 import { decodeBase64 } from "./bytes.ts";
 import { decodeSavedText } from "./saved-text.ts";
 import { fromTlogProof } from "./tlog/convert.ts";

@@ -26,14 +26,14 @@ test("text in a legacy code page is refused with its line number, unless only AS
   assert.equal(decodeSavedText(bytes, "replace"), "one\ntwo\nM\ufffdller");
 });
 
-test("record numbers that look the same are the same", () => {
+test("record numbers that differ only in invisible characters or in kinds of spaces and hyphens are treated as equal", () => {
   for (const typed of ["2026-004711 ", "2026-004711\u00a0", "\u200b2026\u2011004711", "2026-004711\n"])
     assert.equal(tidyText(typed), "2026-004711", JSON.stringify(typed));
   assert.equal(tidyText("Mu\u0308ller\u202f12"), "M\u00fcller 12");
   assert.deepEqual(spellingsOf("2026-004711"), ["2026-004711"]);
 });
 
-test("Windows-1252 is guessed on request, and never for what is marked as Unicode", () => {
+test("Windows-1252 is guessed on request, but never for a text with a byte order mark", () => {
   assert.equal(decodeSavedText(Buffer.from("\x80 Pe\xf1a", "latin1"), "guess"), "€ Peña");
   assert.equal(decodeSavedText(Buffer.from(text), "guess"), text);
   assert.throws(() => decodeSavedText(Buffer.from("\xef\xbb\xbfPe\xf1a", "latin1"), "guess"), /Line 1/);

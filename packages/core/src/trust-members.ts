@@ -3,7 +3,7 @@ import { decodeHex } from "./bytes.ts";
 import { AttestryError } from "./errors.ts";
 import { repeatedMember } from "./json.ts";
 
-/** Runs a parser of a part, whose error then names the JSON path. */
+/** Runs the parser of one member, and adds the member's JSON path to any error that it throws. */
 export function attempt<T>(jsonPath: string, parse: () => T): T {
   try {
     return parse();

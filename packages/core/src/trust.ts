@@ -76,7 +76,7 @@ export interface Trust extends WitnessRule {
   readonly maxStatusAge?: number | undefined;
 }
 
-/** Trust in nothing: the starting point of a verifier without a trust file, which then adds the logs that it has pinned. */
+/** Trust settings that trust nobody. A verifier without a trust file starts from them, and adds its pinned logs. */
 export const emptyTrust: Trust = {
   logs: [],
   witnesses: [],
@@ -90,8 +90,8 @@ export const emptyTrust: Trust = {
 };
 
 /**
- * The text of a saved trust file; one in a code page is read as Windows-1252. A misread issuer is just not trusted, but a
- * misread revoker's revocations would be ignored, so that name is never guessed.
+ * Decodes a saved trust file. If it is not Unicode, it is read as Windows-1252, unless a name under `revokers` has
+ * non-ASCII characters. A misread issuer is merely not trusted, but a misread revoker's revocations would be ignored.
  * @throws MALFORMED_REQUEST, MALFORMED_TRUST_FILE
  */
 export function decodeTrustFile(bytes: Uint8Array): string {
@@ -148,8 +148,8 @@ export function parseTrustFile(text: string): Trust {
 }
 
 /**
- * tlog-cosignature asks for a key of its own for each witness. One key under two names would make a quorum of one, and a log that
- * vouched for itself would look like a witness.
+ * tlog-cosignature requires a separate key for each witness. One key under two names would count twice towards the
+ * quorum, and a log that cosigned with its own key would look like a witness.
  */
 function checkWitnessKeys(witnesses: readonly VerifierKey[], logs: readonly TrustedLog[]): void {
   for (const [at, { name, publicKey }] of witnesses.entries()) {

@@ -1,6 +1,6 @@
 /**
- * Normalizes record numbers and names that people type or paste, so that texts which look the same are found as the
- * same.
+ * Normalizes record numbers and names that people type or paste, so that texts which look the same also compare as
+ * equal.
  */
 
 /**

@@ -52,7 +52,7 @@ test("a day at the office", async (t) => {
 async function openOffice(t: TestContext): Promise<Office> {
   await buildIfNeeded();
   let stop = (): boolean => false;
-  t.after(() => stop()); // before its folder is removed
+  t.after(() => stop()); // registered first, so that the notary stops before its folder is removed
   const home = temporaryHome(t);
   write(join(home, "data/agency.json"), JSON.stringify({ ...agency, seal: "seal.svg" }));
   write(join(home, "data/seal.svg"), seal);

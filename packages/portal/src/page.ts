@@ -4,7 +4,7 @@
 export interface Route {
   readonly path: string;
   readonly query: URLSearchParams;
-  /** The named parts of the page's path. */
+  /** The values of the named parameters in the page's path. */
   readonly parts: Readonly<Record<string, string>>;
 }
 

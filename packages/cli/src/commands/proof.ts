@@ -269,7 +269,10 @@ function trustIn(proofs: readonly ProofFile[], options: Options): { readonly tru
   return { trust: { ...emptyTrust, logs }, isNoted: logs.length > 0 };
 }
 
-/** Why the proof is not valid under the logs' pinned keys; without pinned keys, why it is inconsistent. */
+/**
+ * Returns why the proof is not valid under the logs' pinned keys or, if none are pinned, why it is inconsistent.
+ * Undefined if nothing is wrong.
+ */
 async function findFault(proof: Uint8Array, of: readonly ProofFile[], options: Options): Promise<string | undefined> {
   const { trust, isNoted } = trustIn(of, options);
   const { verdict, summary } = await verify({ proof, trust });

@@ -134,7 +134,7 @@ function showTrustFile(file: string, output: Output, leftOut?: readonly string[]
   return 0;
 }
 
-/** Each member of the file as lines for people. @throws MALFORMED_CERTIFICATE */
+/** Describes each member of the trust file in readable lines. @throws MALFORMED_CERTIFICATE */
 function summaryOf(trust: Trust): Record<string, readonly string[]> {
   const subjects = (roots: readonly Uint8Array[] = []): string[] => roots.map((der) => parseCertificate(der).subject);
   const ledgers = (list: Trust["ledgers"] = []): string[] => list.map((one) => `${one.name}: ${describeLedger(one)}`);

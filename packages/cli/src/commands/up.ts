@@ -286,7 +286,7 @@ ${nextStep}
 Ctrl-C stops it; starting it again continues.`);
 }
 
-/** Where `notarize --store` puts files, and where their keys' passphrase is. */
+/** The start-up line that says where the vault stores files, and where the passphrase of their keys is. */
 function recordsLine(data: string, database: string | undefined): string {
   const where = database === undefined ? join(data, "objects") : "the database";
   const beside = existsSync(join(data, "keys", "vault.passphrase"))

@@ -34,7 +34,10 @@ export function proofLocations(out: string | undefined, isOneFolder: boolean): (
   };
 }
 
-/** Beside the file, or in its bag's folder of proofs. A proof that was made before the bag is found beside its file. */
+/**
+ * The default path of a file's proof: beside the file, or in its BagIt bag's folder of proofs. A proof that was made
+ * before the bag is found beside its file.
+ */
 export function usualProof(file: Pick<NamedFile, "path">): string {
   const [beside, bagged] = [besideFile(file), proofsInBags(file)];
   return bagged[0] === undefined ? beside : ([...bagged, beside].find((path) => existsSync(path)) ?? bagged[0]);

@@ -13,7 +13,7 @@ import { writeFileWhole } from "./write-file.ts";
 const sample = new Uint8Array(8192);
 
 /**
- * Creates the file's folder, and leaves nothing in it.
+ * Creates the file's folder, and tests it by writing and removing a sample file.
  * @param tried folders that were found writable; this one is added
  * @throws UNAVAILABLE_STORAGE, USAGE_FILE
  */

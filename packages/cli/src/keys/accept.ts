@@ -1,6 +1,6 @@
 /**
- * `attestry key accept`: trusts a log's new keys on its operator's say-so, for cases in which the old keys cannot vouch
- * for them.
+ * `attestry key accept`: trusts a log's new keys that its operator has confirmed, for cases in which the old keys
+ * cannot vouch for them.
  */
 import {
   AttestryError,

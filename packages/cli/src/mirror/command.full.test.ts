@@ -33,7 +33,7 @@ test("with the notary gone, verify, proof refresh and monitor get full answers f
   service.kill("SIGKILL");
   await once(service, "exit");
   await covered(notary.url, (await readStatus(notary.url)).treeSize);
-  // The cure for damaged files restores the page too, if the portal is built.
+  // Repairing damaged files restores the page too, if the portal is built.
   const assets = globSync("site/assets/*", { cwd: home });
   for (const name of ["site/progress.json", ...assets.slice(0, 1)]) rmSync(join(home, name));
   const { asOf, code } = await json(`mirror ${notary.url} --to site`);

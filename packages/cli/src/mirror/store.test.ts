@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { openMirrorStore } from "./store.ts";
 
-test("a fault of the mirror's disk is an error to try again after, and a wrong path is not", async (t) => {
+test("a fault of the mirror's disk is reported as temporary, and a wrong path is not", async (t) => {
   const folder = temporaryFolder(t);
   const store = await openMirrorStore(folder);
   await using handle = await open(import.meta.filename);

@@ -123,7 +123,7 @@ async function runPipeline(
   return error;
 }
 
-/** The same files, each added to `open` when it is returned; stopping early does not end the underlying search. */
+/** Passes the files through, and adds each to `open`. Stopping early does not end the underlying search. */
 function tracked(files: AsyncIterable<FoundFile>, open: Set<FoundFile>): AsyncIterable<FoundFile> {
   const iterator = files[Symbol.asyncIterator]();
   const next = async (): Promise<IteratorResult<FoundFile>> => {

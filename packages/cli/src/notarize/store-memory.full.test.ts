@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createVaultClient } from "@attestry/core/client";
 import { type RunningNotary, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
-process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // with the memory options of the real binary
+process.env["ATTESTRY_TEST_OWN_PROCESS"] = "1"; // so that the notary runs with the memory options of the real binary
 
 const mebibyte = 2 ** 20;
 

@@ -116,7 +116,7 @@ async function store(storing: Storing): Promise<Outcome> {
   let needsProof = true;
   if (force !== true && relation === undefined && existsSync(proofPath)) {
     const wanted = wantedOf(options, connection.identity);
-    const { digest } = await hashFile(file.path); // before anything is sent
+    const { digest } = await hashFile(file.path); // hashed first, so that nothing is sent if the proof does not match
     const status = proofStatus(proofPath, digest, wanted);
     if (status === "changed" || status === "differs") return refused(status, file, proofPath, wanted);
     if (status === "proven" && encodeHex(digest) === known?.stored)

@@ -164,7 +164,7 @@ describe("video", { skip }, () => {
 
 test("without ffmpeg an address is refused with what to do", async () => {
   const args = ["record", "rtsp://camera.invalid/main", "--name", "cam", "--out", home, ...notaryArgs];
-  const tools = join(home, "tools"); // only the tools that start the program
+  const tools = join(home, "tools"); // a PATH without ffmpeg: only the tools that start the program
   mkdirSync(tools);
   symlinkSync(execFileSync("sh", ["-c", "command -v readlink"], { encoding: "utf8" }).trim(), join(tools, "readlink"));
   const { code, stderr } = await run(args, { home, env: { PATH: tools } });

@@ -13,7 +13,7 @@ export interface Recording extends SourceSettings {
   readonly device: Device;
   /** Folder of the recordings. */
   readonly folder: string;
-  /** Content that an interrupted run had begun, and that is now recorded. */
+  /** The paths of content that an interrupted run had begun, and whose recording has now been finished. */
   readonly resumed: readonly string[];
   readonly stop: AbortSignal;
   /** Set if the source is an MQTT topic. */

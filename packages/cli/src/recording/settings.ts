@@ -36,7 +36,7 @@ export interface RecorderSettings {
   readonly bandwidth: number | undefined;
   readonly health: HealthAddress | undefined;
   readonly sources: readonly SourceSettings[];
-  /** Whether one source that fails leaves the others running, and is tried again. */
+  /** Whether the recorder runs as a service: a source that fails is tried again, and the others keep running. */
   readonly isService: boolean;
 }
 

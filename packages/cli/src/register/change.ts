@@ -61,7 +61,7 @@ export interface Given {
   readonly name: string;
   readonly rule: StepRule;
   readonly record: RecordNow;
-  /** The records of `--with`, which are closed together with it. */
+  /** The records that `--with` names. The step closes them together with its own record. */
   readonly others: readonly RecordNow[];
 }
 

@@ -1,4 +1,7 @@
-/** Opens a GeoPackage with Node's SQLite, which reads only files: from a private copy, since it may come out of an archive. */
+/**
+ * Opens a GeoPackage with Node's SQLite. That reads only files, and the GeoPackage may come out of an archive, so it is
+ * written to a private temporary file first.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

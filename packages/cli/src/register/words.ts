@@ -58,14 +58,14 @@ export function wordsFor(
     values.map(({ salt, field, value }) => [hashOfValue(decodeBase64Url(salt), field, value), value]),
   );
   const fields = new Map(change.flatMap((one) => (one.verb === "set" && one.field ? [[one.field, one.digest]] : [])));
-  const standing = (party: Party): string => {
+  const roleOf = (party: Party): string => {
     if (holders.some((one) => one.party === party)) return "the holder ";
     const entry = entries.find((one) => one.party === party);
     return entry === undefined ? "" : `the ${entry.kind}'s holder `;
   };
   const person = (party: Party, named = texts.get(fields.get(nameFieldOf(party)) ?? "")): string => {
     const name = named ?? texts.get(party) ?? [...holders, ...entries].find((one) => one.party === party)?.name;
-    return name === undefined ? `${standing(party)}${party}` : `${name} (${party.slice(0, 16)}…)`;
+    return name === undefined ? `${roleOf(party)}${party}` : `${name} (${party.slice(0, 16)}…)`;
   };
 
   function entryText(id: string): string {

@@ -37,7 +37,7 @@ const skip = postgres.skip ?? false;
 const passphrase = "the passphrase of the join file";
 const noticeTimes = { gather: 1, quiet: 200, retry: 200 };
 
-/** The test's time limit ends an endless wait. */
+/** Polls until the condition holds. If it never does, the test's time limit ends the wait. */
 async function until(holds: () => unknown): Promise<void> {
   while (!(await holds())) await pause(100);
 }
@@ -47,10 +47,10 @@ const statusWith = async (url: string, token: string): Promise<number> =>
 
 /** Sends each request to the next of the addresses. */
 function startBalancer(t: TestContext, urls: readonly string[]): Promise<string> {
-  let turn = 0;
+  let forwardedCount = 0;
   return serve(t, (incoming, outgoing) => {
     const { method, headers } = incoming;
-    const forwarded = request(`${urls[turn++ % urls.length]}${incoming.url}`, { method, headers }, (answer) =>
+    const forwarded = request(`${urls[forwardedCount++ % urls.length]}${incoming.url}`, { method, headers }, (answer) =>
       answer.pipe(outgoing.writeHead(answer.statusCode ?? 502, answer.headers)),
     );
     incoming.pipe(forwarded.on("error", () => outgoing.destroy()));

@@ -10,7 +10,7 @@ import { describe, test } from "node:test";
 import { firstLine, run, runJson, start, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
 describe("up, witness, audit and key", () => {
-  test("up shows its address, its data folder, and commands that work when copied", async (t) => {
+  test("attestry up shows its address, its data folder, and commands that work when copied", async (t) => {
     const home = temporaryHome(t);
     const child = start(["up", "--port", "0", "--data", "my data"], { home });
     t.after(() => child.kill("SIGKILL"));

@@ -21,7 +21,10 @@ export interface ServingOptions {
   readonly logLevel: string;
 }
 
-/** The umask: databases contain names, tokens and records, and others may have access to the data folder. */
+/**
+ * The umask that keeps new files private: databases contain names, tokens and records, and others may have access to
+ * the data folder.
+ */
 export const ownFilesOnly = 0o077;
 
 const levels = ["silent", "error", "warn", "info", "debug"] as const;

@@ -35,7 +35,7 @@ describe("HTTPS", () => {
     assert.match(JSON.parse(line).msg, /^the TLS certificate has expired/);
   });
 
-  test("the commands that up suggests name an address that can be reached", { timeout: 60_000 }, async (t) => {
+  test("the commands that attestry up suggests name an address that can be reached", { timeout: 60_000 }, async (t) => {
     const home = temporaryHome(t);
     const open = ["--no-ledger", "--host", "0.0.0.0", "--no-passphrase", "--port", "0"];
     for (const [data, options, address] of [

@@ -69,9 +69,9 @@ test("a refreshed proof is current offline, monitor and audit report a false roo
     `Entry ${size} states a root of the map`,
   ]);
 
-  const standing = ({ url }: { url: string }) => createRegisterClient({ url }).versionStatus("land", "1", 1);
-  assert.equal((await standing(server)).standing, "current");
+  const statusAt = ({ url }: { url: string }) => createRegisterClient({ url }).versionStatus("land", "1", 1);
+  assert.equal((await statusAt(server)).standing, "current");
   await server.close();
-  const behind = await standing(await startTestServer(t, { data: server.data, serveOnly: true }));
+  const behind = await statusAt(await startTestServer(t, { data: server.data, serveOnly: true }));
   assert.deepEqual([behind.standing, typeof behind.behind], ["unknown", "string"]);
 });

@@ -15,7 +15,7 @@ export interface Finding<Ledger> {
    * or there is none. `unproven` means only that the proof is self-consistent: anyone can make up such a block.
    */
   readonly finality: "sealed" | "pinned" | "unproven";
-  /** The trusted ledger that the anchor passed for. */
+  /** The trusted ledger against which the anchor was verified. */
   readonly ledger: Ledger;
   /** The organizations that signed, by role, if the ledger names them: `{ orderers: ["County", "Court"] }`. */
   readonly signers?: Readonly<Record<string, readonly string[]>> | undefined;

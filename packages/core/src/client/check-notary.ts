@@ -32,7 +32,7 @@ export interface ReachedNotary {
   readonly status: NotaryStatus;
   /** Set if the address is a mirror's. `notary` then answers from its files. */
   readonly mirror?: MirrorCopy | undefined;
-  /** Whether the log's key signed the answers of `notary`. Without it they count as unsigned. */
+  /** Tracks whether the log's key signed the answers of `notary`. If it is absent, they count as unsigned. */
   readonly answers?: AnswerWatch | undefined;
   /**
    * The enrolled issuers. They are fetched once, however many files are verified.

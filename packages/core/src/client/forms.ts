@@ -20,7 +20,7 @@ export const tokenName: Form = {
   description: "1 to 64 letters, digits, dots, dashes, underscores and inner spaces",
 };
 
-/** How a client certificate is named. */
+/** The form of the name by which a client certificate is enrolled. */
 export const certificateName: Form = {
   pattern: "^(?:DNS:|URI:|email:|[A-Za-z0-9.]+=)[^\\p{C}\\u2028\\u2029]{1,500}$",
   description: "a certificate's subject (CN=…,O=…) or DNS:…, URI:… or email:…",

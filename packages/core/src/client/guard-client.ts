@@ -35,7 +35,7 @@ export function createGuardClient(options: HttpOptions): GuardClient {
  */
 export async function submitVouchers(options: HttpOptions, changes: readonly object[]): Promise<void> {
   const body = JSON.stringify({ changes }, function asJson(this: Record<string, unknown>, name, value: unknown) {
-    const given = this[name]; // before its own `toJSON`
+    const given = this[name]; // the value before its `toJSON` method converted it
     if (given instanceof Uint8Array) return `\\x${encodeHex(given)}`;
     return typeof value === "bigint" ? String(value) : value;
   });

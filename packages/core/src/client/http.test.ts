@@ -27,7 +27,7 @@ test("only a notary's own problem document means not found; a gateway's 404 does
   }
 });
 
-test("an answer to HEAD has no body, and its type says whether it is a notary's", async () => {
+test("a 404 to a HEAD request means not found only if it has the content type of a notary's errors", async () => {
   for (const [type, code] of [
     [problem, "NOT_FOUND"],
     ["text/html", "UNAVAILABLE_SERVER"],

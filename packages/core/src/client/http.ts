@@ -20,7 +20,7 @@ export interface Exchange {
   readonly body?: Uint8Array | string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The most bytes of an answer that are read. Default 64 MiB. */
+  /** The size limit of the answer, in bytes. Default 64 MiB. */
   readonly limit?: number;
 }
 
@@ -176,7 +176,7 @@ function refusal(response: Response, bytes: Uint8Array): AttestryError {
   const data = { status, ...(Number.isFinite(retryAfter) ? { retryAfter } : {}) };
   const isProblem = headers.get("content-type")?.split(";")[0]?.trim().toLowerCase() === "application/problem+json";
   const problem = isProblem ? parseProblem(bytes) : undefined;
-  // A notary says "not found" only with 404, the one refusal whose signature is checked.
+  // NOT_FOUND is accepted only with status 404, since that is the only error response whose signature is checked.
   if (problem !== undefined && (problem.code !== "NOT_FOUND" || status === 404))
     return new AttestryError(problem.code, problem.detail, { data: { ...problem.data, ...data } });
   if (status === 404) {

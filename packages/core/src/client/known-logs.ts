@@ -38,12 +38,12 @@ export const proofItself = "the proof file itself";
 export { followPin, keysToPin, sameKeys, showsPin } from "../log-keys/pins.ts";
 export { trustedLog };
 
-/** The trust in pinned keys; empty for keys that cannot be parsed. */
+/** Trust entries for pinned keys; empty if the keys cannot be parsed. */
 export function pinnedLog(pin: Pin): readonly TrustedLog[] {
   return readableLog(pin, `the log's keys, pinned at first contact on ${pin.firstSeen.slice(0, 10)}`, pin.source);
 }
 
-/** The trust in keys at first contact; empty for keys that cannot be parsed. */
+/** Trust entries for keys that are seen for the first time; empty if the keys cannot be parsed. */
 export function newLog(keys: LogKeys, source: string): readonly TrustedLog[] {
   return readableLog(keys, `first contact: the log's keys came from ${source} and are pinned from now on`, source);
 }
@@ -58,7 +58,7 @@ function readableLog(keys: LogKeys, basis: string, source: string | undefined): 
   }
 }
 
-/** The untrusted keys beside a receipt; undefined when it carries none. */
+/** The log's keys that are attached to a receipt; undefined if there are none. They are not trusted. */
 export function keysBeside(receipt: Receipt): LogKeys | undefined {
   const { receiptKey, verifierKeys = [] } = receipt.evidence;
   if (receipt.claims.iss === undefined || receiptKey === undefined || verifierKeys.length === 0) return undefined;

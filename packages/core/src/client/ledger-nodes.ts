@@ -59,7 +59,7 @@ async function askEach(
       warnings.push(answer);
     } catch (error) {
       if (!isAttestryError(error)) throw error;
-      if (error.code !== "UNAVAILABLE_LEDGER") continue; // a broken anchor is for `verify` to report
+      if (error.code !== "UNAVAILABLE_LEDGER") continue; // `verify` reports a malformed anchor
       warnings.push(`The ledger's node at ${node.host} could not be asked.`);
     }
   }

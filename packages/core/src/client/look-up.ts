@@ -20,7 +20,7 @@ export interface LookUp<Answer> {
   readonly answer?: Answer;
   /** Other issuers with valid entries, when the author's is withdrawn. */
   readonly others: readonly string[];
-  /** The author's other entries that were withdrawn, beside the valid one: the first few. */
+  /** The first few of the author's other entries that were withdrawn, if one of their entries is valid. */
   readonly withdrawn: readonly Answer[];
   readonly tooMany: boolean;
 }

@@ -24,7 +24,7 @@ export interface EntryState {
 export const maxEntryStates = 128;
 
 const requestsAtOnce = 16;
-/** Seconds that a request waits in all for the rate limit. */
+/** The longest total time that a request waits for the rate limit, in seconds. */
 const patience = 30;
 
 /** Connects to a notary like `reachNotary`, but queues and batches the requests of concurrent `judge()` calls. */

@@ -35,7 +35,7 @@ export interface EntryQuery {
   readonly relatesTo?: Uint8Array;
   readonly from?: Date;
   readonly to?: Date;
-  /** At most this many; the server has a bound of its own. */
+  /** The maximum number of entries. The server has a limit of its own too. */
   readonly limit?: number;
   /** `next` of the page before. */
   readonly cursor?: string;

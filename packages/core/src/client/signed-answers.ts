@@ -69,7 +69,7 @@ export interface AnswerWatch {
 export interface WatchedFetch extends AnswerWatch {
   /** Asks for signatures and checks them. An answer without a valid signature is still returned. */
   readonly fetch: typeof fetch;
-  /** Names the keys to check with, once the status was fetched. */
+  /** Sets the keys that signatures are checked with. Call it once the status has been fetched. */
   expect(status: Pick<NotaryStatus, "origin" | "receiptKey">): void;
 }
 

@@ -85,7 +85,7 @@ export async function openTree(
   }
 
   const rootAt = async (part: number): Promise<Uint8Array> => rootOf(part, await readEdge(part, tileAt));
-  let last: { readonly bundle: number; readonly entries: Uint8Array[] } | undefined; // the map reads each bundle again
+  let last: { readonly bundle: number; readonly entries: Uint8Array[] } | undefined; // cached, since building the map reads each bundle a second time
   return {
     size,
     rootAt,

@@ -14,9 +14,9 @@ import { hasAllRevoked, readSignedRoot, type SignedRoot } from "./mirror-layout.
 
 /**
  * The evidence for the server's list of revoked issuers.
- * - `notary`: the notary's own word. Then its time of an entry's registration counts too.
+ * - `notary`: the notary itself. The time that it gives for an entry's registration then counts too.
  * - `root`: the hash in a root statement
- * - `nothing`: the word of a server that anybody may run
+ * - `nothing`: only the claim of a server that anybody may run
  */
 export type IssuersBasis = "notary" | "root" | "nothing";
 
@@ -38,7 +38,8 @@ export async function checkUnsigned(
   status: Uint8Array | undefined,
 ): Promise<Backing> {
   try {
-    // An entry from after its issuer's revocation has no status proof, but any record has one with a root.
+    // An entry that was registered after its issuer's revocation has no status proof. The root is then taken from the
+    // status proof of a made-up record, which always exists.
     const withRoot = status ?? (await reached.notary.recordStatusProof({ register: "-", record: "-" }));
     const root = await readSignedRoot(parseStatusProof(withRoot).root, reached.status);
     const now = Math.floor(Date.now() / 1000);

@@ -67,7 +67,7 @@ test("an archive that programs could read differently, or that exceeds a limit, 
     ["damaged", zip.with(18, 1)], // another length in the local header
     ["damaged", zip.with(8, 0).with(directory + 10, 0)], // not compressed, but with two different lengths
     ["damaged", zip.with(directory, 0)], // no directory
-    ["damaged", zip.with(-12, 0)], // a file beyond the count
+    ["damaged", zip.with(-12, 0)], // more files than the directory declares
     ["damaged", zip.subarray(0, -1)],
     ["unsupported", zip.with(directory + 8, 1)], // encrypted
     ["unsupported", zip.with(directory + 10, 12)], // bzip2

@@ -98,7 +98,7 @@ export interface FoundSeal extends ParsedUpdate {
   readonly state: "intact" | "extended" | "broken";
 }
 
-/** A PDF may have sealed ones as attachments, whose seals are not its own. */
+/** How many seals are tried. A PDF may have sealed PDFs as attachments, whose seals do not belong to it. */
 const maxSealsTried = 16;
 
 /** Finds the last seal of a PDF. `verify` decides whether its proof matches the original. */

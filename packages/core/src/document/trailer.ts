@@ -35,7 +35,7 @@ export function parseTrailer(pdf: Uint8Array): Trailer | undefined {
   };
   if (value("/Root") === "" || !/^[1-9]\d{0,8}$/.test(value("/Size"))) return undefined;
   if (isStream && value("/Type") !== "/XRef") return undefined;
-  if (spans.some(({ key }) => key.includes("#"))) return undefined; // §7.3.5: it could spell a key that the update sets
+  if (spans.some(({ key }) => key.includes("#"))) return undefined; // §7.3.5: an escaped name could duplicate a key that the update sets
   const entries = spans.map(({ key, from, to }) => ({ key, bytes: pdf.subarray(start + from, start + to) }));
   return { offset, isStream, size: Number(value("/Size")), entries };
 }

@@ -41,7 +41,7 @@ function createDivider(pcm: Pcm, timescale: number, hidden: ReadonlySet<number>)
   const length = pcm.bytesPerSample * pcm.samplesPerFrame;
   const ticksPerByte = timescale / pcm.rate / pcm.bytesPerSample;
   let held: Uint8Array = new Uint8Array();
-  /** The pieces that the held bytes are from, each with its offset in them. */
+  /** The input pieces that the buffered bytes came from, each with its offset in the buffer. */
   let pieces: { readonly piece: Frame; readonly start: number }[] = [];
   let hasBegun = false;
 

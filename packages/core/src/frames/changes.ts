@@ -112,7 +112,7 @@ function unneeded(runs: readonly SignedRun[], found: readonly Match[]): Found[] 
 
 /** Adds the recording's last runs to the matches, if the file lacks them and the recording's edit list hides them. */
 function withTrimmed(runs: readonly SignedRun[], found: readonly Match[], track: HashedTrack | undefined): Found[] {
-  // Uncompressed sound can end within a frame. That rest, of less than ten milliseconds, cannot be compared.
+  // Uncompressed sound can end within a frame. The remainder, of less than ten milliseconds, cannot be compared.
   const [before, last] = [found.at(-2), found.at(-1)];
   const hasRest = track?.track.pcm !== undefined && last?.segment === undefined && last?.length === 1;
   const next = ((hasRest ? before : last)?.segment ?? runs.length) + 1;
@@ -128,7 +128,7 @@ function playbackChanges({ tracks }: SignedFrames, channel: number, { track }: H
   return track.playback.turn === recorded?.turn ? [] : [{ channel, change: "turned" }];
 }
 
-/** Splits the track's frames into the signed runs, and others. */
+/** Splits the track's frames into groups that match a signed run, and groups that match none. */
 function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: SignedFrames): Match[] {
   const known = Map.groupBy(runs.keys(), (at) => runs[at]?.fingerprint);
   const found: Match[] = [];

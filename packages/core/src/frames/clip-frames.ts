@@ -41,10 +41,12 @@ export async function clipFrames(
     );
   const chosen = chooseRuns(signed, choice);
   const [whole = { from: 0, to: 0 }] = toSpans([extentOfAll(signed.runs.flat(), signed)]);
-  const isKept = (runs: readonly SignedRun[], at: number): boolean =>
+  const hasPictures = (runs: readonly SignedRun[], at: number): boolean =>
     runs.length > 0 && signed.tracks[at]?.kind === "picture";
-  const wantsPicture = signed.runs.some((runs, at) => isKept(runs, at) && choice.channels?.includes(at + 1) !== false);
-  if (chosen.every(({ length }) => length === 0) || (wantsPicture && !chosen.some(isKept)))
+  const wantsPicture = signed.runs.some(
+    (runs, at) => hasPictures(runs, at) && choice.channels?.includes(at + 1) !== false,
+  );
+  if (chosen.every(({ length }) => length === 0) || (wantsPicture && !chosen.some(hasPictures)))
     throw nothingThere(whole, "seconds");
   const video = await openVideo(readerOf(content));
   if (video === undefined || video.container === "matroska") throw changedThere();
@@ -153,7 +155,8 @@ async function locate(
       const channel = (layout.channels[at] ?? 0) - 1;
       const view = signed.tracks[channel]?.view;
       if (view === undefined || !equalBytes(view, sha256(track.track.view))) return [];
-      // The other runs are placed too, or their frames could be taken for equal ones of a chosen run.
+      // The runs that were not chosen are located too, or their frames could be mistaken for identical frames of a
+      // chosen run.
       const wanted = new Set(chosen[channel]);
       return placeRuns(track, signed.runs[channel] ?? [], layout).filter(({ run }) => wanted.has(run));
     });

@@ -70,7 +70,10 @@ const proof = await signVideo(original);
 const mdat = Buffer.from(original).indexOf("mdat") - 4;
 const [movie, data] = [original.subarray(16, mdat), original.subarray(mdat)];
 const free = Buffer.concat([movie.subarray(0, 4), Buffer.from("free"), new Uint8Array(movie.length - 8)]);
-/** With the index at the end, where cameras have it. A box of its length keeps the offsets right. */
+/**
+ * The same file with the index at the end, where cameras put it. A `free` box in its old position keeps the offsets
+ * right.
+ */
 const indexLast = Buffer.concat([original.subarray(0, 16), free, data, movie]);
 const offsetOf = (seconds: number): number => Math.round(mdat + (seconds / 10) * data.length);
 

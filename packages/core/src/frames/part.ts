@@ -16,7 +16,7 @@ export interface Examined {
 
 interface Judged {
   readonly channel: number;
-  /** When the track shows original frames, in milliseconds of the recording. */
+  /** The intervals in which the track shows original frames, in milliseconds of the recording. */
   readonly original: readonly Interval[];
   readonly changed: readonly Interval[];
   /** Number of runs that are original. */

@@ -29,7 +29,7 @@ export function factKey(signer: Uint8Array, name: Uint8Array): Uint8Array {
 
 /** The kind of statements that have the claim `extract`, whatever their content type. */
 export const extractKind = "extract";
-/** The kind under which a statement is listed for its further subjects. */
+/** The kind under which the map lists a statement for each additional subject in its claim `also`. */
 export const alsoKind = "also";
 
 export function issuerId(issuer: string): Uint8Array {
@@ -54,9 +54,9 @@ const listedLength = indexLength + tagLength;
 const idLength = 32;
 
 /**
- * A list with one more entry: its index, and a tag of what was signed. Undefined if the list has that statement
- * already, since anybody can register an old ECDSA statement again with its twin signature, which must not make it the
- * newest.
+ * Returns the list with one more entry, stored as its index and a short hash of the signed bytes. Returns undefined if
+ * the list has that statement already: anybody can derive a second valid ECDSA signature (see `statement/twin.ts`) and
+ * register an old statement again, which must not make it the newest.
  */
 export function withEntry(list: Uint8Array | undefined, index: number, toBeSigned: Uint8Array): Uint8Array | undefined {
   const tag = sha256(toBeSigned).slice(0, tagLength);

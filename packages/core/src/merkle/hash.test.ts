@@ -7,7 +7,7 @@ import { emptyRoot, floorLog2, leafHash, nodeHash } from "./hash.ts";
 const sha256 = (...parts: Uint8Array[]) => createHash("sha256").update(Buffer.concat(parts)).digest("hex");
 const hash = () => fc.uint8Array({ minLength: 32, maxLength: 32 });
 
-test("the root of an empty tree is the hash of nothing", () => {
+test("the root of an empty tree is the hash of the empty string", () => {
   assert.equal(emptyRoot.toHex(), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 });
 

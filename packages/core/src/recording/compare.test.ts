@@ -20,7 +20,7 @@ async function boxRangesIn(...parts: readonly Uint8Array[]): Promise<Partial<Pic
   return Object.fromEntries(names.flatMap((name) => (report[name].length === 0 ? [] : [[name, report[name]]])));
 }
 
-test("whole content is intact", async () => {
+test("unchanged content is reported as intact", async () => {
   assert.deepEqual(await boxRangesIn(whole.content), {});
 });
 

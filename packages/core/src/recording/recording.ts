@@ -80,7 +80,7 @@ function checkOrder(size: number, marks: readonly PlacedMark[]): void {
   if (marks[0]?.index !== 0) throw new AttestryError(code, "The recording lacks its start.");
 }
 
-/** The same recording with some of its marks: the start, and those that `isChosen`. */
+/** Returns the recording with only its start mark and the marks for which `isChosen` is true. */
 export function selectMarks(recording: Recording, isChosen: (placed: PlacedMark) => boolean): Recording {
   const marks = recording.marks.filter((placed) => placed.index === 0 || isChosen(placed));
   const { others } = selectLeaves(treeOf(recording), new Set(marks.map(({ index }) => index)));

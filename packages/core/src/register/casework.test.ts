@@ -19,7 +19,7 @@ test("a field's value is checked by its type", () => {
   );
   for (const [field, value, problem] of [
     ["date-of-birth", "2024-02-29", undefined],
-    ["date-of-birth", "2026-12-28", undefined], // that day has begun in Kiribati
+    ["date-of-birth", "2026-12-28", undefined], // that day has already begun in Kiribati, the earliest time zone
     ["date-of-birth", "2026-12-29", "future"],
     ["date-of-birth", "2026-02-30", "date"],
     ["date-of-birth", "04/03/2020", "date"],

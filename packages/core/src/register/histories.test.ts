@@ -11,6 +11,6 @@ for (const history of histories) {
   const { number, title, register } = history;
   test(`embedded, history ${number}: ${title}`, () =>
     playHistory(history, new Stage(embeddedEngine, rulesFor(register))));
-  test(`a ledger's twin, history ${number}: ${title}`, () =>
+  test(`simulated ledger, history ${number}: ${title}`, () =>
     playHistory(history, new Stage(ledgerEngine(createTwin()), rulesFor(register, ledger))));
 }

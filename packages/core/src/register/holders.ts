@@ -89,7 +89,10 @@ export function isBrokenUp(before: readonly Holder[], after: readonly Holder[]):
   });
 }
 
-/** The part of their share that each giver in a change keeps. Those who keep nothing are left out. */
+/**
+ * The shares that remain with the holders who give away part of theirs in a change. Those who keep nothing are left
+ * out.
+ */
 export function sharesKept(holders: readonly Holder[], change: readonly Change[]): Fraction[] {
   const moves = change.filter((one) => one.verb === "move");
   return holders.flatMap((holder) => {

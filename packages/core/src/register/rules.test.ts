@@ -42,7 +42,7 @@ test("every shipped rule file can be used, and names the register that it is for
   for (const [register, text] of shippedRules) assert.equal(parseRules(text).register, register);
 });
 
-test("people are put in office by a new version of the rules", () => {
+test("appointing officials creates a new version of the rules", () => {
   const officer = "a".repeat(64);
   const { version, officials, hash } = parseRules(appoint(land, { officer: [officer] }));
   assert.deepEqual([version, officials["officer"], officials["senior"]], [2, [officer], []]);

@@ -54,7 +54,7 @@ export type Change =
     }
   /** Ends an entry. If the entry carries over to several successors, `record` names the one in which it ends. */
   | { readonly verb: "end"; readonly entry: string; readonly record?: string | undefined }
-  /** Either a field's new digest, or all charges in the order of their new ranks. */
+  /** Sets either a field's new digest, or all charges in the order of their new ranks. */
   | {
       readonly verb: "set";
       readonly field?: string | undefined;

@@ -91,10 +91,13 @@ export function withStatusProof(proof: Uint8Array, status: Uint8Array): Uint8Arr
   return withUnprotected(statementFromSign1(sign1), new Map(sign1.unprotected).set(label.status, status));
 }
 
-/** Writes one proof file of one receipt, as `encodeProofFile` gives it; `writeReceipt` writes the receipt as a byte string. */
+/**
+ * Writes a proof file with a single receipt, in the same bytes as `encodeProofFile`. `writeReceipt` must write the
+ * receipt as a byte string.
+ */
 export type WriteProofFile = (writer: CborWriter, statement: Sign1, writeReceipt: (writer: CborWriter) => void) => void;
 
-/** For many proof files with the same evidence: it is encoded once. */
+/** Returns a writer for many proof files with the same evidence, which is encoded only once. */
 export function proofFileWriter(evidence: Evidence): WriteProofFile {
   const [before, after] = encodeAround((receipt) =>
     encodeCbor(encodeEvidence(evidence).set(label.receipts, [receipt])),

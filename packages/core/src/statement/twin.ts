@@ -15,7 +15,10 @@ const groups = {
   },
 } as const;
 
-/** Leaf hashes of all entries with the issuer's signature: the statement's own, and its twin's if it has one. */
+/**
+ * Leaf hashes of all entries with the issuer's signature: the statement's own, and for ECDSA that of the entry with the
+ * signature (r, n − s).
+ */
 export function entryHashes({ entry, algorithm, signature }: Statement): [Uint8Array, ...Uint8Array[]] {
   const own = leafHash(entry);
   // RFC 8032 §5.1.7: Ed25519's S is below the order. RFC 8017 §5.2.2: an RSA signature is below the modulus.

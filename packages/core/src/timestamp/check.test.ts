@@ -182,7 +182,7 @@ test("the chain must have been valid at the stamp's time, even if it expired lat
   const [start, end] = [noon("2026-05-01"), noon("2026-06-01")];
   const short = await issueAuthority({ by: root, notBefore: start, notAfter: end });
   await accepts({ authority: short, time: "20260520120000Z" }, { askOpenssl: false });
-  await accepts({ authority: short }, { askOpenssl: false }); // openssl leaves the last second out
+  await accepts({ authority: short }, { askOpenssl: false }); // openssl treats the last second of validity as expired
   await accepts({ authority: short, time: "20260501120000Z" }, { askOpenssl: false });
   await refuses("expired", { authority: short, time: "20260601120001Z" }, { askOpenssl: false });
   await refuses("not_yet_valid", { authority: short, time: "20260501115959Z" }, { askOpenssl: false });

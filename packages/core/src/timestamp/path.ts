@@ -69,7 +69,7 @@ async function climb(
 
 /**
  * Checks that every certificate off the path was signed by another one of the token or by a root. The result does not
- * depend on them, but any change to a stored token should show.
+ * depend on those certificates, but any change to a stored token should be detected.
  * @throws VERIFY_TIME_STAMP stray_certificate, too_many_certificates
  */
 export async function checkNoStrays(

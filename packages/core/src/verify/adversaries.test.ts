@@ -155,7 +155,7 @@ test("an issuer named by its key may revoke in any trusted log, but not by a sta
   assert.equal((await verify({ proof, digest, trust, later })).verdict, "revoked");
 });
 
-test("a later statement that came twice is listed once", async () => {
+test("a later statement that is supplied twice is listed once", async () => {
   const { log, index, revoke } = await notarised();
   const later = [await log.proof(await revoke())];
   const report = await verify({ proof: await log.proof(index, { later }), digest, trust: log.trust, later });

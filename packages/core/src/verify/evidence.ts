@@ -67,7 +67,7 @@ export async function examineEvidence(
 
 /**
  * Rethrows the error. If its only cause is a root key that the trust file does not name, the code measurement that the
- * evidence claims is added to the message, since the reader would need it for the trust file.
+ * evidence claims is added to the message, so that the user can list that code in the trust file.
  */
 async function withClaimedCode(
   error: unknown,

@@ -1,4 +1,4 @@
-/** Who signed the statement, and does anything trusted confirm that the key is theirs? */
+/** Checks who signed the statement, and whether a trusted party confirms that the signing key belongs to them. */
 import { encodeHex, equalBytes } from "../bytes.ts";
 import { keyThumbprint, parseThumbprintUri, thumbprintUri } from "../cose/key.ts";
 import { keyForAlgorithm, type PublicKey, sha256 } from "../crypto/index.ts";

@@ -38,7 +38,7 @@ export interface LaterStatus {
  */
 export interface Earlier {
   readonly statement: Statement;
-  /** The log that the verdict is about. */
+  /** The name of the log that the verdict is about; undefined if there is none. */
   readonly origin: string | undefined;
   readonly trust: Trust;
 }

@@ -93,7 +93,7 @@ test("a statement that quotes nothing has no such check", async () => {
 
 test("if the quoted checkpoint is missing or untrusted, the lower bound is unknown and the verdict is unaffected", async () => {
   const { bare, note, log, trust } = await quoting();
-  const renamed = testLog("log.example.gov/1", time); // later keys of the same log
+  const renamed = testLog("log.example.gov/1", time); // the same log after a change of its keys
   const later = { ...trust, logs: [...log.trust.logs, ...renamed.trust.logs] };
   const cases: [Uint8Array | undefined, Trust][] = [
     [undefined, trust],
@@ -107,7 +107,7 @@ test("if the quoted checkpoint is missing or untrusted, the lower bound is unkno
   }
 });
 
-test("a log that signs without a time, or witnesses alone, give no lower bound", async () => {
+test("there is no lower bound if the log signed without a time, even if a witness cosigned", async () => {
   const { bare, note, quoted, trust } = await quoting();
   const witness = testWitness("w1.example", time + 5);
   const [own, ...others] = quoted.trust.logs;
@@ -178,7 +178,7 @@ async function quotingAhead(ahead: number, origin: string, witnesses: readonly N
 test("clocks that differ by a few minutes are not a contradiction", async () => {
   const report = await quotingAhead(300, "log.example.gov/2");
   assert.deepEqual(outcome(report), ["verified", "pass", undefined]);
-  assert.equal(report.notBefore?.time, time); // never past the proven time
+  assert.equal(report.notBefore?.time, time); // the lower bound is never later than the upper bound
 });
 
 test("a quoted checkpoint dated after an independent time casts doubt on its log's clock, not on the statement", async () => {

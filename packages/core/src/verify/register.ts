@@ -21,7 +21,7 @@ import type { Check } from "./report.ts";
 import { type Finding, isoTime, step } from "./step.ts";
 import { missing } from "./tree.ts";
 
-/** The `trust` text of this check: what its result relies on. */
+/** The `trust` text of this check, which says what its result relies on. */
 const signed = "the register's rules and the parties' signatures";
 const basis = `${signed}; the notary's own rules engine decided, and no ledger took part`;
 

@@ -130,9 +130,11 @@ interface ExaminedRoot {
   readonly stated: StatedRoot;
   /** The tree named in the receipt of the statement that publishes the map's root. */
   readonly tree: { readonly size: number; readonly root: Uint8Array };
-  /** A check of that receipt that the trust file requires and that did not pass. */
+  /** The check of that receipt, if any, that the trust file requires and that did not pass. */
   readonly lacking: Check | undefined;
-  /** Makes a passing result which says that `what` was true at the root's time. */
+  /**
+   * Builds the result of a passed check, whose text says that the clause `what` was true when the log stated the root.
+   */
   finding(what: string): Finding;
 }
 

@@ -1,4 +1,4 @@
-/** Runs one check and records its result, so that the policy reads as a list of steps. */
+/** Runs one check and turns its result or error into a `Check`, so that callers need no try/catch of their own. */
 import { isAttestryError } from "../errors.ts";
 import type { Check, CheckName } from "./report.ts";
 

@@ -136,8 +136,8 @@ function problemOf({ verdict, checks }: Pick<Report, "verdict" | "checks">): Che
 }
 
 /**
- * The proof as it is now, then the earlier states that its renewals cover. Each comes with the trust that results from
- * following the changes of log keys that it contains.
+ * Returns the versions of the proof to verify: the current one, then the earlier ones that its renewals cover. Each
+ * comes with the trust settings that result from following the log's key changes in that version.
  */
 async function statesOf(proof: ProofFile, options: VerifyOptions): Promise<ProofState[]> {
   const isPlain = proof.evidence.renewals === undefined && !options.trust.renewals?.length;

@@ -89,7 +89,7 @@ const serveOrderer =
     // By default Fabric 3.1.5 backs off for up to two minutes (sampleconfig/orderer.yaml), which exceeds the leader's
     // one-minute heartbeat timeout.
     assert.match(get("GENERAL_BACKOFF_MAXDELAY"), /^[1-5]?\ds$/, "the follower will leave the consensus");
-    const orders = (): boolean =>
+    const isOrderer = (): boolean =>
       world.channel
         .consenters()
         .some(
@@ -105,7 +105,7 @@ const serveOrderer =
     const take = (envelope: Message): Message => {
       try {
         const { signer, payload } = openEnvelope(envelope);
-        assert.ok(orders() && world.channel.isMember(signer), "channel does not exist");
+        assert.ok(isOrderer() && world.channel.isMember(signer), "channel does not exist");
         assert.equal(
           common.ChannelHeader.deserializeBinary(payload.getHeader().getChannelHeader_asU8()).getType(),
           common.HeaderType.CONFIG_UPDATE,
@@ -135,7 +135,7 @@ const serveOrderer =
         writeFileSync(join(node.disk, "joined"), "", { flag: "wx" });
         response.writeHead(201).end("{}");
       } else if (hasJoined(node) && request.url === "/participation/v1/channels/records") {
-        response.end(JSON.stringify({ consensusRelation: orders() ? "consenter" : "follower", status: "active" }));
+        response.end(JSON.stringify({ consensusRelation: isOrderer() ? "consenter" : "follower", status: "active" }));
       } else response.writeHead(404).end("{}");
     });
     const others = [listen(get("ADMIN_LISTENADDRESS"), admin), listen(get("OPERATIONS_LISTENADDRESS"))];

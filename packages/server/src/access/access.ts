@@ -57,8 +57,8 @@ export interface Access {
   readonly hasUnrecorded: boolean;
   /**
    * Records the actions that an earlier version or an interrupted run left unrecorded, and finishes the move of
-   * `access.db`. Call it once the ledgers are being asked: nothing may be registered on an older copy of the log. Never
-   * rejects; a failure is logged.
+   * `access.db`. Call it only after the ledgers' check for lost entries has started, since nothing may be registered on
+   * an older copy of the log. Never rejects; a failure is logged.
    */
   start(): Promise<void>;
   /** Warnings for the operator about this start. */

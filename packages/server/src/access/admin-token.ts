@@ -1,6 +1,6 @@
 /**
- * The `admin.token` of this data folder, and those of the other running notaries of its database. The log records when
- * one is replaced, so a copy in another folder or in a join file is of no use from then on.
+ * Checks tokens against the `admin.token` of this data folder, and those of the other running notaries on its database.
+ * The log records when one is replaced, so that a copy in another folder or in a join file stops working too.
  */
 import type { Logger } from "pino";
 import { writeAdminToken } from "../folder/data-folder.ts";
@@ -62,7 +62,7 @@ export async function openAdminTokens(parts: AdminTokenParts): Promise<AdminToke
   return {
     warnings,
     async accepts(token) {
-      // A balancer may send one folder's token to any notary.
+      // A load balancer may send a request with one notary's token to any other notary.
       if (!matcherOf(own)(token) && peers?.heard(topic).includes(hashSecret(token)) !== true) return false;
       if (peers === undefined) return true;
       await catchUp().catch(() => {});

@@ -24,7 +24,7 @@ export function originOf(request: FastifyRequest, { publicUrl }: PublicAddress):
  */
 export function isForeign(request: FastifyRequest, address: PublicAddress): boolean {
   const site = request.headers["sec-fetch-site"];
-  if (site !== undefined && site !== "same-origin" && site !== "none") return true; // none: the user typed the address
+  if (site !== undefined && site !== "same-origin" && site !== "none") return true; // "none" means that the user typed the address
   const { origin } = request.headers;
   return origin !== undefined && origin !== originOf(request, address);
 }

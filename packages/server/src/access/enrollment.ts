@@ -109,7 +109,7 @@ export function createEnrollment(parts: GuardParts, actions: ActionLog): Enrollm
   function add(who: Principal, wanted: Pick<Issuer, "id" | "kind" | "issuer">, apply: () => Promise<EnrolledIssuer>) {
     const { id, kind, issuer } = wanted;
     return lock.run(async () => {
-      // A known issuer needs no new action: `apply` returns it or refuses.
+      // An issuer that is already enrolled needs no new action in the log: `apply` returns it or throws.
       if (issuers.find(id) !== undefined) return apply();
       if ((await loggedRevocation({ ...parts, history: await history() }, id)) !== undefined)
         throw new AttestryError("CONFLICT_EXISTS", "This issuer was revoked; use a new key or certificate.");

@@ -96,7 +96,7 @@ export async function recordShared(history: History, own: OwnState, actions: Act
       await actions.perform(startPrincipal, { action: "actions-shared", facts, states }, async () => {});
     } catch (error) {
       if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
-      // Another notary has just recorded some of them, which voids this whole action.
+      // The action is void if another notary has just recorded some of the same actions. Try again with the rest.
       const before = left.length + states.length;
       left = await findUnshared(history, own);
       if (left.length >= before) throw error;

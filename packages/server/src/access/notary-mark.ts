@@ -23,13 +23,13 @@ import type { HeadRun } from "../log/head-run.ts";
 
 /** Counts of what is stored beside the log. They only grow. */
 export interface MarkCounts {
-  /** Whether the mark exists since the notary's first start, so that `issuers` is complete. */
+  /** Whether `notary.mark` has existed since the notary's first start, so that `issuers` is complete. */
   readonly isWhole: boolean;
   /** Final anchors and time stamps, by the name of their ledger or authority. */
   readonly anchors: ReadonlyMap<string, number>;
   /** Size of the newest stored checkpoint with cosignatures; 0 for none. */
   readonly cosigned: number;
-  /** The newest heads that this notary signed in a row. */
+  /** The latest run of consecutive heads that this notary signed. */
   readonly heads?: HeadRun | undefined;
 }
 

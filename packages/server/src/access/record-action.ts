@@ -22,7 +22,7 @@ import type { AccessStore } from "./store.ts";
 
 export interface WantedAction {
   readonly action: ActionName;
-  /** For readers of the record. */
+  /** The details of the action that are shown in the list of administrative actions. */
   readonly facts: Facts;
   /** For the audit only. */
   readonly details?: Facts;

@@ -77,7 +77,7 @@ export async function checkOwnKey(
   if (told?.current !== name) await notes.write(keyNote, { current: name, known });
 }
 
-/** Milliseconds after which a pending action counts as interrupted, if it is in the log and if it is not. */
+/** Milliseconds after which a pending action counts as interrupted: `logged` if it is in the log, `unlogged` if not. */
 const patience = { logged: 20_000, unlogged: 3_600_000 };
 
 /** Returns a test of whether a pending action has been pending for too long, measured from the first time it is asked. */

@@ -13,7 +13,7 @@ import type { AccessStore, Action, Credential, Invitation, Session } from "./sto
 
 type Db = Kysely<AccessTables>;
 type Row<Table extends keyof AccessTables> = Selectable<AccessTables[Table]>;
-/** The methods whose names contain a word. */
+/** The methods of `AccessStore` whose names contain `Word`. */
 type Methods<Word extends string> = Pick<AccessStore, keyof AccessStore & `${string}${Word}${string}`>;
 
 /** Opens the file, or creates it. @throws as `openSqliteTables` */

@@ -26,7 +26,7 @@ export interface AnchorTables {
   };
 }
 
-/** A shared database never had the file's first versions, so it gets the third at once. */
+/** Creates the table in a shared database. It starts at version 3, since the first two existed only in `anchors.db`. */
 async function createSharedTable({ createTable }: Migrator): Promise<void> {
   await createTable("anchor", {
     columns: {

@@ -36,7 +36,7 @@ export function createAnchorSealCheck(key: PublicKey, changes: readonly KeyChang
 /** The most records with an invalid seal that one query skips. */
 const maxSkipped = 64;
 
-/** A store that seals what it writes, and lists only what is sealed. */
+/** Wraps the store so that it seals each anchor that it writes, and lists only anchors with a valid seal. */
 export function sealedStore(
   store: AnchorStore,
   signer: Signer,

@@ -9,11 +9,11 @@ interface Endpoint {
   readonly notary: NotaryClient;
   /** The client's requests so far. */
   readonly asked: string[];
-  /** From now on another notary is behind the address. */
+  /** Sends the client's further requests to another notary, as if that one had taken over the address. */
   moveTo(server: TestServer): void;
 }
 
-/** One client, and an address behind which notaries change. */
+/** Creates a client with a fixed address, whose requests the test can route to different notaries. */
 function endpointOf(first: TestServer, checkKeys?: (status: NotaryStatus) => void): Endpoint {
   let behind = first;
   const asked: string[] = [];
@@ -77,7 +77,7 @@ test("keys are requested at most once a minute, whatever a notary answers", asyn
   endpoint.moveTo(now);
   await newest();
   endpoint.moveTo(next);
-  for (let turn = 0; turn < 5; turn++) await assert.rejects(newest(), { code: "VERIFY_UNTRUSTED" });
+  for (let attempt = 0; attempt < 5; attempt++) await assert.rejects(newest(), { code: "VERIFY_UNTRUSTED" });
   await assert.rejects(notary.register([await next.issuer.statement()]), { code: "VERIFY_UNTRUSTED" });
   assert.equal(keysAsked(endpoint), 2);
   clock += 60_000;

@@ -73,9 +73,10 @@ export async function joinWith({ data, file, passphrase }: JoinOptions): Promise
   const files = await readJoinFile(file, required(passphrase));
   createDataFolder(data);
   using _ = { [Symbol.dispose]: lockFolder(data) };
-  const isKept = (path: string): boolean => !/^keys\/|\.(token|mark)$/.test(path) && existsSync(join(data, path));
+  const isExistingSetting = (path: string): boolean =>
+    !/^keys\/|\.(token|mark)$/.test(path) && existsSync(join(data, path));
   for (const [path, bytes] of [...files].sort(([one], [other]) => Number(one === logKey) - Number(other === logKey)))
-    if (!isKept(path)) await replacePrivateFile(preparePath(data, path), bytes);
+    if (!isExistingSetting(path)) await replacePrivateFile(preparePath(data, path), bytes);
   return true;
 }
 

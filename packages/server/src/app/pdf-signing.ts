@@ -9,7 +9,10 @@ export interface PdfSigning {
   sign(pdf: Uint8Array): Promise<Uint8Array>;
   /** When the certificate expires, in seconds of Unix time. */
   readonly expiry: number;
-  /** Why nothing can be signed at the start. The log must run even with an expired certificate. */
+  /**
+   * Warnings that say why PDFs cannot be signed at start-up. They are not errors: the log must run even with an expired
+   * certificate.
+   */
   readonly warnings: readonly string[];
 }
 

@@ -5,7 +5,9 @@ import { isDatabaseUrl as isPostgresUrl } from "./postgres/settings.ts";
 import type { Database } from "./shared/database.ts";
 import { isSqlServerUrl } from "./sqlserver/settings.ts";
 
-/** A store that was opened from it is closed separately, and may stay open after this is closed. */
+/**
+ * A store that was opened from this storage must be closed separately, and may stay open after the storage is closed.
+ */
 export interface Storage {
   /** Every process that writes files in this folder holds the folder's lock (`lockFolder`). */
   readonly folder: DataFolder;

@@ -25,7 +25,7 @@ export function roomAfter(link: string): number {
   return maxCodeLength - Buffer.byteLength(link) - 1;
 }
 
-/** The fields that have labels come first, in the order of the labels. */
+/** Sorts the record's fields: those that have a label come first, in the order of the labels. */
 export function orderedFields({ fields }: RegisterRecord): RegisterRecord["fields"] {
   const names = Object.keys(extractWords.en.fields.labels);
   const place = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length);

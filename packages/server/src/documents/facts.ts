@@ -41,7 +41,7 @@ export interface CertificateFacts {
   readonly rootHash: Uint8Array;
   /** By the log's own clock. */
   readonly registeredAt: number;
-  /** The earliest time at which the statement is proved to have existed, given trust in the log and its witnesses. */
+  /** The earliest time by which the statement is proved to have existed, given trust in the log and its witnesses. */
   readonly notAfter: TimeBound;
   /** By the clock of the log whose checkpoint the statement quotes; undefined without one. */
   readonly notBefore: TimeBound | undefined;
@@ -52,7 +52,7 @@ export interface CertificateFacts {
   readonly timeStamps: readonly TimeStampFact[];
   /** The newest last. */
   readonly later: readonly LaterStatement[];
-  /** Whether the notary may lack further ones: it is behind, or entries were lost. */
+  /** Whether the notary may lack some later statements, because it is behind or entries were lost. */
   readonly mayLackLater: boolean;
   /** The log's Ed25519 key as a C2SP verifier key, and its receipt key as an RFC 9679 thumbprint URI. */
   readonly verifierKey: string;

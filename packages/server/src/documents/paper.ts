@@ -102,7 +102,7 @@ export async function openDocument({ title, language, subject, author, at }: Pap
   return doc;
 }
 
-/** Members of pdfkit 0.20 that its types lack. */
+/** Members of pdfkit 0.20 that are missing from its type declarations. */
 type DocumentWithMetadata = Document & { appendXML(xml: string): void; _addInfo(): void };
 
 /** pdfkit copies title, author and subject into the XMP as they are, where "Births & Deaths" is not well formed. */

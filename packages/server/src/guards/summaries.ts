@@ -23,7 +23,9 @@ export interface Reported {
 }
 
 export interface Summary extends Pick<GuardState, "tables" | "notices" | "scans" | "days"> {
-  /** The entry and the hash of the newest scan that was reported. No earlier one is still awaited. */
+  /**
+   * The log entry and the hash of the newest scan that was reported. No report of an earlier scan is still expected.
+   */
   readonly entry: number;
   readonly hash: string;
   /** Seconds between scans, if the guard has reported an interval. */

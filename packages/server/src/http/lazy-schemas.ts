@@ -17,7 +17,9 @@ type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
  */
 export const quickAjv = { validateSchema: false, code: { optimize: false } } as const;
 
-/** Fastify does not lower the case of header names for a custom compiler: write them in lower case in schemas. */
+/**
+ * Fastify does not convert header names to lower case for a custom compiler, so schemas must name them in lower case.
+ */
 export function lazySchemas(): SchemaController {
   const compilersFactory = {
     buildValidator: deferred(AjvCompiler() as CompilerFactory),

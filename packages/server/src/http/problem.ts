@@ -13,7 +13,7 @@ import {
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { isoTime } from "../system/iso-time.ts";
 
-/** SCRAPI's addresses, also those that no route has. */
+/** Matches the paths of the SCRAPI interface, including those that have no route. */
 export const scrapiPath: RegExp = /^\/(entries|\.well-known\/scitt-[a-z]+)([/?]|$)/;
 
 /** The key of Attestry's own entry in a concise problem. RFC 9290 §3.2 asks for a URI, which is never fetched. */
@@ -27,8 +27,8 @@ export interface Problem {
   /** Seconds. */
   readonly retryAfter: number | undefined;
   /**
-   * The obstacle to an action on a record. This reveals nothing new: anybody who may request the action may also read
-   * the record.
+   * Says what prevents an action on a record. This reveals nothing new: anybody who may request the action may also
+   * read the record.
    */
   readonly data?: Readonly<Record<string, unknown>>;
 }

@@ -26,7 +26,10 @@ export interface StoredNotesOptions {
 /** How many valid notes are remembered, by their SHA-256. */
 const maxRemembered = 10_000;
 
-/** Returns a head's cosigned note without invalid signatures; at the least it has the log's own. */
+/**
+ * Creates a function that returns a head's cosigned note without its invalid signatures. The result always has the
+ * log's own signatures.
+ */
 export function createStoredNotes(
   options: StoredNotesOptions,
 ): (head: SignedHead, stored: Uint8Array) => Promise<Uint8Array> {

@@ -60,7 +60,7 @@ export function createCurrency({ continuity, state, awaitAsked, readOwnKeys }: C
     return undefined;
   }
 
-  /** The loss is read only once, since a successor's entry about it is registered before the notary starts to serve. */
+  /** The lost entries are looked up only once, since a successor log records them before the notary starts to serve. */
   function loss(): Promise<Loss | undefined> {
     knownLoss ??= findLoss().catch((error: unknown) => {
       knownLoss = undefined;

@@ -52,7 +52,7 @@ test("the proof of a statement that quotes a checkpoint of the log contains it",
 
 test("quoted checkpoints of other logs or trees are accepted, but not proven", async (t) => {
   const server = await startTestServer(t);
-  await server.batch([await server.issuer.statement(), await server.issuer.statement()]); // one head, of two entries
+  await server.batch([await server.issuer.statement(), await server.issuer.statement()]); // gives one head for both entries
   const notary = createNotaryClient({ url: server.url });
   const after = (await notary.newestCheckpoint()) as QuotedCheckpoint;
   const otherRoot = parseStatement(await server.issuer.statement()).digest;
@@ -94,7 +94,7 @@ async function startWithTwo(t: TestContext): Promise<{ server: TestServer; db: D
   const first = await startTestServer(t);
   for (const _each of [0, 1]) await first.batch([await first.issuer.statement()]);
   await first.close();
-  const server = await startTestServer(t, { data: first.data, logger }); // with no tile in memory
+  const server = await startTestServer(t, { data: first.data, logger }); // a restart empties the cache of tiles
   const db = new DatabaseSync(join(server.data, "log.db"), { timeout: 5000 });
   t.after(() => db.close());
   return { server, db, logged };

@@ -126,7 +126,7 @@ test("entries of one turn of the event loop are one batch", async (t) => {
 });
 
 test("a request waits for others that are being checked, so that they share a head, but not for refused ones", async (t) => {
-  const sequencer = await openSequencer(openStore(t), { maxGathering: 600_000 }); // the test's time limit comes first
+  const sequencer = await openSequencer(openStore(t), { maxGathering: 600_000 }); // longer than the test may take, so it never expires
   const checking = Promise.withResolvers<readonly AdmittedEntry[]>();
   const refusing = Promise.withResolvers<readonly AdmittedEntry[]>();
   const [first, second] = [sampleEntry("first"), sampleEntry("second")];

@@ -14,7 +14,7 @@ interface Font {
 }
 
 const file = fileURLToPath(import.meta.resolve("@uswds/uswds/fonts/public-sans/PublicSans-Regular.ttf"));
-/** pdfkit opens the font, in a member that its types lack. */
+/** pdfkit opens the font, and stores it in a member that is missing from its type declarations. */
 const { font } = (new PDFDocument({ font: file, autoFirstPage: false }) as unknown as { _font: { font: Font } })._font;
 const operators: Readonly<Record<string, string>> = { moveTo: "m", lineTo: "l", closePath: "h" };
 

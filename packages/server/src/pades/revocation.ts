@@ -6,7 +6,7 @@ import { download } from "./download.ts";
 import { type CertificateStatus, checkStatusResponse, encodeStatusRequest } from "./ocsp.ts";
 
 export interface RevocationData extends CertificateStatus {
-  /** The data's array in the document security store. */
+  /** The array of the PDF's document security store that this data belongs in. */
   readonly kind: "/CRLs" | "/OCSPs";
   readonly der: Uint8Array;
 }

@@ -176,7 +176,7 @@ export function createPeers({ rows, notes, isFit, times = usualTimes, logger }: 
     }
   }
 
-  /** Only a beat from after the burial shows that a notary came back; earlier ones may have been held back. */
+  /** Only a beat from after the takeover shows that a notary came back; earlier ones may just have been delayed. */
   const isBuried = (last: Peer): boolean => last.time <= (buriedAt.get(last.id) ?? 0);
 
   async function bury(last: Peer): Promise<void> {

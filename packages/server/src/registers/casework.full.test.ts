@@ -92,7 +92,7 @@ test("search accepts informal input, and finds names only for those who may see 
   assert.equal(await found(registrar, "births", "Diaz"), "");
 });
 
-test("a large import is complete, and searches say that they are incomplete until it is indexed", async (t) => {
+test("a large import stores every record, and searches say that they are incomplete until it is indexed", async (t) => {
   const { server, registrar, anybody } = await startRegister(t);
   const birth = (number: string, name: string): OldRecord => ({ number, holders: [], fields: { name } });
   const records = Array.from({ length: 2100 }, (_, at) => birth(`B${at}`, at % 2 === 0 ? "Li Wei" : `Child ${at}`));
@@ -220,7 +220,7 @@ test("a buyer is warned of the mortgage; the owner's signature shows the names, 
     );
 });
 
-test("neither an official's signature nor a notice of their own shows a stranger the names", async (t) => {
+test("a stranger is not shown a title's names because an official signed their application, or because they entered a notice", async (t) => {
   const { server, registrar, apply, approve, officer, senior, surveyor, owner, buyer, asked, sale } =
     await startSale(t);
   const names = async (who: Person, { application }: { readonly application: number }) =>

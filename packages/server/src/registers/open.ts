@@ -144,7 +144,8 @@ export async function openRegisters({
   let base = publicUrl ?? "";
   const mailAlerts = createMailAlerts({ context, store, mail, base: () => base, logger });
   const alerts = createAlerts({ context, store, own: alertNetworks, base: () => base, mail: mailAlerts, logger });
-  // Closed in reverse order: first what starts transactions, then the transactions, then the alerts that they trigger.
+  // Closed in reverse order: first the parts that start transactions, then the transactions, then the alerts that they
+  // trigger.
   opening.defer(() => alerts.close());
   opening.defer(() => state.idle());
   opening.defer(() => ledgers.close());
@@ -160,7 +161,8 @@ export async function openRegisters({
   const { peers } = notary;
   const timer = setInterval(() => peers?.has(leading) === false || reconsiderAll(), interval);
   opening.adopt(timer.unref(), clearInterval);
-  // A notary that has ended may have been sending steps to a ledger, or alerts to their subscribers.
+  // Another notary that has stopped may have been sending steps to a ledger, or alerts to subscribers. Its work is
+  // resumed here.
   peers?.inherit("registers", reconsiderAll);
   if (store.isShared) opening.defer(poll(rulesInterval, () => rules.refresh().then(key.checkCurrent)));
   // The operator of a second notary copies `keys/`, so the keyring must exist from the start.

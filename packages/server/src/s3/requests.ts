@@ -126,7 +126,7 @@ export function createRequests(options: RequestOptions): Requests {
       for (let failures = 1, lost = 0; ; failures++) {
         const wait = backOff(failures, 100, 5000) * Math.random();
         try {
-          // One stalled connection must leave time for another.
+          // An attempt gets half of the total time, so that one stalled connection leaves time for another attempt.
           const answer = await attempt(request, AbortSignal.timeout(Math.ceil(patience / 2)));
           if (answer.isSuccess) return answer;
           if (adjust(answer, tried)) continue;

@@ -82,7 +82,7 @@ async function open(options: OpenAuthorityOptions): Promise<Parts> {
   return { authority, pem, root };
 }
 
-/** Undefined when the operator has taken the root's key away, or has the certificate from another issuer. */
+/** Undefined when the operator has removed the root's key, or got the certificate from another issuer. */
 async function openRoot(chain: readonly Uint8Array[], options: OpenAuthorityOptions): Promise<Root | undefined> {
   const key = await unlessMissing(createFileSigner(join(options.folder, "tsa-root.pem"), options));
   const certificate = chain.map(parseCertificate).at(-1);

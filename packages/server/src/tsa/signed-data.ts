@@ -15,7 +15,10 @@ import {
   encodeDigestAlgorithm,
 } from "@attestry/core/timestamp";
 
-/** Content of a type that is enclosed, or the digest of data that lies elsewhere, made with `hashOf` the signer. */
+/**
+ * The content to sign: either its type and bytes, which are enclosed, or only the digest of detached data, computed
+ * with the hash that `hashOf` returns for the signer.
+ */
 export type Content = { readonly type: string; readonly bytes: Uint8Array } | { readonly digest: Uint8Array };
 
 export interface SignedDataOptions {

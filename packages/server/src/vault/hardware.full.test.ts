@@ -1,4 +1,5 @@
-// A notary whose vault.json names a hardware module: SoftHSM, as it is and as one that makes its own nonces.
+// Tests a notary whose vault.json names a hardware module: SoftHSM, both unchanged and imitating a module that makes
+// its own nonces.
 // Needs a process of its own: SoftHSM reads its settings once in a process.
 import assert from "node:assert/strict";
 import { chmodSync, existsSync, writeFileSync } from "node:fs";

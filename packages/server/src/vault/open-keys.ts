@@ -29,10 +29,11 @@ export interface KeysLocation {
 }
 
 /**
- * The current keys, after a test that they unwrap what they wrap, and the earlier ones that stored records need.
+ * Opens the current keys and tests that they can unwrap what they wrap. Also opens the earlier keys that stored records
+ * need.
  * @param needed ids of the keys that wrapped stored data keys
  * @throws USAGE when `vault.json` does not configure the key store of one of them, USAGE_FILE when its keyring is
- *   missing, and as the drivers
+ * missing, and as the drivers
  */
 export async function openKeys(
   location: KeysLocation,

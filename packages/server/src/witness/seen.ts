@@ -49,7 +49,7 @@ export function createWitnessesSeen(options: WitnessesSeenOptions): WitnessesSee
     async onRefusal(target: WitnessTarget, size: number | undefined): Promise<void> {
       if ((await holdsLatest(target)) !== undefined) return;
       const here = (await store.readHead().catch(() => undefined))?.size;
-      if (here === undefined || (size !== undefined && size <= here)) return; // another notary of the log was first
+      if (here === undefined || (size !== undefined && size <= here)) return; // another notary on the database may have sent the witness a newer head
       refusing.add(target.url);
       if (refusing.size < quorum) return;
       const names = targets.filter(({ url }) => refusing.has(url)).map(nameOf);

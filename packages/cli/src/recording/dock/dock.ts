@@ -20,7 +20,7 @@ import { compareWithSigned } from "./versions.ts";
 /** Milliseconds. */
 const betweenScans = 500;
 
-/** The cached state of a file while its stamp stays the same. */
+/** The cached state of a file. It is valid until the file is written or replaced, which changes its `stamp`. */
 interface Seen {
   readonly file: DockedFile;
   /** When the file was first seen with this stamp, in monotonic milliseconds. */

@@ -104,7 +104,7 @@ export async function writeRelease(
   }
 }
 
-/** Writes the file, and returns the proof of what is original in it. */
+/** Writes the redacted file, and returns the proof for the parts of it that are original. */
 type Compose = () => Promise<{ readonly source: Uint8Array; readonly clip?: Clip }>;
 
 /** @throws USAGE when the recording's frames were not signed */

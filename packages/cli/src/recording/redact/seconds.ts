@@ -141,7 +141,7 @@ async function spansOf({ path, tracks, edited, blur, mute, changed }: SecondsToR
 }
 
 /** Filters that undo the rotation which ffmpeg applies on reading, since the output's container specifies it again. */
-const turnsBack: Readonly<Record<number, string>> = {
+const unrotateFilters: Readonly<Record<number, string>> = {
   270: "transpose=cclock",
   90: "transpose=clock",
   180: "hflip,vflip",
@@ -152,10 +152,10 @@ function pictureFilters(
   blurred: string | undefined,
 ): string[] {
   const rotation = sides?.find((side) => side.rotation !== undefined)?.rotation ?? 0;
-  const turn = turnsBack[(Math.round(rotation) + 360) % 360];
+  const unrotate = unrotateFilters[(Math.round(rotation) + 360) % 360];
   const radius = "'min(w,h)/8':luma_power=3:chroma_radius='min(cw,ch)/8'";
   return [
-    ...(turn === undefined ? [] : [turn]),
+    ...(unrotate === undefined ? [] : [unrotate]),
     `scale=${width}:${height}`,
     ...(blurred === undefined ? [] : [`boxblur=luma_radius=${radius}:enable='${blurred}'`]),
   ];

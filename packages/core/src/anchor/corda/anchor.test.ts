@@ -27,7 +27,7 @@ test("an anchor that a real network notarised verifies under the keys of its not
   assert.equal((await checkAnchor(proof, checkpoint, ledgers)).ledger, ledgers[0]);
 });
 
-test("without trust in its network, an anchor is consistent and proves nothing", { skip }, async () => {
+test("an anchor on an untrusted network passes the consistency checks, but is unproven", { skip }, async () => {
   const read = await readAnchor(proof);
   assert.deepEqual([read.finality, read.checkpoint], ["unproven", checkpoint]);
   const [alone] = parseTrustFile(JSON.stringify({ ledgers: [{ ...trusted, members: [] }] })).ledgers;

@@ -102,7 +102,7 @@ test("a block must be sealed by one of the ledger's trusted validator sets", asy
   await refuses(() => checkEvmAnchor(anchor, checkpoint, [unproven, fewer]), "VERIFY_ANCHOR_SEALS");
 });
 
-test("a block of another kind than the validators' is refused", async () => {
+test("a block that is not a BFT block is refused under trusted validators, but accepted by its pinned hash", async () => {
   const { stateRoot } = parseHeader(anchor.header);
   const plain = { ...anchor, header: encodeTestHeader({ stateRoot, mixHash: new Uint8Array(32) }) };
   const { consensus: _, ...told } = sealed;

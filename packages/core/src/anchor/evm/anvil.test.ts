@@ -18,7 +18,7 @@ const anvil = join(import.meta.dirname, "../../../../../node_modules/.bin/anvil"
 type Json = Record<string, string> & { storageProof: { proof: string[] }[]; accountProof: string[] };
 type Rpc = (method: string, ...params: unknown[]) => Promise<Json>;
 
-/** A node of its own for this test, on a port that the system chooses. */
+/** Starts a node for this test alone, on a port that the system chooses. */
 async function startNode(t: TestContext, hardfork: string): Promise<Rpc> {
   const node = spawn(anvil, ["--port", "0", "--no-mining", "--hardfork", hardfork], {
     stdio: ["ignore", "pipe", "inherit"],

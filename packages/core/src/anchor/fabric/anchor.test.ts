@@ -48,7 +48,7 @@ test("an anchor verifies when only the channel's first configuration is trusted,
   assert.deepEqual(found.blockHash, fabricBlockHash(anchor.block));
 });
 
-test("without trust in its configuration an anchor is consistent, and unproven", async () => {
+test("an anchor whose configuration is not trusted passes the consistency checks, but is unproven", async () => {
   const { configurations: _, ...open } = trusted;
   assert.equal((await check({}, open)).finality, "unproven");
   assert.equal((await check({}, { ...open, configurations: [] })).finality, "unproven");

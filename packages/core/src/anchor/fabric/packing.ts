@@ -6,7 +6,7 @@ import { concatBytes } from "../../bytes.ts";
 import { asArray, asInteger, type CborValue } from "../../cose/cbor.ts";
 import { AttestryError } from "../../errors.ts";
 
-/** Bytes as they are, or a copy of earlier bytes. `start` counts from the beginning of the first item. */
+/** Literal bytes, or a reference to earlier bytes to copy. `start` counts from the beginning of the first item. */
 export type Piece = Uint8Array | [start: number, length: number];
 
 const code = "MALFORMED_ANCHOR";

@@ -34,7 +34,7 @@ export interface MirrorOptions extends Omit<HttpOptions, "token"> {
   readonly onProgress?: ((done: number, size: number) => void) | undefined;
   /**
    * Writes further files, such as a page. It is called when all checks have passed.
-   * @param isAnew whether this pass copied everything, as the cure for damaged files does
+   * @param isAnew whether this pass copied everything again, as it does when damaged files are repaired
    */
   readonly beforePublishing?: ((isAnew: boolean) => Promise<void>) | undefined;
 }
@@ -51,7 +51,10 @@ export interface MirrorPass {
 
 const whose = "The mirror's checkpoint";
 
-/** If the source is another mirror, these findings are no evidence against the log, and its next pass may end them. */
+/**
+ * If the source is another mirror, these findings are no evidence against the log, and may disappear when that mirror
+ * is next updated.
+ */
 const sourceFaults: { readonly [kind in MonitorFinding["kind"]]?: string } = {
   rollback: "is older than this copy. Try again later, or copy from the notary.",
   tile: "has tiles that do not fit its checkpoint. Copy from the notary, or from another mirror.",

@@ -154,7 +154,7 @@ function checkedLoader(store: MirrorStore, tree: TreeName): Loader {
 }
 
 /**
- * Deletes the files that no status of the last `keep` seconds has used.
+ * Deletes replaced files, unless a status that was published in the last `keep` seconds refers to them.
  * @returns the generations whose replaced files are still kept
  */
 async function deleteReplaced(

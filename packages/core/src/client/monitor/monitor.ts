@@ -37,9 +37,11 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
   readonly ledgers?: readonly LedgerNode[] | undefined;
   /** Names, or thumbprint URIs of keys, whose entries are listed. */
   readonly issuers?: readonly string[] | undefined;
-  /** With it, the roots of the map of current state are checked, unless monitoring began after the first entry. */
+  /**
+   * If it is given, the roots of the map of current state are checked, unless monitoring began after the first entry.
+   */
   readonly map?: MonitorMap | undefined;
-  /** The pass ends with the bundle in which it has listed this many entries and findings. Default 10,000. */
+  /** The pass ends after the bundle in which it reaches this many listed entries and findings. Default 10,000. */
   readonly mostListed?: number | undefined;
   /** Ends the pass after the current bundle. */
   readonly signal?: AbortSignal | undefined;

@@ -117,7 +117,7 @@ for (const hasLists of [true, false]) {
     const hashes = Array.from({ length: hasLists ? 1000 : 8000 }, (_, at) => sha256(Buffer.of(at >> 8, at & 255)));
     const vain = Array<Buffer>(30).fill(messageOf(4, hashes, hasLists, true));
     const found = await check([...film({ hasLists }), ...unsigned, ...vain, ...film({ hasLists })]);
-    assert.equal(found?.asSigned, 20); // the work budget is spent before the second film
+    assert.equal(found?.asSigned, 20); // the limit on failed comparisons is reached before the second film
   });
 }
 

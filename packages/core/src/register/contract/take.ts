@@ -17,7 +17,7 @@ import { ledgerOutcome } from "./outcome.ts";
 
 export interface LedgerStepContext {
   readonly rules: Rules;
-  /** The log whose key admits steps. */
+  /** The log's key, as a party. It must sign each step too. */
   readonly log: Party;
   /** The records as stored on the ledger: the step's own, if it exists, and others that the step closes. */
   readonly before: readonly LedgerRecord[];

@@ -16,7 +16,7 @@ const curves: readonly (readonly [algorithm: Algorithm, kty: string, crv: string
   ["EdDSA", "OKP", "Ed25519", 32],
 ];
 
-/** @throws MALFORMED_KEY for an algorithm that wallets do not know yet */
+/** @throws MALFORMED_KEY for an algorithm that wallets do not support yet */
 export function jwkOf({ algorithm, bytes }: PublicKey): Jwk {
   const [, kty, crv, length] = curves.find(([name]) => name === algorithm) ?? [];
   if (kty === undefined || crv === undefined || length === undefined)

@@ -42,7 +42,7 @@ export function withLedgerVersions(
   const hash = stepHash(step);
   return records.map((record) => {
     const old = [own, ...others].find((one) => one?.number === record.number);
-    // The record was imported unchanged.
+    // The ledger state of a record that has had no step on this ledger: it is imported unchanged, as version 1.
     const first = { version: 1, made: nobody, steps: nobody };
     const current = old && (old.ledger && isSameAddress(old.ledger, ledger) ? old.ledger : first);
     const next: LedgerRecordState = {

@@ -1,4 +1,6 @@
-/** The evidence for an entry, link by link: each with its content and the result of checking it. */
+/**
+ * Shows the chain of evidence for an entry, one step at a time: each with its content and the result of checking it.
+ */
 import { type Check, type CheckName, encodeHex, thumbprintUri } from "@attestry/core";
 import type { ComponentChildren, VNode } from "preact";
 import { icons, isNotarysWord, type Look } from "../../parts/checks.tsx";
@@ -53,7 +55,7 @@ export function Chain(props: ChainProps): VNode {
 
 interface LinkProps extends ChainProps {
   readonly part: { readonly heading: string; readonly about: string };
-  /** The checks of this link. */
+  /** The checks that belong to this step of the chain. */
   readonly checks: readonly CheckName[];
   readonly children: ComponentChildren;
 }

@@ -18,7 +18,7 @@ export interface EntryState {
   readonly reading?: { readonly name: string; readonly share: number };
   /** The file that the answer is about. */
   readonly file?: { readonly content: File; readonly hash: string } | undefined;
-  /** Whether the answer follows something that the user did on this page. */
+  /** Whether the user asked for this answer, by comparing a file or refreshing, rather than by opening the page. */
   readonly isAsked?: boolean;
   readonly problem?: "failed" | "unreadable";
 }

@@ -115,7 +115,7 @@ function startWork({ key, issuer, journal, session: own }: WorkContext): Running
   const look = async (): Promise<void> => {
     if (uploader?.isSignedOut !== true) return;
     const now = await fetchSession().catch(() => undefined);
-    if (now?.signedIn !== true || now.name !== own.name) return; // the custody record must not contain another user's name
+    if (now?.signedIn !== true || now.name !== own.name) return; // do not resume as another user: the custody record would get their name
     session = now;
     uploader.resume();
   };

@@ -1,4 +1,4 @@
-/** Reads as little of a recording in the vault as a clip needs. */
+/** Reads only those parts of a recording in the vault that a clip needs. */
 import {
   type Content,
   concatBytes,
@@ -32,8 +32,8 @@ export function around(whole: ProofFile, content: Content, range: Span): readonl
   const last = chosen.at(-1);
   if (first === undefined || second === undefined || last === undefined) return [proof, content];
   const skipped = second.offset - first.length;
-  const isKept = (offset: number): boolean => offset === 0 || (offset >= second.offset && offset <= last.offset);
-  const recording = selectMarks(proof.recording, ({ mark }) => mark.kind === "segment" && isKept(mark.offset));
+  const isInClip = (offset: number): boolean => offset === 0 || (offset >= second.offset && offset <= last.offset);
+  const recording = selectMarks(proof.recording, ({ mark }) => mark.kind === "segment" && isInClip(mark.offset));
   const size = last.offset + last.length - skipped;
   const read: Content["read"] = async (from, to) => {
     const [split, end] = [Math.max(from, Math.min(to, first.length)), Math.min(to, size)];

@@ -28,7 +28,8 @@ export function checkTokens({ stored, acts, isWhole }: TokenAuditParts, found: F
   }
   const ids = new Set(stored.map(({ id }) => id));
   for (const [id, { name, key, addedBy, revokedBy, hasNoRow }] of acts) {
-    // The row of a revoked token of the first release cannot be derived, and nothing needs it.
+    // The first release logged no hash of a token's secret, so the row of such a token cannot be rebuilt. If the token
+    // is revoked, nothing needs the row.
     if (ids.has(id) || hasNoRow || (revokedBy !== undefined && !key)) continue;
     const message = `The token "${name}" was created by entry ${addedBy}, but is missing from access.db. Run attestry repair.`;
     found.push({ record: "token", problem: "missing", at: { token: id, name, entry: addedBy }, message });

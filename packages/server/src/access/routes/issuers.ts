@@ -81,7 +81,9 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
   });
 }
 
-/** For a notary without access control, which has no key to record actions with. */
+/**
+ * Enrolls and revokes without recording an action. For a notary without access control, which has no key to sign one.
+ */
 function unrecorded(issuers: Issuers): Enrollment {
   return {
     addKey: (_who, key, issuer) => issuers.addKey(key, issuer),

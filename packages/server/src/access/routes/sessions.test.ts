@@ -47,7 +47,7 @@ function ask(url: string, options: https.RequestOptions): Promise<{ status: numb
   });
 }
 
-/** A change that an administrator makes, with these headers. */
+/** Sends a state-changing request (it creates a token) from the browser, with these headers. */
 function change(server: TestServer, browser: Browser, headers: Record<string, string>): Promise<Response> {
   const body = JSON.stringify({ name: `n${Math.random()}`.replace(".", ""), roles: ["reader"] });
   const type = { "content-type": "application/json", accept: "application/json" };

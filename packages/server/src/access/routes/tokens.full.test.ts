@@ -212,7 +212,7 @@ test("administrators' actions are logged before they take effect, and auditors c
   const issuer = (await (
     await server.fetch("/v1/issuers", postJson({ issuer: "https://kent.example", key }, admin.token))
   ).json()) as Made;
-  // The log has no new entry.
+  // Enrolling the same key again adds no entry to the log.
   await server.fetch("/v1/issuers", postJson({ issuer: "https://kent.example", key }, admin.token));
   await server.fetch(`/v1/issuers/${issuer.id}/revoke`, postJson({ reason: "left" }, admin.token));
   await server.fetch(`/v1/issuers/${issuer.id}/revoke`, postJson({ reason: "again" }, admin.token)); // 404

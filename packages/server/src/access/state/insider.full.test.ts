@@ -143,7 +143,7 @@ test("an issuer's time of enrollment cannot be changed, even together with its s
   const list = async () => (await asAdministrator<{ issuers: unknown[] }>("/v1/issuers")).issuers;
   const right = await list();
   await whileStopped(() => sql("issuers.db", "UPDATE issuers SET added_at = added_at - 30, seal = NULL"));
-  assert.deepEqual((await list()).slice(0, right.length), right); // each start of a test's notary enrolls one more
+  assert.deepEqual((await list()).slice(0, right.length), right); // the test server enrolls one more issuer at each start
   assert.equal(mismatches().length, right.length);
   const named = (await findingsOf({ data })).filter((message) => /another time of enrollment/.test(message));
   assert.equal(named.length, right.length);

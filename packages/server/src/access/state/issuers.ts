@@ -27,8 +27,9 @@ export interface IssuerProof {
   /** The correct content of the row; undefined if nothing proves the enrollment. */
   readonly proved: Proved<Issuer> | undefined;
   /**
-   * `unsealed`: a correct row from the first releases, which had no seals. `believed`: such a row with a revocation
-   * that only the row records. `behind`: it lacks a revocation that may be in progress.
+   * The state of the stored row. `unsealed`: a correct row from the first releases, which had no seals. `believed`:
+   * such a row with a revocation that only the row records. `behind`: the row lacks a revocation that may be in
+   * progress.
    */
   readonly row: "sealed" | "unsealed" | "believed" | "behind" | "edited";
 }

@@ -1,5 +1,5 @@
 /**
- * Audits data whose loss shows only if its existence was recorded: anchors, cosigned checkpoints, heads, and
+ * Audits data whose deletion can be detected only by counting it: anchors, cosigned checkpoints, heads, and
  * `notary.mark` itself. Their counts are recorded in that signed file and in each administrative action.
  */
 import { existsSync } from "node:fs";

@@ -98,7 +98,7 @@ export function openAuditing({ task, path, actions, now, logger, every, peers, o
       .then(wait);
   }
 
-  /** Takes the newest report of all notaries. */
+  /** Adopts the newest audit report that any notary of the database has stored. */
   async function follow({ notes }: Peers): Promise<void> {
     const mended = (await notes.read<number>(mendedNote)) ?? 0;
     const shared = await notes.read<AuditReport>(lastAuditNote);

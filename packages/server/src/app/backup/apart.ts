@@ -1,6 +1,6 @@
 /**
- * Keeps a backup out of the object store's folder that has the stored records. The audit would report each of its files
- * as tampering, and under a lock they could not be removed again.
+ * Refuses a backup location inside the vault's object store. The audit would report each file of the backup as
+ * tampering, and under Object Lock they could not be removed again.
  */
 import { AttestryError } from "@attestry/core";
 import {

@@ -30,7 +30,7 @@ export interface RestoreOptions extends BackupLocation, Sources {
   readonly database?: string | undefined;
   /** Default: the newest. */
   readonly snapshot?: number | undefined;
-  /** The origin of a new log that takes over. */
+  /** The origin (name) of the successor log, if the restored copy is to become one. */
   readonly successor?: string | undefined;
   /** Keeps the object store that `vault.json` names, and writes nothing to it. */
   readonly keepObjectStore?: boolean | undefined;
@@ -42,7 +42,7 @@ export interface RestoreOptions extends BackupLocation, Sources {
 
 export interface RestoreResult {
   readonly snapshot: Snapshot;
-  /** Up to when erasures are known: the time of the newest snapshot. */
+  /** The time up to which erasures are known, which is that of the newest snapshot. */
   readonly erasuresUntil: string;
   /** The data that was left out, because it was erased after the snapshot. */
   readonly erased: readonly LaterErasure[];

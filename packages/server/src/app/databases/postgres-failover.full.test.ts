@@ -122,7 +122,7 @@ test(
       await primary.start();
       const again = send(server, statement);
       await untilHeldUp();
-      // PostgreSQL answers a commit whose wait is cancelled with success.
+      // If a commit's wait for the standby is cancelled, PostgreSQL still reports success.
       await until(async () => {
         await ask(`SELECT pg_cancel_backend(pid) ${waiting}`);
         return answered !== undefined;

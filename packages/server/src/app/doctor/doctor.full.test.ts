@@ -18,7 +18,7 @@ async function problemsOf(options: DoctorOptions): Promise<string[]> {
   return problems.map(({ check, result }) => `${check} ${result}`);
 }
 
-test("the doctor names each thing that is wrong, and nothing else", async (t) => {
+test("the doctor reports each problem, and nothing else", async (t) => {
   const server = await startTestServer(t);
   const { data, url } = server;
   const disk = { ...fs.statfsSync(data), bsize: 1e6, blocks: 10_000, bavail: 5000 };
@@ -93,7 +93,7 @@ async function check(t: TestContext, name: string, answer: RequestListener, more
   return JSON.stringify(await runningChecks[name]?.({ url, timeout: 60_000, ...more } as RunningNotary));
 }
 
-test("a proxy that limits or buffers uploads, a wrong clock, an expired authority and a fork are named", async (t) => {
+test("the doctor reports a proxy that limits or buffers uploads, a wrong clock, an expired authority and a fork", async (t) => {
   assert.match(await check(t, "uploads", (_, response) => response.writeHead(413).end()), /fail.*limits the size/);
   assert.match(await check(t, "uploads", () => {}, { timeout: 20 }), /warn.*buffer/);
   const date = new Date(Date.now() + 600_000).toUTCString();

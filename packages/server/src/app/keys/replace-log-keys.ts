@@ -43,7 +43,8 @@ export interface ReplacedLogKeys extends KeyHistory {
   /** The index of the key change in the log. */
   readonly index: number;
   /**
-   * After a planned change: the file of the old ES256 key, whose signature the ledger's contract of anchors asks for.
+   * After a planned change: the file of the old ES256 key, whose signature the anchor contract requires to accept the
+   * new key.
    */
   readonly previousKey: string | undefined;
   /** After a theft: the new path of the saved checkpoint that stopped registration, if there was one. */

@@ -85,7 +85,7 @@ export async function replaceAdminToken(data: string, database?: string | undefi
   const store = await openAccessStore(storage).finally(storage.close);
   try {
     const [sessions, now] = [await store.listSessions(), Math.floor(Date.now() / 1000)];
-    // A token that others could read is refused by the notary, and is the one that most needs replacing.
+    // Read without the check of file permissions: a token that others could read is the one that most needs replacing.
     const old = existsSync(folder.adminToken) ? await readFile(folder.adminToken, "utf8") : undefined;
     await writeLateEndings(folder.unloggedEndings, [
       ...(await readLateEndings(folder.unloggedEndings)),

@@ -1,4 +1,4 @@
-/** A backup's snapshot, as a copy to take rows from. */
+/** Restores a backup's snapshot into a temporary folder, so that the repair can take rows from it. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";

@@ -83,7 +83,7 @@ function operationIdOf(method: string, url: string): string {
   return method.toLowerCase() + words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join("");
 }
 
-/** A route that names `security` but no permission looks at a token if it gets one. */
+/** A route that declares `security` but no permission accepts a token, and does not require one. */
 function accessOf({ description = "", security }: FastifySchema, permission: Permission | undefined): FastifySchema {
   if (permission === undefined) return security === undefined ? {} : { security: [{ token: [] }, {}] };
   const allowed = roles.filter((role) => can({ roles: new Set([role]) }, permission));

@@ -27,7 +27,7 @@ function advisoryLock(key: number): SessionLock {
         await session.query("SELECT pg_advisory_lock($1)", [key]);
         return true;
       } catch (error) {
-        // lock_timeout: the process that has the lock may hang.
+        // 55P03: the wait for the lock timed out, perhaps because the process that holds it hangs.
         if ((error as { code?: unknown } | null)?.code === "55P03") return false;
         throw error;
       }

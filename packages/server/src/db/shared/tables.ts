@@ -40,7 +40,8 @@ export async function prepareTables(database: Database, schema: Schema, options:
   await migrate(schema, sharedTables(database, schema, migrationTimeout), { version, lock: (on) => lock(schema, on) })
     .catch(fail)
     .catch((error: AttestryError) => {
-      // A new version may bring a whole new part. The creation of tables can also fail for other reasons than rights.
+      // Tables that do not exist yet, as for a feature that is new in this version, can fail to be created for other
+      // reasons than a missing privilege. So in that case the server's error code decides.
       const isDenied = found > 0 || error.data?.["sqlState"] === "42501";
       throw isDenied && error.code === "USAGE" ? needsOwner(schema, found, error) : error;
     });

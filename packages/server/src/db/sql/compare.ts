@@ -53,11 +53,11 @@ export async function* readPairs(
 }
 
 function compareKeys({ key }: Keyed, one: AnyRow, other: AnyRow): number {
-  const orders = key.map((column) => {
+  const comparisons = key.map((column) => {
     const [a, b] = [one[column], other[column]];
     return a instanceof Uint8Array && b instanceof Uint8Array ? Buffer.compare(a, b) : Number(a) - Number(b);
   });
-  return orders.find((order) => order !== 0) ?? 0;
+  return comparisons.find((sign) => sign !== 0) ?? 0;
 }
 
 export interface Alignment extends Keyed {

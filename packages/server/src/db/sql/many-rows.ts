@@ -1,4 +1,4 @@
-/** The only parameter of a statement that SQLite's driver is to run once for each of many rows. */
+/** Pass this as a statement's only parameter to make the SQLite driver run the statement once for each row. */
 export class ManyRows {
   /** The statement's parameters for each row. */
   readonly rows: readonly (readonly unknown[])[];

@@ -19,7 +19,7 @@ export interface Schema<DB = AnyTables> {
   readonly isLocal?: true;
   /** By the names that statements and SQLite use. */
   readonly tables: { readonly [T in keyof DB]: TableFacts };
-  /** The first has number 1. Append only: a released migration never changes. */
+  /** The migrations in order, numbered from 1. Append only: a released migration never changes. */
   readonly migrations: readonly Migration[];
   /** The table with the single column `version`, for a schema that has always stored its version in such a table. */
   readonly versionTable?: string;

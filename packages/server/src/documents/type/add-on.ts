@@ -60,8 +60,8 @@ const eastAsian = ["NotoSansSC_", "NotoSansJP_", "NotoSansKR_"];
 const systemFonts = "/usr/share/fonts/truetype/noto";
 
 /**
- * Undefined when it is not installed. The fonts in the folder `$ATTESTRY_FONTS` come before its own, and the system's
- * Noto fonts after them.
+ * Loads the add-on; undefined when it is not installed. Fonts are preferred in this order: those in the folder
+ * `$ATTESTRY_FONTS`, the add-on's own, and the system's Noto fonts.
  */
 export async function openFontsAddOn(): Promise<FontsAddOn | undefined> {
   const path = findAddOn("fonts", "harfbuzzjs");

@@ -13,7 +13,7 @@ interface LineOptions {
   readonly lineWidth?: number;
 }
 
-/** Members of pdfkit that its types lack. */
+/** Members of pdfkit that are missing from its type declarations. */
 interface Internals {
   _font: EmbeddedFont;
   _fontSize: number;

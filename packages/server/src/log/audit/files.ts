@@ -18,7 +18,10 @@ export interface DatabaseFile {
   readonly tables: readonly string[] | Schema;
 }
 
-/** A missing file is reported by the part of the audit that needs it. @throws UNAVAILABLE_STORAGE */
+/**
+ * Checks each SQLite file that exists. A missing file is reported by the part of the audit that needs it.
+ * @throws UNAVAILABLE_STORAGE
+ */
 export async function checkFiles(
   { folder: { folder }, isShared }: Storage,
   schemas: readonly Schema[],
@@ -51,7 +54,7 @@ async function checkDatabase(database: DatabaseSync, { file, tables }: DatabaseF
   const wanted = "migrations" in tables ? await expectedTables(database, tables) : tables;
   const missing = wanted.filter((table) => !objects.some(({ type, name }) => type === "table" && name === table));
   if (missing.length > 0) found.push(finding(file, "missing", `lacks these tables: ${missing.join(", ")}`));
-  // A trigger can undo a revocation later, while every row is correct today.
+  // Triggers are reported, since one could undo a revocation later although every row is correct today.
   for (const { type, name, sql } of objects) {
     if (type !== "view" && type !== "trigger") continue;
     if (formerTriggers.includes(createHash("sha256").update(String(sql)).digest("hex"))) continue;

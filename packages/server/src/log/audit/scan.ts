@@ -29,7 +29,7 @@ export async function* scanPages<T extends keyof LogRows>(
     try {
       rows = await store.scan(table, last, limit);
     } catch (error) {
-      if (limit > 1) return yield* scanPages({ store, found }, table, 1, last); // to read as many rows as possible
+      if (limit > 1) return yield* scanPages({ store, found }, table, 1, last); // row by row, to read as many as possible
       const message = `The table of ${table} cannot be read from here on: ${reasonOf(error)}`;
       found.push({
         record: recordOf[table],

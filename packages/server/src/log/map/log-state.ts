@@ -30,7 +30,7 @@ export interface LogState {
   entry(index: number): Promise<ProvedEntry>;
   /** All entries from an index on, a run at a time. */
   scan(from: number): AsyncIterable<EntryRun>;
-  /** Does most of the next snapshot's work, without blocking. */
+  /** Hashes the changed buckets without blocking, so that the next snapshot has little left to do. */
   hashAhead(): Promise<void>;
   /** The map as of the newest head, with its root and paths. Release it when it is no longer needed. */
   snapshot(): Promise<MapSnapshot & { readonly covered: Covered }>;

@@ -21,7 +21,7 @@ export const sqliteStatements: readonly string[] = [
   `CREATE TABLE cosigned (size INTEGER PRIMARY KEY, note BLOB NOT NULL) STRICT`,
 ];
 
-/** In a shared database, `log` also has what several writers need. */
+/** In a shared database, the table `log` also has the columns that coordinate several writers. */
 const postgresStatements = [
   `CREATE TABLE log (id bigint PRIMARY KEY CHECK (id = 1), origin text NOT NULL, size bigint, note bytea,
       fence bigint NOT NULL DEFAULT 0)`,

@@ -157,7 +157,7 @@ test("a subscription that was inserted or redirected gets nothing, also after a 
   own.heard.length = 0;
   const again = await restart();
   await own.next();
-  await createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`); // the inserted row is no conflict
+  await createRegisterClient({ url: again.url }).follow("land", `${insider.url}/2`); // the inserted row does not count as an existing subscription
   await again.close(); // waits for all deliveries, which began together
   assert.deepEqual(insider.heard, []);
   const found = (await Array.fromAsync(auditData({ data }))).map(({ at }) => at["table"] ?? at["subscription"]);

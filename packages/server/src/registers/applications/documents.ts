@@ -61,7 +61,7 @@ export function addNote(context: RegisterContext, known: Application, note: Note
     const application = await findApplication(tx, known.register, known.number);
     if (note.kind === "request") checkTakesNotes(application);
     else if (documentsOf(application).some(({ hash }) => hash === note.hash)) return application;
-    else checkTakesNotes(application, true); // the document is in the vault by now, and must not be left without an owner
+    else checkTakesNotes(application, true); // the document is already in the vault, so it must be attached even to a registered application
     return tx.addNote(application, note);
   }, known.step);
 }

@@ -102,8 +102,8 @@ export function isExaminer(rules: Rules, viewer: Pick<Viewer, "parties">, { name
   const rule = rules.steps[name];
   const offices = rule?.needs.flat().map((word) => (word === "order" ? "court" : word)) ?? [];
   const apart = offices.filter((office) => rules.apart.includes(office));
-  const deciding = rule !== undefined && isRepresented(rule) && apart.length > 0 ? apart : offices;
-  return deciding.some((office) => holdsOffice(rules, viewer, office));
+  const examiningOffices = rule !== undefined && isRepresented(rule) && apart.length > 0 ? apart : offices;
+  return examiningOffices.some((office) => holdsOffice(rules, viewer, office));
 }
 
 /**

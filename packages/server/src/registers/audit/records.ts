@@ -9,7 +9,7 @@ import { relatedSteps } from "../records/related-steps.ts";
 import { type HistoryStep, parseHistoryStep } from "../state/history.ts";
 import { keysOf, type RegisterStore } from "../store.ts";
 
-/** Records of a register by their numbers: those after `after`, up to `to`; without `to`, up to the end. */
+/** A range of a register's record numbers: those after `after`, up to `to` or, without `to`, up to the end. */
 export interface RecordRange {
   readonly register: string;
   readonly after: string;

@@ -98,7 +98,7 @@ export function createRegisterLedgers(parts: RegisterLedgersParts): RegisterLedg
   interface Looked extends Taken {
     readonly asked: Question;
     readonly after: LedgerRecord;
-    /** The ledger's data for the record version that this step would create. */
+    /** The record version that this step would create, as the ledger has it; undefined if it does not. */
     readonly found: LedgerVersion | undefined;
   }
 

@@ -150,7 +150,7 @@ export interface Names {
 
 const nobody: Names = { nameOf: () => undefined, openValue: () => undefined };
 
-/** Names and values of some records, looked up together. */
+/** Looks up the names and values of several records at once, and returns a function that gives those of one record. */
 export async function openNames(
   secrets: Secrets,
   records: readonly RecordState[],

@@ -41,7 +41,7 @@ test("a notary that lacks entries says so in every answer, and calls no extract 
   assert.deepEqual(await reasonsOfAll(copy), [copy.notary.behind]);
 });
 
-/** The different values of the header in the answers of all routes that read, refusals included. */
+/** Returns the distinct values of the header `x-attestry-behind` in the answers of all GET routes, errors included. */
 async function reasonsOfAll(server: TestServer): Promise<(string | null)[]> {
   const { paths } = (await (await server.fetch("/openapi.json")).json()) as { paths: Record<string, { get?: object }> };
   const reasons = new Set<string | null>();

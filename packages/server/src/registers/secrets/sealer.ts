@@ -62,7 +62,7 @@ export interface Sealer {
   decoyOf(item: string): Hash;
 }
 
-/** A key of 32 bytes for one use, from the registers' key. */
+/** Derives a 32-byte key for one purpose from the registers' key. */
 export function deriveKey(dataKey: Uint8Array, use: string): Uint8Array {
   return new Uint8Array(hkdfSync("sha256", dataKey, "", `attestry ${use}`, 32));
 }

@@ -24,14 +24,14 @@ const padding = 16;
 /** An entry has at most 65,535 bytes, and a fact 64. */
 const maxFacts = 800;
 
-/** An entry that says only that something has changed. */
+/** An entry that only states facts. Its subject and body do not reveal what has changed. */
 export function stateEntry(register: string, { changes, facts }: Drafted, application?: number): NewEntry {
   const about = { contentType: stateContentType, subject: stateSubject };
   const body = new Uint8Array(randomBytes(16));
   return { kind: "state", register, number: 0, body, after: [], changes, facts, about, application };
 }
 
-/** Facts that do not fit into their entry go before it, in entries of their own. */
+/** Signs the entries. If an entry has too many facts, the surplus goes into extra entries before it. */
 export function signEntries(
   issuer: Pick<NotaryIssuer, "sign">,
   entries: readonly NewEntry[],

@@ -34,8 +34,8 @@ const firstTables: Readonly<Record<string, TableShape>> = {
     },
     key: ["place"],
   },
-  // Without `isCompact`: with it, each new value would rewrite a random page of a large table, instead of a small
-  // index. Files of earlier versions have the compact table, on which the same SQL works.
+  // This table is not `isCompact`: in a compact one, each new value would rewrite a random page of a large table,
+  // instead of a small index. Files of earlier versions have the compact table, on which the same SQL works.
   secrets: { columns: { digest: "digest", sealed: "bytes", look_up: "digest" }, key: ["digest"] },
   secrets_key: { columns: { id: "integer", wrapped: "bytes" }, key: ["id"] },
   applications: {

@@ -6,7 +6,7 @@ import type { AnyTables } from "../../db/sql/schema.ts";
 import type { RegisterSql, StoreContext } from "./context.ts";
 import { type RegisterTables, registersSchema } from "./schema.ts";
 
-/** `turn` is a lock, and exists only in shared databases. */
+/** The table `turn` holds the write lock, and exists only in shared databases. */
 export type TableName = Exclude<keyof RegisterTables, "turn">;
 
 type Row = Record<string, unknown>;

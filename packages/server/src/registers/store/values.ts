@@ -227,29 +227,29 @@ export interface Delivery {
 export interface ItemValues {
   /** By its number. */
   record: RecordState;
-  /** By parcel: the records that have it, open or closed; sorted. */
+  /** Keyed by parcel: the numbers of the records that have it, open or closed; sorted. */
   titles: readonly string[];
-  /** By its number. Applications that no concerned party has signed are not items. */
+  /** Keyed by application number. Applications that no concerned party has signed are not items. */
   application: Application;
   /** By application. */
   objections: readonly Objection[];
-  /** By record: the numbers of the pending applications that touch it, ascending. */
+  /** Keyed by record: the numbers of the pending applications that touch it, ascending. */
   line: readonly number[];
-  /** By parcel: the numbers of the submitted applications that open a title for it, ascending. */
+  /** Keyed by parcel: the numbers of the submitted applications that open a title for it, ascending. */
   claims: readonly number[];
   /** By its number. */
   order: StoredOrder;
-  /** By record: the numbers of the orders that name it; sorted. */
+  /** Keyed by record: the numbers of the orders that name it; sorted. */
   orders: readonly string[];
-  /** One for the register, with an empty id. */
+  /** A register has only one such item, whose id is empty. */
   proposals: readonly Proposal[];
-  /** By record: each from `encodeErasure`, oldest first. */
+  /** Keyed by record: its erasures, each encoded by `encodeErasure`, oldest first. */
   erasures: readonly Uint8Array[];
-  /** By record: those that are not outdated, oldest first. */
+  /** Keyed by record: its extracts that are not outdated, oldest first. */
   extracts: readonly Extract[];
-  /** By its id; undefined once it has ended. */
+  /** Keyed by subscription id; undefined once the subscription has ended. */
   subscription: Subscription | undefined;
-  /** By record, or with an empty id for the whole register: the ids of the subscriptions that follow it; sorted. */
+  /** Keyed by record, or by an empty id for the whole register: the ids of the subscriptions that follow it; sorted. */
   followers: readonly string[];
 }
 

@@ -37,7 +37,10 @@ export interface Relation {
   readonly isWithheld?: boolean;
 }
 
-/** The viewer's request that was just accepted. `step`: the step or an approval. `answer`: an objection or the like. */
+/**
+ * The kind of request that the viewer has just made successfully. `step`: a step or an approval. `answer`: an
+ * objection, a refusal or a withdrawal.
+ */
 export type Sent = "step" | "answer";
 
 /** Undefined if the viewer may not know that the application exists; never undefined if `sent` is given. */

@@ -38,7 +38,7 @@ const steps: Readonly<Record<string, Parameters<typeof draftsOf>[2]>> = {
   births: [
     ["correct", 2, [note]],
     ["declare", 0, [opening]],
-    ["certify", 1, [{ verb: "close", record: "B2", version: 1 }]], // B2 is the neighbour's own
+    ["certify", 1, [{ verb: "close", record: "B2", version: 1 }]], // B2 is the neighbour's own record
   ],
   "court-orders": [
     ["seal", 1, []],

@@ -94,7 +94,10 @@ export interface Lock {
 }
 
 export interface LockedUpload extends UploadRow {
-  /** The previous holder, unless it released the lock with all its segments stored; may be the same holder. */
+  /**
+   * The lock's previous holder, if it did not release the lock with all its segments stored. It may equal the current
+   * holder.
+   */
   readonly leftBy: string | undefined;
 }
 
@@ -149,8 +152,8 @@ export interface Catalogue {
    */
   lockUpload(id: string, lock: Lock): Promise<LockedUpload>;
   /**
-   * Releases the lock; no error when it was lost. Unless all writes are settled, the next holder is told who held the
-   * lock, since some encrypted segments may not be stored.
+   * Releases the lock; it is no error if the lock was lost. Unless `isSettled`, the next holder is told who held the
+   * lock, since some encrypted segments may not have been stored.
    */
   unlockUpload(id: string, holder: string, isSettled: boolean): Promise<void>;
   /** @throws CONFLICT_LOCKED when the holder has lost the lock, or the upload does not exist any more */

@@ -45,7 +45,7 @@ export function sqlCustody({ db, dialect, transaction, purge }: Tables<Catalogue
         if (!isAttestryError(error) || error.code !== "CONFLICT_EXISTS") throw error;
         await settle(objectId, sequence, entryIndex, after); // another process created the object meanwhile
       }
-      if (after.state === "erased") await purge(); // the write-ahead log would keep the page with the key
+      if (after.state === "erased") await purge(); // otherwise SQLite's write-ahead log would still have the erased key
     },
 
     async readEvents(objectId: string): Promise<CustodyRow[]> {

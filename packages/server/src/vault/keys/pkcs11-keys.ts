@@ -30,7 +30,7 @@ export interface KeyOperations {
   open(session: Pkcs11Session, key: Handle, body: Uint8Array, context: string): Promise<Uint8Array>;
 }
 
-/** @param label of the keys */
+/** @param label the label of the keys on the token */
 export function keyOperations({ cryptoki, constants: ck }: Pkcs11Library, label: string): KeyOperations {
   const attributes = (values: readonly (readonly [number, Attribute["value"] & {}])[]): Attribute[] =>
     values.map(([type, value]) => ({ type, value }));

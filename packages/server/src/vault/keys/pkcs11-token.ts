@@ -1,5 +1,5 @@
 /**
- * A token of a PKCS#11 module (OASIS, v2.40 §5.5 and §5.6), logged in. A session does one operation at a time, so
+ * A logged-in connection to a PKCS#11 token (OASIS, v2.40 §5.5 and §5.6). A session does one operation at a time, so
  * callers are serialized; after an error its state is unknown, so the next caller gets a new session.
  */
 
@@ -15,14 +15,17 @@ export interface Pkcs11Session {
 
 export interface Pkcs11Token {
   /**
-   * Runs an operation that is safe to repeat: after a failure, once more in a new session.
+   * Runs an operation, which must be safe to repeat: if it fails, it is tried once more in a new session.
    * @throws UNAVAILABLE_KEYS, USAGE_PASSPHRASE (the PIN), and our own errors from `act`
    */
   use<T>(act: (session: Pkcs11Session) => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
 
-/** @param label of the token @param writes whether keys are created; a staff card may refuse such a session */
+/**
+ * @param label the token's label
+ * @param writes whether keys will be created, which needs a read-write session; a smart card may refuse such a session
+ */
 export function openToken(
   { cryptoki, constants }: Pkcs11Library,
   label: string,

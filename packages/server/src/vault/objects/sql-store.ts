@@ -69,7 +69,7 @@ export function sharedObjects(tables: Tables<ObjectTables>): ObjectStore {
       const ids: string[] = [];
       for await (const { id } of scanObjects(tables, after)) {
         if (ids.length === limit) break;
-        if (isObjectId(id)) ids.push(id); // `check` reports the others, which no method accepts
+        if (isObjectId(id)) ids.push(id); // invalid ids are reported by `check`, since no other method accepts them
       }
       return ids;
     },

@@ -2,7 +2,7 @@
 import type { ObjectStore } from "../objects/object-store.ts";
 import type { Reader } from "./reader.ts";
 
-/** The store, whose `remove` throws UNAVAILABLE_MISMATCH for the ciphertext of an object that is not erased. */
+/** Wraps the store so that `remove` throws UNAVAILABLE_MISMATCH for the ciphertext of an object that is not erased. */
 export function guardObjects(objects: ObjectStore, reader: Pick<Reader, "isNeeded" | "mismatch">): ObjectStore {
   const remove: ObjectStore["remove"] = async (id) => {
     if (await reader.isNeeded(id)) throw reader.mismatch(id);

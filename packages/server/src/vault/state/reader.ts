@@ -21,7 +21,7 @@ export type CatalogueWriter = Omit<
 export interface FoundPage {
   /** Newest first. */
   readonly objects: readonly ProvedObject[];
-  /** Why other rows of the page are left out. */
+  /** The errors for the rows that were left out of the page. */
   readonly refusals: readonly AttestryError[];
   /** `below` for the next page, if there may be one. */
   readonly next: number | undefined;

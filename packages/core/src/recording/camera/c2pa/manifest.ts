@@ -54,7 +54,10 @@ export function readCbor(bytes: Uint8Array): CborValue {
   return decodeCbor(bytes, { code, keyOrder: "any", lengths: "any" });
 }
 
-/** The manifest that is about the content itself. @throws MALFORMED_EVIDENCE */
+/**
+ * The store's last manifest, which describes the content itself and not one of its ingredients.
+ * @throws MALFORMED_EVIDENCE
+ */
 export function activeManifest(store: Superbox): Manifest {
   const manifest = superboxesIn(store)
     .filter(({ type }) => ["c2ma", "c2md", "c2um", "c2cm"].includes(type))

@@ -1,4 +1,4 @@
-/** Everything that is signed, as it is signed: for those who want to compare it with another program. */
+/** Shows the exact data that is signed, for those who want to compare it with another program's output. */
 import { type Step, stepHash } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Hash } from "../../../parts/hash.tsx";

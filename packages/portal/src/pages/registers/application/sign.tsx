@@ -15,7 +15,7 @@ export interface SignProps {
   /** The possible approvers, among whom the passkey's owner is looked up. */
   readonly concerned: ReadonlySet<Party>;
   /**
-   * The position of the person at this device. `yours`: must approve. `barred`: may not approve, being the applicant.
+   * How the person at this device is involved. `yours`: must approve. `barred`: may not approve, being the applicant.
    * `done`: has approved. `others`: is not involved.
    */
   readonly whoSigns: "yours" | "barred" | "done" | "others";

@@ -75,7 +75,7 @@ export function Page({ words, route }: PageProps<Words>): VNode {
     `${route.path} ${version} ${fragment}`,
   );
   const [loaded, paper] = value ?? [];
-  // "Still current" above facts that are not confirmed would vouch for a forgery.
+  // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
   const doubt = paper?.outcome === "issued" || loaded?.status === undefined ? undefined : paper?.outcome;
   return (
     <div class="registers">

@@ -101,7 +101,8 @@ export function SettingsForm({ words, read, settings, isJoined, isOpen, onInput,
 /** Maps `name` to a column. That column is then no longer imported as an extra field under its own name. */
 function remap({ fields: kept = {}, ...parts }: MappingFile, name: string, column: string): MappingFile {
   const others = Object.fromEntries(Object.entries(kept).filter(([field]) => field !== column));
-  // The unit of another area column is asked for again, unless its head or the outlines tell it.
+  // When another area column is chosen, its unit is reset. The user is asked for it, unless the column's heading or the
+  // outlines show it.
   const chosen = { [name]: column || undefined, ...(name === "area" && { areaUnit: column ? askedUnit : undefined }) };
   return fields.some((field) => field === name)
     ? { ...parts, fields: { ...others, ...chosen } }

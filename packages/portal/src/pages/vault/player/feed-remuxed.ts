@@ -46,7 +46,8 @@ export async function feedRemuxed(
     let from = sought;
     const isOutside = (): boolean => video.currentTime < from || video.currentTime > Math.max(sought, bufferedTo()) + 1;
     video.addEventListener("seeking", () => isOutside() && left.abort(), { signal });
-    // The position changes before "seeking" is fired. Meanwhile, the way from there to this run would look like a hole.
+    // The position changes before "seeking" is fired. In between, the distance from the new position to this run would
+    // be mistaken for a hole.
     const passHoleInRun = (): void => (isOutside() ? undefined : passHole());
     video.addEventListener("waiting", passHoleInRun, { signal });
     for await (const { bytes, at } of stream.fragmentsFrom(sought)) {

@@ -14,7 +14,7 @@ test("codec and start times are read from a camera's video; other content gives 
     video.seconds.map((second) => beginOf(second, header)),
     [0, 1, 2],
   );
-  assert.equal(beginOf(video.seconds[1]?.subarray(0, 500) as Uint8Array, header), 1); // its beginning is enough
+  assert.equal(beginOf(video.seconds[1]?.subarray(0, 500) as Uint8Array, header), 1); // the fragment's first bytes are enough
   assert.equal(beginOf(video.seconds[1]?.subarray(700) as Uint8Array, header), undefined);
   for (const bytes of [new Uint8Array(), new Uint8Array(randomBytes(500)), video.header.subarray(0, 300)])
     assert.equal(readHeader(bytes), undefined);

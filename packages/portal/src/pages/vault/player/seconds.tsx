@@ -19,7 +19,7 @@ export interface SecondsProps {
   readonly purpose: string;
   readonly list: KnownList;
   readonly tracks: readonly Track[];
-  /** Ties the strip to a player, given the recording's span. */
+  /** Returns the handlers that keep the strip in step with a player, given the recording's span. */
   readonly follow?: ((extent: Span) => Pick<StripPlayer, "at" | "onSeek">) | undefined;
   /** Called when the export of a clip has been recorded as a custody event. */
   onUsed(): void;

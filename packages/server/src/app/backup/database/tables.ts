@@ -13,7 +13,7 @@ export const moved: readonly (readonly [file: string, schema: Schema])[] = share
 /** The files that a folder of an earlier version has even beside a shared database, until its notary starts. */
 const leftFiles: readonly string[] = ["access.db", "anchors.db"];
 
-/** The files that mean nothing beside a shared database. */
+/** The files that are no longer used once the notary has a shared database. */
 export const replacedFiles: readonly string[] = moved.map(([file]) => file).filter((one) => !leftFiles.includes(one));
 
 export interface Table {
