@@ -73,7 +73,7 @@ export async function createAnchorer(options: AnchorerOptions): Promise<Anchorer
         if (options.hasTurn?.() ?? true) await look(options, memory, stopping.signal);
         [failures, problem] = [0, undefined];
       } catch (error) {
-        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off when this anchorer may next anchor
+        failures = options.hasTurn?.() === false ? 0 : failures + 1; // no back-off while another anchorer is active, so that this one can take over at once
         problem = { ...describe(error), since: problem?.since ?? Date.now() };
       }
       const wait = backOff(failures + 1, pollMs, Math.max(pollMs, maxBackoffMs));

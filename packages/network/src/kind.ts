@@ -133,7 +133,9 @@ export function wholeNumber(min: number, max: number, initial: (given: Settings)
 export interface FaultTolerance {
   /** How many of `count` nodes the network needs to keep running. */
   needed(count: number): number;
-  /** The fewest nodes that can outvote one dishonest node; 1 if no number can. */
+  /**
+   * The smallest number of nodes that can outvote one dishonest node; 1 if this kind of network cannot do that at all.
+   */
   readonly fewest: number;
   /** A warning that applies to every plan. */
   readonly warning?: string;
@@ -159,7 +161,7 @@ export interface Observation {
   readonly peers?: number | undefined;
   /** The problem and its fix: the node is not running, or does not answer. */
   readonly failure?: string | undefined;
-  /** Says that there has been no new block for a while. It is reported only if there is no other problem. */
+  /** A message that there has been no new block for a while. It is reported only if there is no other problem. */
   readonly silence?: string | undefined;
 }
 

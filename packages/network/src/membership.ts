@@ -54,7 +54,10 @@ export interface JoinOptions {
   readonly member: string;
   readonly nodes: number;
   readonly region?: string | undefined;
-  /** Where the others reach its nodes, one for each; only for nodes on machines of their own. */
+  /**
+   * The hosts at which the other members reach the newcomer's nodes, one for each node. Only for nodes on dedicated
+   * machines.
+   */
   readonly hosts?: readonly string[] | undefined;
   /** Where the request is written. */
   readonly request: string;

@@ -130,7 +130,10 @@ function findNamed<Named extends { readonly name: string }>(all: readonly Named[
   );
 }
 
-/** Whether the plan says where a node is reached. Otherwise the nodes can be processes of this machine. */
+/**
+ * Whether the plan gives a node's address, which means that it runs on a real machine. Otherwise the nodes can be
+ * processes of this machine.
+ */
 export function runsElsewhere(plan: Plan): boolean {
   return nodesOf(plan).some(({ host, rpc }) => host !== undefined || rpc !== undefined);
 }

@@ -8,7 +8,7 @@ type Container = "mp4" | "riff" | "matroska" | "transport stream";
 /** Bytes of a transport stream's packet (ISO 13818-1 §2.4.3.2). */
 const packetLength = 188;
 const syncByte = 0x47;
-/** A file of QuickTime may begin with any of these atoms; one of ISO 14496-12 begins with the first (§4.3). */
+/** A QuickTime file may begin with any of these atoms. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
 const firstBoxes: ReadonlySet<string> = new Set(["ftyp", "moov", "mdat", "wide"]);
 
 const textOf = (bytes: Uint8Array, from: number): string => String.fromCharCode(...bytes.subarray(from, from + 4));

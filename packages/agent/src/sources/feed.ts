@@ -20,7 +20,7 @@ const maxBytes = 64 * 1024 * 1024;
 /** Extensions that show that a URL should return data. Any other URL may be a web page that is recorded on purpose. */
 const dataNames = /\.(pb|pbf|proto|bin|json|geojson|jsonl|xml|gpx|kml|csv|zip|jpe?g|png)$/i;
 
-/** An answer that came in place of the feed's data. */
+/** Thrown for an error page that came in place of the feed's data. */
 class ErrorPage extends Error {}
 
 /**

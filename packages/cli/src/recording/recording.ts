@@ -13,7 +13,10 @@ export interface Recording extends SourceSettings {
   readonly device: Device;
   /** Folder of the recordings. */
   readonly folder: string;
-  /** The paths of content that an interrupted run had begun, and whose recording has now been finished. */
+  /**
+   * Paths of the content that an interrupted run left open. The device finishes those recordings, so they are not begun
+   * again.
+   */
   readonly resumed: readonly string[];
   readonly stop: AbortSignal;
   /** Set if the source is an MQTT topic. */

@@ -8,7 +8,7 @@ import { openTransport, strideOf, type Transport } from "./transport.ts";
 
 export type Video = Mp4 | Transport | Matroska;
 
-/** A QuickTime file may begin with any of these; one of ISO 14496-12 begins with the first (§4.3). */
+/** A QuickTime file may begin with any of these boxes. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
 const firstBoxes = new Set(["ftyp", "moov", "mdat", "wide", "free", "skip"]);
 
 /** @param head the first kilobyte, or more */

@@ -33,7 +33,7 @@ export interface NewRows {
 
 export interface ComparedRows {
   readonly keys: readonly string[];
-  /** A row's values as a JSON array, unless it is unchanged and they are not kept. */
+  /** Each row's values as a JSON array; null for an unchanged row, unless the guard keeps the values. */
   readonly values: readonly (string | null)[];
   readonly isUnchanged: readonly boolean[];
   readonly storedHash: StoredHash;

@@ -55,7 +55,8 @@ export async function takeStep(context: StepContext, options: StepOptions): Prom
     opened.defer(snapshot.close);
     const matcher = settings.vouchToken === undefined ? undefined : openMatcher(state);
     opened.defer(() => matcher?.close());
-    // A first scan writes the whole state, and until it is done there is nothing that others could read.
+    // A first scan uses a rollback journal, which writes each page only once but locks readers out. That does no harm,
+    // since there is nothing to read yet.
     useJournal(state, last === undefined ? "DELETE" : "WAL");
     state.db.exec("BEGIN IMMEDIATE");
     opened.defer(() => void (state.db.isTransaction && state.db.exec("ROLLBACK")));

@@ -195,7 +195,7 @@ async function read(reader: Reader, mark: Mark, take: Parameters<Stream["read"]>
       }
     await session.query("COMMIT");
   } catch (error) {
-    // The slot cannot be read across a time at which the publication did not exist.
+    // The stream cannot be read across a period in which the publication did not exist.
     if (sqlStateOf(error) !== "42704" || (gap === undefined && last !== undefined)) throw error;
     await session.query("ROLLBACK");
     return { place: placeAt(flushed), gap, isComplete: false };

@@ -5,8 +5,8 @@ import { allows } from "./voucher.ts";
 
 export interface Matcher {
   /**
-   * The columns for whose new values nobody vouched.
-   * @param isOneWrite false for what a scan found, which may be the sum of several writes
+   * Returns the columns whose new values no voucher covers.
+   * @param isOneWrite false for a change that a scan found, which may be the result of several writes
    */
   unvouched(table: string, key: string, values: ReadonlyMap<string, string | null>, isOneWrite: boolean): string[];
   isRemovalVouched(table: string, key: string, isOneWrite: boolean): boolean;

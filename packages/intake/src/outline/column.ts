@@ -1,4 +1,7 @@
-/** Brings a table's column of outlines into the form that a register keeps: GeoJSON in degrees, one for each record. */
+/**
+ * Converts a table's column of outlines to the form that a register stores: one GeoJSON geometry for each record, in
+ * degrees.
+ */
 import { AttestryError } from "@attestry/core";
 import type { Table } from "../table/table.ts";
 import type { Conversion } from "./coordinates.ts";

@@ -88,12 +88,12 @@ function edgesOf(polygons: readonly Rings[], pointOf: (x: number, y: number) => 
 }
 
 function overlap(a: readonly Edge[], b: readonly Edge[]): boolean {
-  if (a.some((line) => separates(line, a, b))) return false; // as for most neighbours, and much quicker to tell
+  if (a.some((line) => separates(line, a, b))) return false; // a fast test that settles most pairs of neighbours
   return reachesInto(a, b) || reachesInto(b, a) || anyCross(a, b, tolerance.overlap);
 }
 
 /**
- * Whether the outlines lie on opposite sides of a line. Each may pass it by a fifth of the tolerance, which is too
+ * Whether the outlines lie on opposite sides of a line. Each may cross it by a fifth of the tolerance, which is too
  * little for the other tests to find an overlap.
  */
 function separates(line: Edge, a: readonly Edge[], b: readonly Edge[]): boolean {

@@ -4,7 +4,7 @@ import { columnsOf, type Mapping } from "./mapping.ts";
 import { plainName } from "./named-columns.ts";
 
 const land = "(property|prop|site|situs|physical|phys|parcel|location|loc)";
-/** A shapefile cuts the names of its columns to ten characters: SITUS_ADDR, SitusAddre. */
+/** A shapefile truncates column names to ten characters: SITUS_ADDR, SitusAddre. */
 const address = "(full|street)?(address|addres|addre|addr|add)";
 const ofLand = new RegExp(`^(${land}${address}1?|situs|prop(erty)?loc(ation)?|lage|lagebezeichnung)$`);
 const ofAnybody = new RegExp(`^(${address}|adresse|anschrift|direccion|indirizzo|endereco)$`);
@@ -29,12 +29,15 @@ export function addressColumns(table: Table, columns: readonly string[]): string
   const find = (part: string): string[] =>
     columns.filter((column) => new RegExp(`^(property|prop|site|situs)(${part})$`).test(nameOf(column))).slice(0, 1);
   if (find(parts.street).length > 0) return Object.values(parts).flatMap(find);
-  // The columns of the file of parcels come last.
+  // The last match is taken, since a join puts the columns of the parcel file last.
   const likely = columns.findLast((column) => ofAnybody.test(nameOf(column)) && !isForMail(table, column));
   return likely === undefined ? [] : [likely];
 }
 
-/** An address beside a post office box, a country or a line for the mail is part of a postal address. */
+/**
+ * Whether the column is part of a mailing address, as it is beside a column for a post office box, a country or "care
+ * of".
+ */
 function isForMail({ columns, rows }: Table, column: string): boolean {
   const at = columns.indexOf(column);
   const beside = columns.slice(Math.max(0, at - 2), at + 3).filter((one) => one !== column);

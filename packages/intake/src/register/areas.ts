@@ -1,4 +1,4 @@
-/** Reads a row's parcel and its area. A bare number is square meters only if nothing speaks against that. */
+/** Reads a row's parcel and its area. A bare number is taken as square meters only if nothing suggests another unit. */
 import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
 import { isSameName, type Table } from "../table/table.ts";
 import { areaUnitOf, isBareNumber, wordsOf } from "./column-units.ts";
@@ -12,7 +12,7 @@ export interface ParcelReader {
   readonly notes: readonly string[];
 }
 
-/** How many rows are enough to tell a column's unit. */
+/** How many rows are sampled to infer a column's unit. */
 const sampleLength = 200;
 
 export function parcelReader(table: Table, text: TextOf, mapping: Mapping, decimal?: DecimalMark): ParcelReader {
@@ -50,13 +50,16 @@ interface AreaColumn {
   readonly column: string;
   readonly area: Read;
   readonly mark: DecimalMark | undefined;
-  /** Whether the mapping leaves the unit open. Otherwise it implies square meters. */
+  /** Whether the mapping has "?" as the unit. A mapping without any unit implies square meters. */
   readonly isAsked: boolean;
 }
 
 type Inferred = { readonly unit: string } | { readonly unit: string; readonly note: string } | { readonly why: string };
 
-/** The unit of a column whose head names none, or the question that its rows are refused with. */
+/**
+ * Infers the unit of a column whose header names none. If it cannot, returns the message with which the rows are
+ * refused.
+ */
 function inferUnit(
   table: Table,
   text: TextOf,
@@ -82,7 +85,8 @@ function inferUnit(
   if (unit !== undefined && isAsked) return { unit, note: `${column} is read in ${unit}, which fits the outlines.` };
   if (unit !== undefined)
     return { why: `by the outlines, "${column}" is in ${unit}; add to the mapping "areaUnit": {"text": "${unit}"}` };
-  // A map's own column has the unit of its coordinate system. Few parcels are smaller than 10 m², and many than 10 acres.
+  // A column that a GIS computed, such as Shape_Area, is in the unit of the map's coordinate system. Values that are
+  // mostly below 10 suggest acres or hectares: few parcels are smaller than 10 m².
   const isDoubtful =
     /^(shape|st) ?(st ?)?are/.test(wordsOf(column)) ||
     /[([].*\p{L}.*[)\]]| (in|en) \p{L}/u.test(column) ||
@@ -93,7 +97,10 @@ function inferUnit(
   };
 }
 
-/** A column such as UNITS with texts such as AC, unless it is among those `taken`. A flat's unit "A" is no such text. */
+/**
+ * Finds a column of area units, such as UNITS with the value AC, that is not among `taken`. A column of apartment
+ * units, with values such as "A", does not count.
+ */
 export function findUnitColumn({ columns, rows }: Table, taken: readonly string[]): string | undefined {
   return columns.find(
     (column, at) =>
@@ -108,7 +115,9 @@ export function findUnitColumn({ columns, rows }: Table, taken: readonly string[
 
 const metresPerDegree = 111_195;
 
-/** In square meters, to about one percent; 0 if the cell has no outline. */
+/**
+ * The area of the outline in a cell, in square meters and accurate to about one percent; 0 if the cell has no outline.
+ */
 function drawnArea(cell: string): number {
   const shape = readShape(cell);
   if (shape.kind !== "area") return 0;

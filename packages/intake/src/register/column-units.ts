@@ -42,7 +42,7 @@ export function withOwnUnit(cell: string, unit: string | undefined): string {
   return unit !== undefined && isBareNumber(cell) ? `${cell} ${unit}` : cell;
 }
 
-/** A head's words in lower case, without accents: "lot sq ft" for LotSqFt. */
+/** The words of a column's header, in lower case and without accents: "lot sq ft" for LotSqFt. */
 export function wordsOf(head: string): string {
   const spaced = head
     .replace(/([a-z])([A-Z])/g, "$1 $2")

@@ -11,7 +11,10 @@ const midnight = /[ T](0?0:00(:00(\.0+)?)?(Z|\+00(:?00)?)?|12:00(:00)? ?AM)$/i;
 const inDigits = /^(\d{1,4})([./-])(\d{1,2})\2(\d{1,4})$/;
 const months = "january february march april may june july august september october november december".split(" ");
 
-/** A date's numbers in the order written, and the mark between them. With a month's name, the year comes first. */
+/**
+ * A date's numbers in the order written, and the separator between them. If the month is given by name, the year comes
+ * first.
+ */
 function partsOf(text: string): readonly string[] {
   const day = text.trim().replace(midnight, "");
   const [, ...parts] = inDigits.exec(day) ?? [];
@@ -24,7 +27,10 @@ function partsOf(text: string): readonly string[] {
   return at < 0 ? [] : [year, "-", String(at + 1), number];
 }
 
-/** The first days of .NET, SQL Server, Access and Excel, which their exports have in place of an unknown date. */
+/**
+ * Whether this is the earliest date of .NET, SQL Server, or Access and Excel. Their exports write it in place of an
+ * unknown date.
+ */
 export function isZeroDay(day: string): boolean {
   return ["0001-01-01", "1753-01-01", "1899-12-30"].includes(day);
 }
@@ -41,8 +47,8 @@ export function areDays(texts: Iterable<string>): boolean {
 }
 
 /**
- * Cells such as "unknown" do not make a column of dates into text, however many they are. A column with times of day
- * stays text, so that they are kept.
+ * Whether the column should be read as dates. Cells without digits, such as "unknown", are ignored, however many there
+ * are. A column with times of day stays text, so that the times are not lost.
  */
 export function areMostlyDays(texts: readonly string[]): boolean {
   const filled = texts.filter((text) => /\d/.test(text));

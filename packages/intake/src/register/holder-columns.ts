@@ -16,13 +16,16 @@ const firstGroup = 1_000_000;
 
 export interface RowHolders {
   readonly holders: readonly OldHolder[];
-  /** A line for the mail that stood among the names: "C/O Ann Ash". */
+  /** A "care of" line of a mailing address that was found among the names: "C/O Ann Ash". */
   readonly careOf: string;
-  /** Whether the names were in doubt, and the mapping said how to take them. */
+  /** Whether the names were ambiguous, and were read as the mapping's `doubtfulNames` says. */
   readonly wasInDoubt: boolean;
 }
 
-/** A holder's name, and the text of their own share. A holder without one holds the first holder's share jointly. */
+/**
+ * A holder's name, and the text of their own share. A holder who has no share of their own holds the first holder's
+ * share jointly.
+ */
 interface Named {
   readonly name: string;
   readonly share: string | undefined;
@@ -148,7 +151,10 @@ function readNames(
   return { named: apart, careOf, wasInDoubt: doubt !== undefined };
 }
 
-/** Those in one cell hold jointly, which only the first holder's share allows. */
+/**
+ * Splits a cell into joint holders. The cell of a further holder who has a separate share is not split, since only the
+ * first holder's share can be held jointly.
+ */
 function split({ name, share }: Named, position: number, separator: string): Named[] {
   const names = name.split(separator).flatMap((part) => part.trim() || []);
   if (names.length < 2 || (position > 0 && share !== undefined)) return [{ name, share }];

@@ -1,6 +1,6 @@
 /**
- * Tells from a table's header which columns name holders and their shares. A head counts only if all of it is
- * understood, so OWNER_ADDR, OWNER_TYPE and "Previous Owner" are never taken for the holder.
+ * Finds the columns that name holders and their shares, by their headers. A header counts only if the pattern matches
+ * all of it, so OWNER_ADDR, OWNER_TYPE and "Previous Owner" are never mistaken for the holder.
  */
 import { isPercentHead } from "./column-units.ts";
 import { plainName } from "./named-columns.ts";
@@ -13,7 +13,7 @@ export interface HolderColumns {
 
 export const holderWord =
   "owner|ownr|holder|proprietor|eigentuemer(?:in)?|eigentum|inhaber|proprietaire|titulaire|propietario|proprietario|titular|eigenaar|eigandi|agare";
-/** Words that mean the holder only as a whole head, or as its only noun. */
+/** Short words that also occur inside other words. They mean the holder only as a whole header, or as its only noun. */
 const shortWord = "own|ow|eigen|party";
 const current = "current|curr|cur|registered|legal|record|land|property|parcel|lagfaren";
 const nameWord = "(?:full)?(?:names?|nme|nam|nm|na)";
@@ -44,7 +44,7 @@ const shareHead = new RegExp(
 
 interface Head {
   readonly column: string;
-  /** Which holder of the row: "1", "2", or "co" and a number for heads such as "Co-owner 1". */
+  /** Which holder of the row: "1", "2", or "co" and a number for headers such as "Co-owner 1". */
   readonly place: string;
   readonly groups: Readonly<Record<string, string | undefined>>;
 }
@@ -60,12 +60,12 @@ function headsOf(columns: readonly string[], pattern: RegExp): Head[] {
   });
 }
 
-/** The holders that a row can name, the first one first. None if no head clearly names a first holder. */
+/** The columns of each holder that a row can name, in order. Empty if no header clearly names a first holder. */
 export function holderColumnsOf(columns: readonly string[]): HolderColumns[] {
   const all = headsOf(columns, holderHead).filter(({ column }) => !/[%#]/.test(column));
   const withNoun = all.filter(({ groups }) => groups["noun"] !== undefined);
   const hasFirst = withNoun.some(({ place }) => place === "1");
-  // Beside OWNER, a column NAME is more likely the name of a street or an estate.
+  // In a table that has OWNER, a column NAME is more likely the name of a street or an estate.
   const heads = hasFirst ? withNoun : all.filter(({ column, groups }) => groups["part"] || /name/i.test(column));
   const places = [...Map.groupBy(heads, ({ place }) => place)].sort(([a], [b]) => a.localeCompare(b, "en", numeric));
   const named = places.map(([place, own]) => ({ place, holder: nameOf(own) })).filter(({ holder }) => holder.length);
@@ -88,8 +88,8 @@ function nameOf(heads: readonly Head[]): string[] {
 }
 
 /**
- * The columns of a split name; none if it is not split. Beside "Vorname" or "Prénom", a plain "Name" or "Nom" is the
- * family name; beside "Surname", it is the given name.
+ * The columns of a name that is split into parts; empty if it is not split. In a table with "Vorname" or "Prénom", a
+ * plain "Name" or "Nom" is the family name; in one with "Surname", it is the given name.
  */
 function joinParts(find: (part: string) => string | undefined, wholes: readonly string[]): string[] {
   const [given, middle, family, ...rest] = Object.values(nameParts).map(find);

@@ -1,6 +1,6 @@
 /**
- * Reads the cells that name a row's holders. Assessors write more than names there: a line for the mail, "ET AL", two
- * people, a trust below its trustee, or the rest of a long name. Cells become holders only if each is one whole name.
+ * Reads the cells that name a row's holders. Tax assessors put more than names there: a "care of" line, "ET AL", two
+ * people, a trust after its trustee, or the rest of a long name. Cells become holders only if each is one whole name.
  */
 
 const anyOf = (words: string): RegExp => new RegExp(`(?<![\\p{L}\\p{N}])(${words})(?![\\p{L}\\p{N}])`, "iu");
@@ -18,7 +18,10 @@ const capacity = anyOf(
 const unnamed = anyOf(
   "et\\.? ?(als?|ux|vir|uxor)|(and|&) (others?|wife|husband|spouse|wf)|h/w|w/h|heirs|u\\. ?a\\.|und andere|erben(gemeinschaft)?|eheleute|y otros|et autres|consorts|mr\\.? (and|&) mrs",
 );
-/** A spaced "y" or "e" is left out: it is as often an initial, or part of one person's family name. */
+/**
+ * Separators between two names. " y " and " e " are left out: they are just as often an initial, or part of one
+ * person's family name.
+ */
 const conjunction = /\s*(?:[&+;|\n]|(?<=\p{L}{2})\s?\/\s?(?=\p{L}{2})|\s(?:and|or|with|und|et)\s)\s*/iu;
 const careOf = /(?:^|[\s,;(]+)(?:c\/o\b|care of\b|attn\b|attention\b|z\. ?hd\.|(?<!\d\s*)%(?=\s*[\p{L}\p{N}]))/iu;
 const postal =
@@ -37,22 +40,24 @@ export function isPlaceholder(text: string): boolean {
   return placeholder.test(text);
 }
 
-/** Splits "ACME LLC C/O J DOE" into the name and the line for the mail. Either may be empty. */
+/** Splits "ACME LLC C/O J DOE" into the name and the "care of" line. Either may be empty. */
 export function withoutCareOf(text: string): { readonly name: string; readonly careOf: string } {
   const at = text.search(careOf);
   if (at < 0) return { name: text, careOf: "" };
   return { name: text.slice(0, at), careOf: text.slice(at).replace(/^[\s,;]+/, "") };
 }
 
-/** "SMITH JOHN &" says that the next cell is a further holder. */
+/**
+ * Removes a leading or trailing "&" or "and". In "SMITH JOHN &" it only says that the next cell is a further holder.
+ */
 export function withoutLink(text: string): string {
   return text.replace(/(\s*[&+]|\s+and)$|^([&+]\s*|and\s+)/gi, "");
 }
 
 /**
- * Why the cells may not be one holder each; undefined if they are.
- * @param cells a row's filled cells, in order
- * @param isFamilyFirst whether the table writes names as "Ash, Al", so that a comma does not part two people
+ * Returns the reason to doubt that each cell is exactly one holder; undefined if there is none.
+ * @param cells a row's non-empty cells, in order
+ * @param isFamilyFirst whether the table writes names as "Ash, Al", so that a comma does not separate two people
  */
 export function findDoubt(cells: readonly string[], isFamilyFirst: boolean): string | undefined {
   const listed = cells.find((cell) => listsPeople(cell, isFamilyFirst));
@@ -91,7 +96,8 @@ function namesSeveral(name: string): boolean {
   const parts = name.split(conjunction);
   if (parts.length === 1) return false;
   if (parts.includes("") || /[;|]/.test(name)) return true;
-  // "Ash Ltd & Birch Ltd" and "Al Ash & Bo Birch Ltd" are two; "Ash & Sons Ltd" and "Kent Bank & Trust Co" are one.
+  // "Ash Ltd & Birch Ltd" and "Al Ash & Bo Birch Ltd" are two holders; "Ash & Sons Ltd" and "Kent Bank & Trust Co" are
+  // one.
   if (parts.slice(0, -1).some((part) => legalForm.test(part) || /\S (trust|trst)$/i.test(part))) return true;
   const [first = "", last = ""] = [parts[0], parts.at(-1)];
   if (isWholePerson(first) && wordsOfName(last).length > 2) return true;
@@ -100,7 +106,7 @@ function namesSeveral(name: string): boolean {
   return parts.some(hasWords); // "Marks & Spencer" is a firm
 }
 
-/** "Al Ash, Bo Birch" or "Al Ash y Bo Birch". */
+/** Whether the text lists several people, like "Al Ash, Bo Birch" or "Al Ash y Bo Birch". */
 function listsPeople(name: string, isFamilyFirst: boolean): boolean {
   if (name.includes(" y ") && name.split(" y ").every(isWholePerson)) return true;
   if (!name.includes(",")) return false;
@@ -125,7 +131,8 @@ function areTwo(first: string, second: string, isLinked: boolean): boolean {
   // A trust and its trustee are one holder, and a life tenant holds no share beside the others.
   if (capacity.test(first) !== capacity.test(second) || /^(of|for)\s/i.test(second)) return false;
   if (legalForm.test(first) && legalForm.test(second)) return true;
-  // Below "ASH, AL", a cell without a comma is a given name or a business, not a name written the same way.
+  // After "ASH, AL", a cell without a comma may be a given name or a business: a second person would be written the
+  // same way as the first.
   const isAlike = first.includes(",") === second.includes(",");
   if (isPerson(first) && isPerson(second)) return isAlike || (isLinked && !first.includes(","));
   return isLinked;

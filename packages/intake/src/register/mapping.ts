@@ -21,7 +21,7 @@ interface FurtherHolder {
 
 const waysWithDoubt = ["one holder", "a holder in each cell"] as const;
 
-/** The text that a proposal has where only a person knows the answer. Rows that need the answer are refused. */
+/** The placeholder in a proposed mapping for a value that only the user knows. Rows that need the value are refused. */
 export const unanswered = "?";
 
 export interface Mapping {
@@ -36,7 +36,7 @@ export interface Mapping {
   readonly furtherHolders?: readonly FurtherHolder[];
   /** The text between joint holders in one cell. */
   readonly holderSeparator?: string;
-  /** How to take a row whose cells are not clearly one holder each. Without this, it is refused. */
+  /** How to read a row whose cells are not clearly one holder each. Without this setting, such a row is refused. */
   readonly doubtfulNames?: (typeof waysWithDoubt)[number];
   readonly share?: Source;
   /** Holders with the same text in this column hold their share jointly. */
@@ -60,7 +60,7 @@ export interface Mapping {
   readonly text?: Source;
   /** Other columns to keep, by field name. */
   readonly fields?: Readonly<Record<string, Source>>;
-  /** Columns that are left out on purpose, and so raise no question. */
+  /** Columns that are left out on purpose, so that the import does not ask about them. */
   readonly ignore?: readonly string[];
   /** Whether `export` wrote the table; its rows need not have a holder. */
   readonly isOwn?: boolean;
@@ -227,7 +227,8 @@ function dayReader(table: Table, { date, order }: DaySource): (cells: readonly s
   }
   return (cells) => {
     const text = cells[position]?.trim() ?? "";
-    // dBASE files and assessors write 20081110. Only a mapping says that this is a date: it may also be a number.
+    // dBASE files and assessors write dates like 20081110. That could also be a number, so it is read as a date only if
+    // the mapping says so.
     const day = text === "" ? "" : parseDay(text.replace(/^(1[6-9]\d\d|2[01]\d\d)(\d\d)(\d\d)$/, "$1-$2-$3"), known);
     if (day === undefined)
       throw new Unreadable(`its ${date} "${text}" is not a date; write it like 2008-11-10 or 10.11.2008`);

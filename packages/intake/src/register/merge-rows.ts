@@ -10,7 +10,7 @@ export interface ReadRow {
   readonly holders: readonly OldHolder[];
   /** Whether the table says what the holder's share is. */
   readonly hasShare: boolean;
-  /** Whether the names were in doubt, and the mapping said how to take them. */
+  /** Whether the names were ambiguous, and were read as the mapping's `doubtfulNames` says. */
   readonly wasInDoubt: boolean;
   readonly parcel: Parcel | undefined;
   readonly entry: OldEntry | undefined;
@@ -108,7 +108,8 @@ function checkDistinct(groups: readonly (readonly ReadRow[])[]): void {
     );
     if (!agrees) return false;
     if (lettersOf(one) === lettersOf(other)) return true;
-    // On the rows of different holders, "Kent Bank Ltd" or the same sum is likely the other row's entry again.
+    // On the rows of different holders, a similar name ("Kent Bank", "Kent Bank Ltd") or the same amount probably
+    // repeats the same entry.
     const isAlike =
       lettersOf(one).includes(lettersOf(other)) ||
       lettersOf(other).includes(lettersOf(one)) ||

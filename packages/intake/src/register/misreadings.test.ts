@@ -1,11 +1,15 @@
-// Tests that a table's holders, areas, states and dates are read rightly, or refused with the line that answers the doubt.
+// Tests that a table's holders, areas, states and dates are either read correctly, or refused with the line that the
+// mapping needs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readTable } from "../table/table.ts";
 import { mappingJson, parseMapping } from "./mapping.ts";
 import { chooseMapping, type Plan, planImport } from "./plan.ts";
 
-/** As the command does it: the mapping of a dry run is saved, gets these lines, and is read again. */
+/**
+ * Plans an import as a user of the command would: saves the dry run's mapping, adds these lines to it, and reads it
+ * again.
+ */
 async function plan(text: string, lines = "", hasHolders = true): Promise<Plan> {
   const table = readTable(new TextEncoder().encode(text), { wanted: [] });
   const { mapping } = chooseMapping(table, undefined, hasHolders);
@@ -24,7 +28,7 @@ async function holdersOf(heads: string, cells: string, lines = ""): Promise<stri
 
 const both = "Al Ash 1/2j + Bo Ash 1/2j";
 
-test("holders are found under the heads that offices use, and nothing else is taken for one", async () => {
+test("holders are found under the column headers that offices use, and no other column is mistaken for a holder", async () => {
   for (const heads of [
     "Owner Name,Owner 2",
     "OWN1,OWN2",
@@ -54,7 +58,7 @@ test("holders in one row get their own shares", async () => {
   assert.equal(await holdersOf("OWNER,Zähler,Nenner", "Al Ash,1,2"), "Al Ash 1/2");
 });
 
-test("a column that may name a holder or a share is asked about, and the line in the question answers it", async () => {
+test("the import asks about a column that may name a holder or a share, and the mapping line that it suggests works", async () => {
   for (const [text, expected] of [
     ["APN,OWNER,SPOUSE\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
     ["APN,OWNER,NAME2\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
@@ -74,7 +78,7 @@ test("a column that may name a holder or a share is asked about, and the line in
   assert.equal(await holdersOf("OWNER,MAIL_NAME,GRANTOR", "Al Ash,Bo Ash,Cy Ash"), "Al Ash 1/1");
 });
 
-test("a line for the mail becomes a field, not a holder", async () => {
+test("a care-of line becomes a field, not a holder", async () => {
   for (const line of ["C/O Bo Birch", "ATTN: Tax Dept", "% Bo Birch", "%BIRCH BO"])
     for (const cells of [`Acme LLC,${line}`, `Acme LLC ${line},`]) {
       const [{ record } = assert.fail(cells)] = (await plan(`APN,OWNER1,OWNER2\n1,${cells}`)).records;
@@ -83,7 +87,7 @@ test("a line for the mail becomes a field, not a holder", async () => {
   assert.match(await holdersOf("OWNER1,OWNER2", "C/O Bo Birch,Al Ash"), /a line for the mail, not a holder/);
 });
 
-test("cells that are not clearly one holder each are refused, unless the mapping says how to take them", async () => {
+test("cells that are not clearly one holder each are refused, unless the mapping says how to read them", async () => {
   const heads = "OWNER1,OWNER2";
   for (const cells of [
     ...["ET AL", "ET UX", "TRUSTEE", "ASH FAMILY TRUST", "LLC", "MARY", "ASH AL", "PO BOX 7"].map(
@@ -124,10 +128,10 @@ test("cells that are not clearly one holder each are refused, unless the mapping
   for (const cell of ["ditto", '""""', "12"]) assert.match(await holdersOf("OWNER", cell, apart), /^its holder "/);
 });
 
-/** About 100 feet square. */
+/** A square with sides of about 100 feet. */
 const square = '"POLYGON ((0 0,0.000274 0,0.000274 0.000274,0 0.000274,0 0))"';
 
-test("an area's unit comes from its head, a column or the outlines, and is otherwise asked for", async () => {
+test("an area's unit is taken from the header, a unit column or the outlines, and is otherwise asked for", async () => {
   for (const [heads, cells, expected, lines] of [
     ["Fläche (a)", "12", 1200],
     ["Fläche", "600", 600],
@@ -155,7 +159,7 @@ test("an area's unit comes from its head, a column or the outlines, and is other
   assert.match(await whyOf("APN;OWNER;Acres\n1;Al;0.5\n2;Bo;12,5"), /not a number with the decimal mark "\."/);
 });
 
-test("what has ended is not imported as in force", async () => {
+test("a record or entry that has ended is not imported as in force", async () => {
   for (const [head, live, ended] of [
     ["STATUS", "Active", "RETIRED"],
     ["Parcel Status", "A", "I"],
@@ -171,7 +175,7 @@ test("what has ended is not imported as in force", async () => {
   assert.deepEqual([coded.records.map(({ record }) => record.state), coded.refused[0]?.row], [[undefined], 3]);
 });
 
-test("no mortgage is made of a word for none, of another spelling, or of a sum without its currency", async () => {
+test("a lender cell such as No, a second spelling of a lender, or an amount without a currency creates no mortgage", async () => {
   const head = "APN,OWNER,SHARE,Mortgage Holder,Loan Amount\n";
   assert.equal((await plan(`${head}1,Al,1,No,`)).records[0]?.record.entries, undefined);
   for (const [rows, why] of [
@@ -185,14 +189,14 @@ test("no mortgage is made of a word for none, of another spelling, or of a sum w
     assert.match((await plan(head + rows)).refused[0]?.why ?? "imported", why, rows);
 });
 
-test("a row's own number, a coordinate and an owner's address are not proposed as the record's", async () => {
+test("row ids and coordinates are not proposed as the record's number, nor an owner's address as the land's", async () => {
   for (const first of ["OBJECTID", "House Number"])
     await assert.rejects(plan(`${first},OWNER\n1,Al`), /"number" must be a column's name/);
   const { records } = await plan('CENTROID,print_key,OWNER,po_box,street_add\n"6.5,9.1",65.69-1,Al,,9 Elm St');
   assert.deepEqual([records[0]?.record.number, records[0]?.record.fields?.["address"]], ["65.69-1", undefined]);
 });
 
-test("births get whole names and real dates", async () => {
+test("imported births get complete names and valid dates", async () => {
   const births = (text: string): Promise<Plan> => plan(text, "", false);
   const names = await births("Entry No,Forename,Surname,MOTHER_FORENAME,MOTHER_SURNAME\n1,Al,Ash,Bo,Birch");
   assert.deepEqual(names.records[0]?.record.fields, { name: "Al Ash", mother: "Bo Birch" });

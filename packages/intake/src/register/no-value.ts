@@ -1,18 +1,18 @@
-/** What databases, spreadsheets and people write into a cell that has no value. */
+/** Recognizes the placeholders that databases, spreadsheets and people write into a cell that has no value. */
 import { type Read, type TextOf, Unreadable } from "./mapping.ts";
 
-/** "Na" and "Nan" are names, so those markers count only as programs write them. */
+/** "Na" and "Nan" are people's names, so NA and NaN count only in the letter case that programs use. */
 export const isNoValue = (text: string): boolean =>
   /^(NA|NaN|nan|\\N)$/.test(text) || /^(null|<null>|\(null\)|none|#?n\/a|n\.a\.|#nv|[-–—]+)$/i.test(text);
 
-/** What a column has that says whether there is something, such as a lender. */
+/** Whether the cell says "no", as in a column that says whether there is a lender. */
 export const isNo = (text: string): boolean => /^(no?|nein|non|false|f|0|nil|keine?r?)$/i.test(text);
 
 const formulaError = /^#(REF!|VALUE!|NAME\?|DIV\/0!|NUM!|NULL!|BEZUG!|WERT!|#+)$/;
 
 /**
- * Reads such a cell as empty, so that nobody called "NULL" becomes an owner, a lender or a parent. The returned readers
- * throw `Unreadable` for a formula's error.
+ * Reads a placeholder as an empty cell, so that nobody called "NULL" becomes an owner, a lender or a parent. The
+ * returned readers throw `Unreadable` for a formula's error.
  */
 export function withoutMarkers(text: TextOf): TextOf {
   return (source) => {

@@ -1,6 +1,7 @@
 /**
  * Finds the columns that a mapping does not name, although they may change who holds a record or whether it is in
- * force. A row with a value there is refused with a question, until the mapping names the column.
+ * force. A row with a value in such a column is refused, with a question to the user, until the mapping names or
+ * ignores the column.
  */
 import { isSameName, type Table } from "../table/table.ts";
 import { wordsOf } from "./column-units.ts";
@@ -14,13 +15,16 @@ import { parseShare } from "./share.ts";
 
 export interface OpenColumn {
   readonly column: string;
-  /** The question that the row raises, with the lines of a mapping that answer it. */
+  /**
+   * Returns the question for the user about this row, with the mapping lines that would answer it; undefined if there
+   * is none.
+   */
   ask(cells: readonly string[]): string | undefined;
 }
 
 type Question = (cell: string, cells: readonly string[]) => string | undefined;
 
-/** The columns that raise a question in at least one row. */
+/** The unmapped columns that raise a question in at least one row. */
 export function findOpenColumns(table: Table, mapping: Mapping, hasHolders: boolean): OpenColumn[] {
   if (mapping.isOwn) return [];
   const mapped = columnsOf(mapping);
@@ -52,7 +56,7 @@ const endedHead = new RegExp(
   `^(is |date |date of )?(${ended}|retire|discharge|release|satisfaction|cancellation|deactivated?)( on| date| dt| flag| am| year)?$`,
 );
 
-/** For each kind of head, the cells by which a record has ended. */
+/** Pairs of a header's pattern and a test of whether a cell in that column means that the record has ended. */
 const endings: readonly (readonly [head: RegExp, hasEnded: (cell: string) => boolean])[] = [
   [endedHead, (cell) => !isNo(cell) && !/^9999/.test(cell)],
   [/^(valid (to|until|thru)|end date|date ended|gultig bis)$/, isPast],
@@ -77,7 +81,7 @@ function askOfState(column: string): Question | undefined {
 const otherRole =
   /former|previous|prior|seller|life (tenant|estate)|^tenant$|lessee|mortgagee|lien|usufr|agent|care of|c\/o|remainder|nie(ß|ss)brauch/i;
 
-/** Tables of parties also list those who have sold, and those who have another right than to own. */
+/** Asks about a role column, since tables of parties also list sellers, tenants and others who are not owners. */
 function askOfRole(column: string): Question | undefined {
   if (!/\b(role|capacity|relation(ship)?|droit)\b|^(owner|party|interest) type$/.test(wordsOf(column)))
     return undefined;
@@ -85,7 +89,10 @@ function askOfRole(column: string): Question | undefined {
   return (cell) => (otherRole.test(cell) ? `its "${column}" is "${cell}", which may be no holder; ${cure}` : undefined);
 }
 
-/** "Lender 2" beside "Lender 1", or "Co-holder" beside "holder". */
+/**
+ * Whether the column is a further one of the same kind as a mapped column: "Lender 2" beside "Lender 1", or "Co-holder"
+ * beside "holder".
+ */
 function isSibling(column: string, source: Source | undefined): boolean {
   const stem = (head: string): string => plainName(head).replace(/\d+(nd|rd|st)?|^(co|second|third|joint|mit)/g, "");
   return Array.isArray(source) && stem(column) !== "" && source.some((one) => stem(one) === stem(column));
@@ -122,7 +129,7 @@ function askOfShare(column: string, { share }: Mapping): Question | undefined {
 const partnerWord = "spouse|wife|husband|partner|ehegatte|ehefrau|ehemann|conjoint|epouse|epoux|conyuge|conjuge";
 const partner = new RegExp(`${partnerWord}|(co|joint)(tenant|grantee|buyer)|(tenant|grantee|buyer|^name)[2-9]`);
 const ownerLike = new RegExp(`${holderWord}|^(co)?own(?!ed)`);
-/** Heads of what is said about a holder, and of people who are not the holder. */
+/** Matches the headers of a holder's details, such as the address, and of people who are not holders. */
 const aboutHolder =
   /addr|adr|street|city|state|zip|post|countr|mail|phone|type|categor|class|code|kind|occ|indicator|flag|date|since|note|ship|prev|prior|former|old|last(own|sale)|seller|grantor|vorbes|ancien|mortgag|lien|lender|entry|lease|care|attn|attention|tax|situs|site|loc|legal|desc|subdiv|place|lage/;
 
@@ -137,7 +144,7 @@ function askOfHolder(
     const words = wordsOfName(withoutCareOf(cell).name);
     return /\p{L}{2}/u.test(cell) && !isNo(cell) && words.some((word) => !known.includes(word));
   };
-  // Whatever the head says: a column of people who often have the holder's family name.
+  // Whatever its header says, a column of people who often share the holder's family name may name further holders.
   const hasRelatives = (): boolean => {
     const rows = table.rows.slice(0, 1000).filter(({ cells }) => read(cells) !== "");
     const relatives = rows.filter(({ cells }) => {

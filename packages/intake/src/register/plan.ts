@@ -53,7 +53,7 @@ export interface ImportWarning {
 
 export interface Plan extends Gathered {
   readonly warnings: readonly ImportWarning[];
-  /** About the files as a whole. */
+  /** Remarks about the files as a whole. */
   readonly notes: readonly string[];
   /** The columns that the mapping does not name. */
   readonly leftOut: readonly string[];
@@ -67,7 +67,10 @@ export interface PlanOptions {
   readonly crs?: string | undefined;
 }
 
-/** What a register's rules mean for an import. Earlier rules of births require no field, but a date is expected there too. */
+/**
+ * Derives an import's options from a register's rules. Earlier rule files for births require no field, but a date of
+ * birth is expected under them too.
+ */
 export function planOptionsOf({ register, held, fields }: Rules): Pick<PlanOptions, "hasHolders" | "expected"> {
   const required = Object.entries(fields).flatMap(([name, rule]) => (rule.required.length > 0 ? name : []));
   return {

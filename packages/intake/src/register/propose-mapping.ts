@@ -43,7 +43,7 @@ const names = {
   parcel: ["parcel", "parcelle", "parcela", "parzelle", "flurstueck", "spatialunit", "parcelnumber", "plotnumber", "egrid"],
 }; // biome-ignore format: lists of words
 
-/** Numbers that are not a record's: of a house, a telephone or an owner, or only of the row. */
+/** Matches columns of numbers that are not record numbers: house, telephone and owner numbers, and row ids. */
 const otherNumber =
   /haus|house|street|addr|phone|owner|company|unit|book|page|numberof|^(object|o|f|g|row|global|uu)id|^(shape|geom|centroid)/;
 
@@ -71,7 +71,7 @@ function withFields(table: Table, mapping: Mapping, hasHolders: boolean): Mappin
   return { ...mapping, ...(rest.length > 0 && { fields: fieldsOf(table, rest, hasHolders) }) };
 }
 
-/** The column with the earliest of these names. */
+/** Returns the column that matches a name in `wanted`; earlier names take precedence. */
 function findNamed(columns: readonly string[], wanted: readonly string[]): string | undefined {
   return wanted.flatMap((name) => columns.filter((column) => plainName(column) === name))[0];
 }
@@ -125,7 +125,10 @@ function proposeHolders(columns: readonly string[]): Partial<Mapping> {
 const metricArea = /^(grundstu(e?)cks|amtliche ?)?(flae?che|surface|superficie|contenance|areal)\b/;
 const anyArea = /^((land|lot|parcel|deed|legal|stated) ?)?area( ?land)?$|^lot ?size$/;
 
-/** A column whose unit is known is preferred. For another, the unit is left to the outlines or to a person. */
+/**
+ * Proposes the area column, preferring one whose unit is known. Otherwise the unit is inferred from the outlines, or
+ * the user is asked.
+ */
 function proposeArea(columns: readonly string[], table: Table): Partial<Mapping> {
   const paired = columns
     .map((column) => withUnit(column, columns))
@@ -139,7 +142,8 @@ function proposeArea(columns: readonly string[], table: Table): Partial<Mapping>
   if (column === undefined) return {};
   const unit = findUnitColumn(table, []);
   if (unit !== undefined) return { area: [column], areaUnit: [unit] };
-  // Where the metric system is the only one, whole numbers are square meters. Fractions may be hectares.
+  // Under a German, French, Spanish or Nordic header, whole numbers are square meters. Numbers with decimals may be
+  // hectares.
   const bare = cellsOf(table, column).filter(isBareNumber);
   const isClear = bare.length === 0 || (metricArea.test(wordsOf(column)) && !bare.some((cell) => /[.,]/.test(cell)));
   return { area: [column], ...(!isClear && { areaUnit: { text: unanswered } }) };
@@ -150,7 +154,10 @@ function proposeParcel(columns: readonly string[]): Partial<Mapping> {
   return column === undefined ? {} : { parcel: [column] };
 }
 
-/** Without a currency a whole number would be cents, which no office's table means. */
+/**
+ * Proposes the columns of an entry. The currency is asked for if amounts are bare whole numbers: they would otherwise
+ * be read as cents, which no office's table means.
+ */
 function proposeEntry(columns: readonly string[], table: Table): Partial<Mapping> {
   const named = namedColumns(columns);
   const amount = named["amount"];
@@ -192,7 +199,7 @@ function fieldsOf(table: Table, columns: readonly string[], hasHolders: boolean)
   return Object.fromEntries([...fields, ...joined]);
 }
 
-/** The words by which a head says whose name it has a part of. */
+/** The words in a header that say whose name the column holds a part of. */
 const people = {
   name: "child|baby|kind|kindes|enfant|",
   mother: "mother|mutter|mere|madre",

@@ -41,9 +41,9 @@ export interface Gathered {
 }
 
 interface Remarks {
-  /** The rows of these records whose names were in doubt, and were taken as the mapping says. */
+  /** The rows of these records whose names were ambiguous, and were read as the mapping's `doubtfulNames` says. */
   readonly doubtful: readonly { readonly row: number; readonly number: string }[];
-  /** About the table as a whole. */
+  /** Remarks about the table as a whole. */
   readonly notes: readonly string[];
 }
 
@@ -178,7 +178,7 @@ function isAlone(cells: readonly string[]): boolean {
   return cells.filter((cell) => cell.trim() !== "").length === 1;
 }
 
-/** With `inForce`, the state is decided here, and the notary is told none. */
+/** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */
 function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
   const read = text(state);
   if (inForce === undefined) return read;

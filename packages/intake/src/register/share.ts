@@ -5,7 +5,10 @@ export type Share = readonly [numerator: number, denominator: number];
 const written = /^(\d{1,15})(?:\s*\/\s*(\d{1,15})|[.,](\d{1,12}))?\s*(%)?$/;
 const characters: Readonly<Record<string, string>> = { "½": "1/2", "⅓": "1/3", "⅔": "2/3", "¼": "1/4", "¾": "3/4" };
 
-/** A share in lowest terms, above 0 and at most 1; otherwise the reason, for the table's maintainer. */
+/**
+ * Parses a share, above 0 and at most 1, into lowest terms. For invalid text it returns a message for the table's
+ * maintainer.
+ */
 export function parseShare(text: string): Share | string {
   const [, whole = "", denominator, decimals = "", percent] = written.exec(characters[text] ?? text) ?? [];
   if (whole === "") return isDate(text) ? dateReason(text) : `"${text}" is not a share; write it like 1/2`;

@@ -11,7 +11,7 @@ export interface Row {
   readonly cells: readonly string[];
 }
 
-/** All lines, the empty ones left out. @throws USAGE_FILE when a quoted cell does not end */
+/** Reads all lines except the empty ones. @throws USAGE_FILE when a quoted cell does not end */
 export function readLines(text: string, separator: string): Row[] {
   const lines: Row[] = [];
   const plain = text.replace(/\r\n?/g, "\n");

@@ -8,7 +8,7 @@ export function isGeoJson(text: string): boolean {
 
 interface Feature {
   readonly properties?: Readonly<Record<string, unknown>> | null;
-  /** As text, which takes a fraction of the memory of its points. */
+  /** The geometry as JSON text, which takes a fraction of the memory of its parsed points. */
   readonly geometry: string;
 }
 

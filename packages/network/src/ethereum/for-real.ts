@@ -1,6 +1,6 @@
 /**
- * geth 1.13 gets no more fixes, so real machines run Besu: a new chain with the trial's members, nodes and keys. Each
- * member gets a folder of kind `quorum` for it, with only its own keys.
+ * Deployment files for a geth trial. geth 1.13 gets no more fixes, so real machines run Besu: a new chain with the
+ * trial's members, nodes and keys. Each member gets a network folder of kind `quorum`, with only its own keys.
  */
 import { inFolder } from "../deploy/machines.ts";
 import { targetsOf } from "../deploy/targets.ts";

@@ -9,7 +9,7 @@ import type { Member } from "../plan.ts";
 import { nameOf, type Ports } from "./addresses.ts";
 import { type Issued, issueCertificate, revokeCertificates, type Subject } from "./certificates.ts";
 
-/** Certificates in PEM, no secrets. */
+/** A member's public data: certificates in PEM, and no secrets. */
 export interface FabricCard {
   readonly name: string;
   /** MSP ID: the organization's name in the channel. */
@@ -31,7 +31,7 @@ export interface FabricNodeCard {
   readonly ordererTls: string;
   readonly peer: string;
   readonly peerTls: string;
-  /** In a trial, where all nodes share one machine. */
+  /** The node's ports in a trial, where all nodes share one machine. */
   readonly ports?: Ports;
 }
 

@@ -1,4 +1,4 @@
-/** Fabric's own programs as processes of this machine, on loopback. */
+/** Runs a trial's Fabric programs as processes of this machine, on loopback. */
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { delimiter, dirname, join, resolve } from "node:path";

@@ -69,7 +69,7 @@ async function install(changed: Partial<Release> = {}, from?: string): Promise<s
   return told;
 }
 
-test("each kind of checksum is checked and named, and what is installed is not fetched again", async () => {
+test("each kind of checksum is checked and reported, and an installed release is not fetched again", async () => {
   assert.match(await install(), /the SHA-256 that Attestry has/);
   assert.equal(await install(), "");
   assert.deepEqual(asked, ["GET /node.tar.gz"]);
@@ -78,7 +78,7 @@ test("each kind of checksum is checked and named, and what is installed is not f
   assert.deepEqual(readdirSync(cache), ["b", "c", "node"]);
 });
 
-test("a mirror is asked for the file and its checksum, and the maker for nothing", async () => {
+test("a mirror is asked for the file and its checksum, and the maker's server is not contacted", async () => {
   await install({ checksum: { header: "content-md5" } }, `${origin}/mirror/`);
   assert.deepEqual(asked, ["GET /mirror/node.tar.gz.sha256", "GET /mirror/node.tar.gz"]);
 });

@@ -38,7 +38,10 @@ async function networkOf(t: TestContext, members: readonly string[]) {
 
 const skip = !process.env[variable] && `$${variable} names no distribution of Besu`;
 
-test("Besu itself: a member joins, one leaves, all restart", { skip, timeout: 1_800_000 }, async (t) => {
+test("with the real Besu, a member joins, one leaves, and all nodes restart", {
+  skip,
+  timeout: 1_800_000,
+}, async (t) => {
   const { home, path } = await networkOf(t, ["county", "court", "police", "state"]);
   const [invitation, request] = [join(home, "invitation.json"), join(home, "request.json")];
   await startNetwork(path);

@@ -1,4 +1,4 @@
-/** Besu itself as processes of this machine, on loopback. */
+/** Runs a trial's Besu nodes as processes of this machine, on loopback. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { checkPorts, checkProgram, findPorts } from "../checks.ts";

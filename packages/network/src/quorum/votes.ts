@@ -23,7 +23,7 @@ async function readVotes(folder: NetworkFolder): Promise<Votes> {
   return Object.fromEntries(Object.entries(all).filter(([, { made }]) => Date.now() - made < lifeMs));
 }
 
-/** The same voter, whose votes are also written to the folder. */
+/** Wraps a voter so that its votes are also written to the folder. */
 export function remembering(folder: NetworkFolder, voter: Voter): Voter {
   return {
     ...voter,

@@ -38,7 +38,7 @@ export type Stage =
   | { readonly kind: "idle"; readonly cancelled?: boolean; readonly problem?: Problem }
   | { readonly kind: "hashing"; readonly name: string; readonly done: number; readonly size: number }
   | { readonly kind: "checking" }
-  /** A recording is compared with what was signed. */
+  /** The file is being compared with the signed recording. */
   | { readonly kind: "comparing"; readonly name: string; readonly done: number; readonly size: number }
   | { readonly kind: "folder"; readonly documents: readonly JudgedDocument[] }
   | {
@@ -55,7 +55,7 @@ export interface Verification {
   cancel(): void;
   /** Removes the dropped files. */
   reset(): void;
-  /** Verifies the same again, because the trust has changed. */
+  /** Repeats the verification, after the trust settings have changed. */
   repeat(): void;
 }
 

@@ -253,7 +253,7 @@ test("a proof without its file asks for the file; one that lacks what the trust 
   await drop(page, file);
   await page.locator('.verdict[data-outcome="verified"]').waitFor();
 
-  // A witness that has not cosigned, and then an issuer that is somebody else.
+  // The trust file names first a witness that has not cosigned, and then another issuer.
   await page.locator(".details > summary").click();
   await page.getByText("What this verdict rests on").click();
   const key = publicKey("EdDSA", createIssuer("ed25519").signer.publicKey.bytes);

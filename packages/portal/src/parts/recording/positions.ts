@@ -54,7 +54,7 @@ export function kindAt(recording: RecordingFound, at: number): Difference | "gap
   return found ?? (gapSpans(recording).some(holds) ? "gap" : "signed");
 }
 
-/** A gap as a stretch of the recording; where positions are bytes it has no length. */
+/** Converts a gap to a span of the recording. If positions are counted in bytes, the span is empty. */
 export function gapSpan({ at, lasted }: RecordingFound["gaps"][number], unit: RecordingFound["unit"]): Span {
   return { from: at, to: unit === "seconds" ? at + lasted : at };
 }

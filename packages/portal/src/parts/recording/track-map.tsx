@@ -54,7 +54,7 @@ function draw(tracks: readonly Track[], breaks: Breaks) {
   const ways = tracks.map(({ name, positions }) => {
     const lines = thinned(linesOf(positions, breaks), mostPoints).map((line) => {
       const points = thinned(line, Math.max(2, Math.ceil((mostPoints * line.length) / positions.length)));
-      // A step of no length shows a single position as a dot.
+      // "h0" adds a line of zero length, so that a single position shows as a dot.
       return `M${points.map((position) => projection.project(position).join(" ")).join("L")}h0`;
     });
     return { name, path: lines.join(""), isBroken: lines.length > 1 };
