@@ -83,7 +83,7 @@ async function observe({ url }: Site, workers: readonly Worker[], kill: () => Pr
   promise(`anchors go on: ${anchor}`, isAnchored);
 }
 
-/** Returns when a final anchor first covered an entry that was registered after this call. */
+/** Returns the time at which a final anchor first covered an entry that was registered after this call. */
 async function awaitAnchor(url: string): Promise<number> {
   const notary = createNotaryClient({ url });
   const { treeSize } = await waitFor("a notary that registers", () => notary.checkReady().then(notary.status));

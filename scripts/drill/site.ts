@@ -116,7 +116,7 @@ function startBalancer({ folder, after }: Stage, { servers }: Databases, ports: 
     ...ports.notaryPorts.map((port, at) => [`notary-${at + 1}:8080`, `127.0.0.1:${port}`] as const),
     ["/etc/attestry", folder],
     ["maxconn 4000", "maxconn 400"], // within a user's usual limit of open files
-    // There are no names to look up.
+    // The test uses IP addresses only, so HAProxy needs no DNS resolver.
     ["resolvers system\n    parse-resolv-conf\n", ""],
     [" resolvers system", ""],
   ]);

@@ -25,7 +25,7 @@ function lacksFilters(): string | false {
   return spawnSync(launcher, ["/bin/true"]).status === 0 ? false : "this system cannot filter system calls";
 }
 
-test("the enclave tries its hardware, makes and enrolls its key, records and stops cleanly", { skip }, async () => {
+test("the enclave checks its hardware, creates and enrolls its key, records and stops cleanly", { skip }, async () => {
   for (const [, folder = ""] of manifest.matchAll(/uri = "file:(app|sealed|sources|recordings)"/g))
     mkdirSync(join(home, folder));
   await bundleRecorder(join(home, "app"));

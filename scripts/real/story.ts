@@ -23,7 +23,7 @@ export interface Story extends Scope {
   ask(...args: string[]): Promise<Json>;
   /** Repeats `act` until it does not throw. @throws its last error after ten minutes */
   until<T>(act: () => Promise<T>): Promise<T>;
-  /** Adds a line to the report's head. */
+  /** Adds a line to the report's header. */
   note(fact: string): void;
   /** Keeps this text out of the report. */
   hide(secret: string): void;

@@ -36,7 +36,10 @@ export async function attestationService(t: Scope): Promise<AttestationService> 
     const signed = `${textOf({ alg: "RS256", kid: "1" })}.${textOf({ ...times, ...claims })}`;
     return `${signed}.${sign("sha256", Buffer.from(signed), KeyObject.from(keys.privateKey)).toString("base64url")}`;
   };
-  /** learn.microsoft.com/azure/attestation/virtualization-based-security-protocol; such a token names no type. */
+  /**
+   * The protocol of learn.microsoft.com/azure/attestation/virtualization-based-security-protocol. Its token has no
+   * `x-ms-attestation-type` claim.
+   */
   const tpmAnswer = ({ type, request }: { type?: string; request: Record<string, string> }): object => {
     const challenge = { challenge: "Y2hhbGxlbmdl", service_context: "Y29udGV4dA" };
     if (type === "aikcert") return challenge;

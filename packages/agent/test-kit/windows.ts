@@ -1,4 +1,7 @@
-/** For tests: Windows' libraries for keys in VBS, as a Linux library that the real foreign function interface loads. */
+/**
+ * For tests: simulates the Windows DLLs for keys protected by virtualization-based security (VBS). They are built as a
+ * Linux shared library, which the real foreign function interface loads.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { linkSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";

@@ -5,7 +5,7 @@
 import { AttestryError } from "./errors.ts";
 
 /**
- * The text of such a file, without its byte order mark.
+ * Decodes the bytes of a text file, and drops its byte order mark.
  * @param others how to treat bytes that are not valid in the encoding: `replace` is for text of which only ASCII
  * matters, such as PEM; `guess` reads the whole file as Windows-1252
  * @throws MALFORMED_REQUEST with the line

@@ -1,4 +1,7 @@
-/** Signers with keys from a seed, for tests: noble signs, so that `node:crypto` checks what another implementation made. */
+/**
+ * Test signers with keys derived from a seed. They sign with the @noble libraries, so that `node:crypto` verifies
+ * signatures from an independent implementation.
+ */
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { ml_dsa44 } from "@noble/post-quantum/ml-dsa.js";
 import { publicKey, type Signer } from "../src/crypto/index.ts";

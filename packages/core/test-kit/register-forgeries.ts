@@ -42,15 +42,21 @@ const replaceA = (): Partial<LedgerChange> => ({ replaced: party("A") });
 
 export const forgeries: readonly (Forgery & { readonly title: string; readonly refused: LedgerReason })[] = [
   {
-    title: "the registrar's key and the notary's own sell a title that its owner does not sell",
+    title: "the officers and the notary transfer a title without its owner's signature",
     step: "transfer",
     by: "thief, officer, senior, keeper",
     later: toThief,
     refused: "APPROVALS",
   },
-  { title: "a mere notice carries a sale", step: "notify", by: "thief, officer", later: toThief, refused: "CHANGE" },
   {
-    title: "who leaves a joint holding takes another's share along",
+    title: "a notice step also changes the owner",
+    step: "notify",
+    by: "thief, officer",
+    later: toThief,
+    refused: "CHANGE",
+  },
+  {
+    title: "a step that leaves a joint holding takes somebody else's share",
     step: "leave-joint",
     by: "thief, officer",
     later: toThief,
@@ -73,7 +79,7 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "NOTICE",
   },
   {
-    title: "the owner ends a mortgage alone, as if it were over",
+    title: "the owner removes a mortgage without the lender's signature",
     step: "transfer",
     by: "A, thief, officer",
     later: () => ({ ...toThief(), rights: [] }),
@@ -81,7 +87,7 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "APPROVALS",
   },
   {
-    title: "a title gets more owners than there is of it",
+    title: "the owners' shares add up to more than the whole",
     step: "transfer",
     by: "A, thief, officer",
     later: ({ holders }) => ({
@@ -90,7 +96,7 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "SHARES",
   },
   {
-    title: "all but the court sell a title that it froze",
+    title: "a frozen title is sold without the court's signature",
     step: "transfer",
     by: "A, thief, officer, senior",
     freeze: true,
@@ -98,7 +104,7 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "RESTRICTED",
   },
   {
-    title: "a sale goes past the log",
+    title: "a sale lacks the log's signature",
     step: "transfer",
     by: "A, thief, officer",
     withoutLog: true,
@@ -114,7 +120,7 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "RULES",
   },
   {
-    title: "the notary's own key opens a title once more, behind its present version",
+    title: "the notary opens a title that already exists, as its next version",
     step: "take-over",
     by: "thief, keeper",
     anew: true,
@@ -122,21 +128,21 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "NUMBER",
   },
   {
-    title: "a mere notice leaves a title without owners, as nothing of nothing",
+    title: "a notice step removes all owners, and sets the total of shares to zero",
     step: "notify",
     by: "thief, officer",
     later: () => ({ holders: [], whole: 0n }),
     refused: "SHARES",
   },
   {
-    title: "a mere notice makes an owner of nothing, who has to be asked from then on",
+    title: "a notice step adds an owner with a zero share, whose approval would then be needed",
     step: "notify",
     by: "thief, officer",
     later: ({ holders }) => ({ holders: sorted([...holders, { party: party("thief"), parts: 0n }]) }),
     refused: "SHARES",
   },
   {
-    title: "a mere notice puts up a mortgage under the number of another",
+    title: "a notice step adds a mortgage with the id of an existing one",
     step: "notify",
     by: "thief, officer",
     later: ({ rights }) => ({ rights: rights.flatMap((one) => [one, { ...one, party: party("thief"), rank: 2 }]) }),
@@ -157,21 +163,21 @@ export const forgeries: readonly (Forgery & { readonly title: string; readonly r
     refused: "CHANGE",
   },
   {
-    title: "a mortgage has a sum with which nobody can reckon any more",
+    title: "a mortgage's amount is so large that sums would overflow",
     step: "charge",
     by: "A, thief, officer",
     later: withEntry({ amount: 2n ** 256n - 1n }),
     refused: "CHANGE",
   },
   {
-    title: "a mortgage stands among what only stops steps",
+    title: "a mortgage is put in the list of blocking entries (`stops`)",
     step: "charge",
     by: "A, thief, officer",
     later: (record) => ({ stops: withEntry({})(record).rights?.slice(1) ?? [] }),
     refused: "CHANGE",
   },
   {
-    title: "a title is closed by a step that claims to change nothing but stops",
+    title: "a title is closed by a step that claims to change only blocking entries",
     step: "split",
     by: "A, thief, officer, surveyor",
     later: () => ({ state: 2 }),

@@ -139,7 +139,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 5,
-    title: "A, B and C hold jointly; A ends it for herself; then B dies",
+    title: "A, B and C hold jointly; A leaves the joint holding; then B dies",
     events: [
       title("open jointly A, B, C"),
       { step: "leave-joint", by: "A, officer", change: ["A gives A 1/3"], answer: "registered" },
@@ -174,7 +174,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 7,
-    title: "The same, but the transfer arrives on day 31",
+    title: "B reserves on day 0; A's transfer to B arrives on day 31, too late to rank before the charge",
     events: [
       title("open A 1/1"),
       { step: "reserve", by: "B, officer", change: ["add reservation B"], answer: "registered" },
@@ -203,7 +203,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 8,
-    title: "The same, where deeds are recorded and nobody decides: both are, and no owner is stated",
+    title: "In a register of deeds, two sales of the same land are both recorded, and no owner is stated",
     register: "deeds",
     events: [
       { on: "1", step: "record", by: "C, clerk", change: ["open"], answer: "registered", holders: "" },
@@ -227,7 +227,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 9,
-    title: "Were Z's 80, X alone would do",
+    title: "Charges X 100, Y 50 and Z 80; X and Z swap ranks, and only X must sign, since Y loses nothing",
     events: [
       title("open A 1/1", "add mortgage X 100", "add mortgage Y 50", "add mortgage Z 80"),
       { step: "postpone", by: "X, officer", change: ["rank Z Y X"], answer: "registered", charges: "Z, Y, X" },
@@ -235,7 +235,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 9,
-    title: "Were they 80 in another currency, nobody could say that it is less",
+    title: "X and Z swap ranks, but their charges are in different currencies, so Y must sign",
     events: [
       title("open A 1/1", "add mortgage X 100 EUR", "add mortgage Y 50 EUR", "add mortgage Z 80 CHF"),
       { step: "postpone", by: "X, officer", change: ["rank Z Y X"], answer: "waits: APPROVALS", missing: "Y" },
@@ -288,7 +288,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 11,
-    title: "The same, with B's half freed from the charge: X must agree",
+    title: "A sells half the garden to B, free of X's charge: X must agree",
     events: [
       title("open A 1/1", "add mortgage X 100"),
       {
@@ -321,7 +321,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 12,
-    title: "The same, with the second owned by A and B",
+    title: "A title of A cannot be merged with a title of A and B",
     events: [
       title("open A 1/1", "add mortgage X 100"),
       secondTitle("open A 1/2, B 1/2", "add mortgage Y 100"),
@@ -351,7 +351,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 13,
-    title: "The same, and the court's next order ends the restriction",
+    title: "A restriction for W blocks a court-ordered transfer, until a second order ends the restriction",
     events: [
       title("open A 1/1", "add restriction W"),
       {
@@ -462,7 +462,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 18,
-    title: "A child is adopted; a neighbour scans the first certificate, and reads what any outdated one says",
+    title: "After an adoption the first certificate reads as outdated, just as it does after a correction",
     register: "births",
     events: [
       ...birth("N1"),
@@ -501,7 +501,7 @@ export const histories: readonly History[] = [
   },
   {
     number: 20,
-    title: "An order moved A's title to B; B sold to C; then it is set aside from the start",
+    title: "An order moved A's title to B; B sold to C; then the order is set aside retroactively",
     events: [
       title("open A 1/1"),
       {

@@ -56,7 +56,10 @@ const filesOf: Readonly<Record<"land" | "births" | "court-orders" | "deeds", str
   deeds: staffed(deedRules),
 };
 
-/** The rules of a register, and of one on a ledger. @param page where passkeys approve */
+/**
+ * The rules of a shipped register; with `ledger`, of that register on the ledger.
+ * @param page the URL of the page on which passkeys sign approvals
+ */
 export function rulesFor(register: keyof typeof filesOf = "land", ledger?: LedgerAddress, page?: string): Rules {
   return parseRules(ledger === undefined ? filesOf[register] : appoint(filesOf[register], {}, page, ledger));
 }

@@ -13,7 +13,7 @@ export function writeSparse(path: string, length: number): void {
   closeSync(file);
 }
 
-/** SHA-256 of such a file, by Node, in hexadecimal. @param length whole mebibytes, in bytes */
+/** The sparse file's SHA-256 in hex, computed by Node. @param length in bytes, a multiple of 1 MiB */
 export function sparseHash(length: number): string {
   const hash = createHash("sha256");
   const zeros = new Uint8Array(mebibyte);

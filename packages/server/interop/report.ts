@@ -2,7 +2,10 @@
 import type { CommandOf, Toolset } from "./tools.ts";
 
 export interface Report {
-  /** Runs a check if its tools are installed. It returns what was checked, or throws the tool's objection. */
+  /**
+   * Runs a check if its tools are installed. `look` returns a summary of what it checked, or throws if the tool
+   * disagrees.
+   */
   check(tool: string, what: string, tools: Toolset, look: (commandOf: CommandOf) => Promise<string>): Promise<void>;
   /** Prints the count. Returns true if something was checked and no tool disagreed. */
   finish(): boolean;

@@ -22,7 +22,7 @@ export interface FullNotary extends RegisterStage {
   store(length?: number): Promise<Stored>;
 }
 
-/** With a stored record, the title T-1 of A. Moreau, and the device "camera-1". */
+/** Starts a notary that has a stored record, the title T-1 of A. Moreau, and the device "camera-1". */
 export async function startFullNotary(t: TestContext, options: Partial<ServerOptions> = {}): Promise<FullNotary> {
   const stage = await startRegister(t, options);
   const { url, token, issuer } = stage.server;

@@ -39,7 +39,10 @@ export function person(): Person {
   return { party: partyOf(signer.publicKey), sign: (hash) => signApproval(hash, signer) };
 }
 
-/** Somebody with a passkey in their phone (Web Authentication §6.3.3). @param page where the browser says that it is */
+/**
+ * Somebody with a passkey in their phone (Web Authentication §6.3.3).
+ * @param page the origin that the browser reports
+ */
 export function phone(page: string): Person {
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const { publicKey } = signerOf(privateKey);

@@ -6,7 +6,7 @@ import type { LogStore } from "../src/log/store/log-store.ts";
 import { openLogIn } from "../src/log/store/open.ts";
 import type { SharedLogOptions } from "../src/log/store/shared/log-store.ts";
 
-/** The files of a folder. */
+/** Storage in the files of a data folder, without a shared database. */
 export function filesIn(folder: string): Storage {
   return storageOf(dataFolder(folder));
 }

@@ -39,7 +39,7 @@ test("without a terminal, new names the options that it needs", async (t) => {
   assert.deepEqual([code, /Give --kind and --members/.test(stderr)], [2, true]);
 });
 
-test("new says which regions got a node, and files says what to do with the files", async (t) => {
+test("`network new` says which regions got a node, and `network files` says how to use its output", async (t) => {
   const home = temporaryHome(t);
   const made = await run(["network", "new", "n", "--kind", "quorum", "--members", "a,b", "--regions", "x,y,z"], {
     home,
@@ -58,7 +58,7 @@ test("for every kind, new warns when one folder holds several members' keys, and
   }
 });
 
-test("the portal's form gives files for the targets that need addresses", async () => {
+test("a plan from the portal's form gets default host names, which Kubernetes and systemd need", async () => {
   for (const target of ["kubernetes", "systemd"]) {
     const archive = await planNetworks(undefined).make({
       kind: "fabric",

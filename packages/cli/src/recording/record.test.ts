@@ -131,7 +131,7 @@ test("for an existing file only the proof is written, and no excerpt is cut from
   assert.match(stderr, /was changed in this part/);
 });
 
-test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; cut short, it is signed as bytes", async () => {
+test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; a truncated one is signed as bytes", async () => {
   const frames = framesOf(10).filter(({ track }) => track === 0);
   const at = (name: string): string => join(home, name);
   const record = (name: string) =>
@@ -239,7 +239,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
   appendFileSync(at("CUT.MP4"), video(3).subarray(2_000_000));
   writeFileSync(at("EDITED.MP4"), video(1).fill(0, 300_000, 300_004));
   writeFileSync(at("REUSED.MP4"), video(5));
-  for (const name of ["EDITED.MP4", "REUSED.MP4"]) utimesSync(at(name), 1e9, 1e9); // as a copy that keeps the camera's time
+  for (const name of ["EDITED.MP4", "REUSED.MP4"]) utimesSync(at(name), 1e9, 1e9); // like a copy that keeps the camera's file date
   await hears(/EDITED\.MP4 was changed after it was signed/, /REUSED\.MP4\.proof\.1/, /CUT\.MP4\.proof/);
   await hears(/STALLED\.ts\.proof/);
   assert.doesNotMatch(said, /STALLED\.ts (has grown|is signed as it is)/);

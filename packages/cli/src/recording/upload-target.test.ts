@@ -7,7 +7,7 @@ import { temporaryHome } from "../../test-kit/program.ts";
 import { openJournal } from "../notarize/uploads.ts";
 import { openUploadTarget } from "./upload-target.ts";
 
-test("a full disk deletes the oldest uploaded recording, never a proof or a recording that the vault lacks", (t) => {
+test("on a full disk the oldest uploaded recording is deleted, never a proof or one that the vault lacks", (t) => {
   const folder = temporaryHome(t);
   const [data, server] = [temporaryHome(t), "http://notary.invalid"];
   const journal = openJournal(data, server);
@@ -41,7 +41,7 @@ test("a full disk deletes the oldest uploaded recording, never a proof or a reco
   assert.equal(left.filter((path) => path.endsWith(".proof")).length, 4);
 });
 
-test("a file whose card was pulled before its upload is named, counted, and uploaded when the card is back", async (t) => {
+test("if a memory card is removed early, its file is reported once, and uploaded when the card is back", async (t) => {
   const [folder, card] = [temporaryHome(t), temporaryHome(t)];
   const path = join(card, "A.MP4");
   let pending = [{ path, proof: join(folder, "A.MP4.proof") }];

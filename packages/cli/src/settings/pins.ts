@@ -1,6 +1,6 @@
 /**
- * Keys that were pinned at first contact, in `known-logs.json` in the data folder. A pin follows the key changes that
- * its keys signed. A log that appears with any other keys is refused until a user accepts them.
+ * Keys that were pinned at first contact, in `known-logs.json` in the data folder. A pin is updated when the pinned
+ * keys sign a key change. A log that appears with any other keys is refused until a user accepts them.
  */
 import { join } from "node:path";
 import { AttestryError, encodeUtf8, isAttestryError } from "@attestry/core";

@@ -1,5 +1,5 @@
 /**
- * Verifies a file with core's `judge()`, and reports the result as this program does: the verdict's code, its sentence,
+ * Verifies a file with core's `judge()`, and builds the command line's report: the verdict, a summary sentence,
  * and warnings.
  */
 import type { Check, Report, SegmentsReport, Trust, Verdict, VerifyCache } from "@attestry/core";
@@ -74,7 +74,7 @@ export interface FileReport extends Omit<Report, "checks" | "verdict"> {
   readonly camera?: CameraSignature | undefined;
   /** Path of the file's own proof, when the expected path has another file's. */
   readonly ownProof?: string | undefined;
-  /** Verified, but the notary that was to be asked did not say whether it was revoked or replaced. */
+  /** The file is verified, but the notary did not answer whether its entry was revoked or replaced. */
   readonly unanswered?: true | undefined;
   /** If a mirror answered: the time of its copy, in whole seconds since 1970. */
   readonly mirrorAsOf?: number | undefined;

@@ -35,7 +35,7 @@ export interface Answer {
   readonly proofFrom?: "file" | "notary" | undefined;
   /** The most complete proof file, for saving. */
   readonly proof?: Uint8Array | undefined;
-  /** Entry of the file itself, where the proof is another file's. */
+  /** The index of the file's own entry, if the given proof belongs to another file. */
   readonly ownEntry?: number | undefined;
   readonly ended?: Withdrawal | undefined;
   /** Other issuers with valid entries of the same content, when the first entry, which was judged, is withdrawn. */

@@ -167,7 +167,7 @@ function match(track: HashedTrack, runs: readonly SignedRun[], { duration }: Sig
     if (strange > 0) found.push({ segment: undefined, length: strange });
     [next, shift, strange] = [segment + 1, shiftFor(position - run.times.length, run), 0];
     const { length } = run.times;
-    // A remuxer may hide the first frames of sound, so that all tracks begin together.
+    // A remuxer may hide the first audio frames, so that all tracks begin together.
     const from = run.number === 0 && track.track.kind !== "picture" ? drift : 0;
     const isHidden = hidesFrames(track, { run, position: position - length }, duration, from);
     found.push(isHidden ? { segment: undefined, length, hidden: segment } : { segment, length, shift });

@@ -46,7 +46,7 @@ export function chooseRuns(signed: SignedFrames, choice: ClipChoice): (readonly 
   const [first, last] = [offered[main]?.[0], offered[main]?.at(-1)];
   const shown = joined((pictures[main] ?? []).map(intervalOf));
   const isChosen = (run: SignedRun): boolean => {
-    // The last frame of sound before a cut is kept, although it ends within the cut.
+    // The last audio frame before a cut is kept, although it ends within the cut.
     const starts = { from: run.from, to: lastStart(run) + slack + 1 };
     if (cuts.some((cut) => starts.from < cut.to - slack && lastStart(run) > cut.from + slack)) return false;
     if (first === undefined || last === undefined) return overlaps(starts, wanted);

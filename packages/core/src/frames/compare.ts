@@ -73,7 +73,7 @@ function hasAnyFrame({ tracks }: Examined): boolean {
 
 /**
  * Converts the report to seconds, for a whole video that was signed while it grew: its segments count bytes, but its
- * frames give the times. Gaps are dropped, since a pause of the recorder loses nothing of such a file.
+ * frames give the times. Gaps are dropped, since the file keeps growing while the recorder pauses, and nothing is lost.
  */
 export function inSeconds(proof: Recorded, report: SegmentsReport): SegmentsReport {
   return signedOf(proof) === undefined ? report : { ...report, unit: "seconds", gaps: [] };

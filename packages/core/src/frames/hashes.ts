@@ -72,7 +72,7 @@ function createHashedTrack(track: Track): HashedTrack & { add(frame: Frame): voi
   };
 }
 
-/** The result of `HashedTrack.fingerprintAt` for such a frame of sound. */
+/** The fingerprint of one audio frame, equal to what `HashedTrack.fingerprintAt` returns for it. */
 export function fingerprintOfFrame({ settings, units }: Pick<Frame, "settings" | "units">): number {
   return numberAt(hashUnits(hashUnits([], settings), units), 0, 4);
 }

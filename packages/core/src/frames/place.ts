@@ -10,10 +10,10 @@ export interface PlacedRun {
   readonly position: number;
 }
 
-/** Milliseconds by which the tracks of a clip may overlap at a cut, since frames of sound and picture differ in length. */
+/** Milliseconds by which the tracks of a clip may overlap at a cut, since audio and video frames differ in length. */
 const overlap = 25;
 
-/** The most frames of sound within that time; the shortest, of Opus, last 2.5 milliseconds. */
+/** The most audio frames within that time; the shortest (Opus) last 2.5 milliseconds. */
 const mostWithinOverlap = 20;
 
 /** The offset to add to a time in the file to get the time in the recording. */

@@ -16,7 +16,7 @@ const frames = Array.from({ length: 250 }, (_, at) =>
 );
 const mpeg = 3;
 
-/** A transport stream with that many bytes in each packet of sound. Packets from `late.from` on are delayed. */
+/** A transport stream with that many bytes in each audio packet. Packets from `late.from` on are delayed. */
 function packed(sound: readonly Uint8Array[], length: number, late = { from: 0, by: 0 }): Uint8Array {
   const bytes = concatBytes(...sound);
   const packets = Array.from({ length: Math.ceil(bytes.length / length) }, (_, at): Frame => {

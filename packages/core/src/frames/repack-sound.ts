@@ -10,7 +10,7 @@ import { drift, soundTolerance } from "./changes.ts";
 import { fingerprintOfFrame, type HashedTrack, hashFrames } from "./hashes.ts";
 import type { SignedFrames, SignedRun } from "./marks.ts";
 
-/** Bytes: the most that a packet of sound can declare (ISO 13818-1 §2.4.3.7). */
+/** The largest length in bytes that an audio packet can declare (ISO 13818-1 §2.4.3.7). */
 const longestPacket = 65_535;
 
 export interface BothPackings {

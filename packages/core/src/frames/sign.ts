@@ -39,7 +39,7 @@ export interface Prefixes {
 const second = 1010;
 /** No encoder reorders more frames than this, so a video that seems to do so has wrong times. */
 const maxReordered = 600;
-/** Milliseconds of sound that an encoder hides at the beginning. Remuxers keep them. */
+/** Milliseconds of audio that an encoder hides at the beginning. Remuxers keep them. */
 const longestPriming = 200;
 /** How many hidden frames at each end are signed one by one: over two seconds of AAC. ffmpeg keeps about one second. */
 const mostHidden = 128;
@@ -173,7 +173,7 @@ function otherStarts(track: HashedTrack, bounds: readonly number[], longest: num
   return starts;
 }
 
-/** The position of the first frame of sound after those that an edit list trims away; 0 if it trims none. */
+/** The position of the first audio frame after those that an edit list trims away; 0 if it trims none. */
 function firstHeard({ track, times, isHiddenAt }: HashedTrack): number {
   const first = track.kind === "sound" ? times.findIndex((_, at) => !isHiddenAt(at)) : 0;
   return first > 0 && (times[first] as number) - (times[0] as number) > longestPriming ? first : 0;

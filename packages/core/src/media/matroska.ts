@@ -59,7 +59,7 @@ const soundFormats = new Map<string, SoundFormat>([
   ["A_MPEG/L3", "mpeg"],
   ["A_AC3", "ac3"],
 ]);
-/** Nanoseconds by which an encoder may fill up its last frame of sound. */
+/** Nanoseconds by which an encoder may pad its last audio frame. */
 const longestPadding = 100e6;
 const [block, largest] = [1024 * 1024, 64 * 1024 * 1024];
 

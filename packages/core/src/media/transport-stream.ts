@@ -38,7 +38,10 @@ const [pictureTypes, soundTypes] = [new Set([1, 2, 16, 27, 36]), new Set([3, 4, 
 const soundFormats: Readonly<Record<number, SoundFormat>> = { 3: "mpeg", 4: "mpeg", 129: "ac3" };
 /** The stream type under which DVB and others carry sound that ISO 13818-1 has no type for. */
 const privateType = 6;
-/** DVB's descriptors of AC-3, E-AC-3, DTS and AAC (ETSI EN 300 468 Table 12), and registered names of sound. */
+/**
+ * DVB's descriptors of AC-3, E-AC-3, DTS and AAC (ETSI EN 300 468 Table 12), and registered format identifiers of audio
+ * codecs.
+ */
 const privateSounds: ReadonlySet<number | string> = new Set([
   ...[0x6a, 0x7a, 0x7b, 0x7c],
   ...["AC-3", "EAC3", "DTS1", "DTS2", "DTS3", "Opus", "BSSD"],

@@ -401,7 +401,7 @@ function roleOf(name: string): Hex {
   return keccak256(stringToHex(name));
 }
 
-test("the origin is known by its SHA-256", () => {
+test("the contract identifies a log by the SHA-256 of its origin", () => {
   assert.equal(originHash(origin), toHex(sha256(encodeUtf8(origin))));
 });
 
@@ -410,7 +410,7 @@ for (const [hardfork, rule, most] of [
   ["prague", "in Solidity alone", 310_000],
 ] as const) {
   test(`an anchor costs at most ${most.toLocaleString("en")} gas where P-256 is checked ${rule}`, async (t) => {
-    const chainId = 7; // another chain than in the tests above: the contract must ask for its own
+    const chainId = 7; // differs from the tests above, so that a hard-coded chain id would fail
     const node = await startChain(["--hardfork", hardfork, "--chain-id", String(chainId)]);
     t.after(() => node.close());
     const account = await fundedAccount(node, "sole member");

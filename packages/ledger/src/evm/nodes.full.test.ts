@@ -48,7 +48,7 @@ async function startScene(t: TestContext) {
   };
 }
 
-test("with a node that proves only its head, anchors are proved there and cost no calls until a block is final", async (t) => {
+test("if a node has state proofs only for its head block, the proof is fetched early; then only finality is polled", async (t) => {
   const { chain, calls, start, finalize } = await startScene(t);
   const notary = await start();
   notary.size = 1;

@@ -208,7 +208,10 @@ function refused(why: string, cause?: unknown): AttestryError {
 
 type Claims = Readonly<Record<string, unknown>> & { readonly sub: string };
 
-/** The name includes the provider, so that users of two providers, or a token, cannot be confused. */
+/**
+ * Prefixes the name with the provider's id, so that it cannot collide with a user of another provider or with a token's
+ * name.
+ */
 function whoIs(claims: Claims, config: ProviderConfig): SignedIn {
   const claim = (name: string): unknown =>
     name === "email" && claims["email_verified"] === false ? undefined : claims[name]; // an unverified address could be anybody's

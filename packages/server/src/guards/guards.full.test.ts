@@ -72,7 +72,7 @@ test("a guard's alarms reach the people on duty, and are checked against the log
     );
   });
 
-  await t.test("mail and webhook name table and column; a stranger learns only of an alarm", async () => {
+  await t.test("mail and webhook name table and column; an anonymous client learns only of an alarm", async () => {
     await smtp.mailTo("duty@example.gov", /Guard county, scan 2: table "deeds", 1 row \("owner"\)/);
     const posted = JSON.parse(await firstPost.promise);
     assert.match(posted.text, /a guard raised an alarm.*attestry guard changes/s);

@@ -30,7 +30,10 @@ export interface SecurityLog {
   close(): void;
 }
 
-/** The most refusals a minute that get a line each. The rest are only counted, so strangers cannot fill the disk. */
+/**
+ * The most refusals a minute that get a line each. The rest are only counted, so anonymous clients cannot fill the
+ * disk.
+ */
 const most = { ofClient: 60, inAll: 300 };
 
 /**

@@ -37,7 +37,7 @@ export async function createKeyFile(
 }
 
 /**
- * Imports a PEM private key (PKCS#8, SEC 1; encrypted or not) into a new key file of our own form; the file must not
+ * Imports a PEM private key (PKCS#8, SEC 1; encrypted or not) into a key file in Attestry's format. The file must not
  * exist.
  * @param options `openWith` decrypts the given text, `passphrase` encrypts the file
  * @throws MALFORMED_KEY, USAGE_PASSPHRASE, CONFLICT_EXISTS, UNAVAILABLE_STORAGE, USAGE_FILE
@@ -102,7 +102,7 @@ export async function openOrCreateSigner(
 }
 
 /**
- * The public key of a key file, which is created if it does not exist. Needs no passphrase for a file of our own form.
+ * The public key of a key file, which is created if it does not exist. Needs no passphrase if Attestry wrote the file.
  * @throws as `openOrCreateSigner`
  */
 export async function openOrCreatePublicKey(path: string, options: Passphrase = {}): Promise<PublicKey> {

@@ -205,7 +205,7 @@ export function withOthersIssuers({ admit }: Admission, issuers: Pick<Issuers, "
   const lock = createLock();
   let known = 0;
   let next: Promise<void> | undefined;
-  /** All callers that arrive during one query share the next, so strangers cannot flood the database. */
+  /** All callers that arrive during one query share the next query, so anonymous clients cannot flood the database. */
   function catchUp(): Promise<void> {
     next ??= lock.run(async () => {
       next = undefined;

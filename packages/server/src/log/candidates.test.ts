@@ -25,7 +25,7 @@ async function search(spreads: readonly Spread[], to = size) {
   return { found, before: candidates.before, rows };
 }
 
-test("the work depends on the rare key, whether it is the first or the second", async () => {
+test("a search for a rare and a frequent key reads few rows, in either order of the keys", async () => {
   const spreads: Spread[] = [
     [1, 0],
     [1_000_000, 7],

@@ -73,7 +73,7 @@ export interface Scene extends Place {
   readonly registers: Registers;
   readonly vault: Vault;
   readonly access: Secrets;
-  /** A file, a revoked one, and one that a certificate signed. */
+  /** Three notarized files: an ordinary one, a revoked one, and one signed with a certificate. */
   readonly files: readonly { readonly index: number; readonly digest: Uint8Array }[];
 }
 

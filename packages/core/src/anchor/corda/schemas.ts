@@ -92,8 +92,8 @@ export const knownSchemas: readonly Uint8Array[] = [
 ].map((lines) => decodeBase64(lines.join("")));
 
 /**
- * The `kind` of a proof that refers to those schemas. A version that lacks one of them would report the proof as
- * damaged; given an unknown kind, it reports that it cannot check it.
+ * The `kind` of a proof that refers to those schemas. A newer schema gets a new kind, so that an older verifier reports
+ * the proof as unsupported instead of damaged.
  */
 export function kindFor(schemas: readonly unknown[]): string {
   return schemas.includes(3) ? "corda-2" : "corda";

@@ -1,4 +1,7 @@
-/** A successor log takes over the entries of an older copy; the entry after those names the predecessor. */
+/**
+ * Detects a successor log: a new log that starts with the entries from an old copy of its predecessor, followed by an
+ * entry that names the predecessor.
+ */
 import { encodeHex } from "../../bytes.ts";
 import { generationsOf } from "../../log-keys/history.ts";
 import { parseVerifierKey } from "../../note/vkey.ts";

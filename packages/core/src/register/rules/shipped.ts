@@ -1,4 +1,4 @@
-/** The rule files that come with Attestry. Nobody is in office in them yet: `appoint` gives a register its own file. */
+/** The rule files that come with Attestry. They list no officials: `appoint` adds those to a register's own copy. */
 import { birthRules } from "./births.ts";
 import { courtOrderRules } from "./court-orders.ts";
 import { landRules } from "./land.ts";

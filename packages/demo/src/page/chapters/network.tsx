@@ -76,7 +76,7 @@ interface Status {
   readonly nodes: readonly { readonly name: string; readonly height: number }[];
 }
 
-/** What a line printed with `--json`, if it succeeded. */
+/** The `--json` output of a command, if it succeeded. */
 const resultOf = <Value,>(line: RanLine | undefined): Value | undefined =>
   line?.code === 0 ? (line.value as Value) : undefined;
 

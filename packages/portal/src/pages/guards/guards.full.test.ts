@@ -15,7 +15,7 @@ test("the page has a text for every reason that a guard reports, and the same si
   assert.equal(maxRowLength, maxRowProofLength);
 });
 
-test("a registrar sees an alarm and acknowledges it; an auditor only sees it, and a stranger nothing", async (t) => {
+test("a registrar sees an alarm and acknowledges it; an auditor only sees it, and a visitor sees nothing", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   let ahead = 0;
   const server = await startPortal(t, { clock: () => Date.now() + ahead });

@@ -1,4 +1,4 @@
-/** Enrollment of a new key: the text for an administrator, or a form if the user is an administrator. */
+/** Enrollment of a new key: shows the public key to send to an administrator, or a form if the user is one. */
 import { encodeBase64Url, encodeCoseKey, thumbprintUri } from "@attestry/core";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

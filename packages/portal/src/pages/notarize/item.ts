@@ -1,4 +1,4 @@
-/** The items of the list: files, from being dropped to being done. */
+/** The items of the list: one for each dropped file, in its current state. */
 import type { JournalEntry } from "./journal.ts";
 
 /** A file that is not signed yet. */
@@ -11,7 +11,7 @@ export interface Pending {
   readonly share: number;
 }
 
-/** `course`: the upload to the vault, until it is complete. */
+/** `course` is the progress of the file's upload to the vault; it is set until the upload is complete. */
 export type Item = Pending | (JournalEntry & { readonly course?: UploadProgress });
 
 /** The state of a file's upload: progress from 0 to 1, or why it is paused. */

@@ -63,7 +63,7 @@ test("entries are found by record number, issuer and day, page by page, and each
   await page.getByText("20 registrations on this page").waitFor();
 });
 
-test("a file finds its own entries, by its hash, without leaving the browser", async (t) => {
+test("a search by file hashes the file in the browser, and finds the entries with that hash", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startFilled(t);
   const page = await openPage(t, `${server.url}/search`);

@@ -162,7 +162,7 @@ test("a proof file verifies, and is refreshed with later statements of its issue
   const stranger = createIssuer();
   await server.notary.issuers.addKey(stranger.signer.publicKey);
   const revoke = { kind: "revokes", target, reason: "wrong parcel" } as const;
-  // Many statements by strangers about an entry must not displace the issuer's own.
+  // Many statements by other issuers about an entry must not displace the issuer's own.
   await server.batch([await server.issuer.statement({ relation: revoke })]);
   await server.batch(await Promise.all(Array.from({ length: 30 }, () => stranger.statement({ relation: revoke }))));
   const proof = await bytesOf(await server.fetch("/v1/entries/0/proof"));

@@ -24,6 +24,8 @@ export interface AuditContext extends AuditOptions {
   readonly found: Finding[];
   /** The newest head at the start of the audit. */
   readonly newest: CurrentHead | undefined;
-  /** Whether the log has grown to that size since the start, so that rows beyond the audited ones are correct. */
+  /**
+   * Whether the log has grown to `size` since the audit began. If so, rows beyond the audited range are not a finding.
+   */
   hasGrownTo(size: number): Promise<boolean>;
 }

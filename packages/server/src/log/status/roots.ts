@@ -61,7 +61,10 @@ export interface RootsOptions {
   readonly logger: Pick<Logger, "warn">;
 }
 
-/** Seconds for which a root is reused for all requests, so that strangers can add at most one entry in that time. */
+/**
+ * Seconds for which a root is reused for all requests, so that anonymous clients can add at most one entry in that
+ * time.
+ */
 export const leastAge = 10;
 /** Seconds between checks whether the map has changed. */
 export const rootInterval = 600;

@@ -107,7 +107,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
       refuseIf(await currency.check());
       const entry = await entries.read(index);
       const { statement } = entry;
-      // A status proof of a root statement would need a newer root, so a stranger could make the log grow without end.
+      // A status proof of a root statement would need a newer root, so anybody could make the log grow without end.
       if (statement.contentType === mapRootKind.contentType)
         throw new AttestryError("NOT_FOUND", `Entry ${index} states a root of the map, and has no status itself.`);
       await checkIssuer(entry);

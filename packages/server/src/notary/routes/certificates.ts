@@ -39,7 +39,7 @@ export async function certificateRoutes(
       reply.header("content-disposition", `inline; filename="certificate-${index}.pdf"`);
       // The client chooses the Host header, and the notary must not sign a link to somebody else's site.
       const isOwnAddress = publicUrl !== undefined || isLoopback(new URL(base).hostname.replace(/^\[|\]$/g, ""));
-      // Sealing the PDF adds an entry to the log, which a stranger must not be able to do.
+      // Sealing the PDF adds an entry to the log, which an anonymous client must not be able to do.
       const isSealed = isOwnAddress && stranger === undefined && request.method === "GET";
       return seal !== undefined && isSealed ? seal(pdf, index) : pdf;
     },

@@ -6,7 +6,7 @@ import type { ReadContext } from "../state/context.ts";
 /**
  * Replaces the step's placeholders with new record numbers. It skips numbers that an existing record has, or that a
  * pending application asks for.
- * @param isHidden whether the applicant may not know which records exist. Their number then always ends in random digits,
+ * @param isHidden true if the applicant must not learn which records exist. The number then ends in random digits,
  *   so that it does not show whether another was skipped.
  */
 export async function assignNumbers(

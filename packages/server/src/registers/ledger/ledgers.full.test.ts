@@ -30,7 +30,7 @@ async function start(t: TestContext, data: string): Promise<TestServer> {
   return server;
 }
 
-/** The local ledger, with other behavior of its registers' contracts. */
+/** The local ledger, with some methods of its register contracts replaced by `change`. */
 function localLedgerWith(data: string, change: (ledger: RegisterLedger) => Partial<RegisterLedger>): LedgerConfig[] {
   const local = localLedger({ folder: join(data, "ledger") });
   const registers = local.registers?.then((host) => ({
@@ -142,7 +142,7 @@ async function sellAndDie(data: string, moment: string): Promise<void> {
   assert.equal(signal, "SIGKILL");
 }
 
-test("an answered sale survives the local chain being killed with the notary", async (t) => {
+test("an acknowledged sale survives when the notary and its local chain are killed together", async (t) => {
   const data = temporaryFolder(t);
   await sellAndDie(data, "answered");
   const server = await start(t, data);

@@ -25,7 +25,7 @@ export interface StrangerLimits {
   readonly listedBytes: number;
   /** The part of `listedBytes` that one network may use. */
   readonly listedBytesOfNetwork: number;
-  /** Bytes charged for each change of such an application, in addition to its size. */
+  /** Bytes charged for each change of a stranger's listed application, in addition to its size. */
   readonly changeBytes: number;
   /** The most listed applications by strangers that may wait on one public record. */
   readonly waitingOnRecord: number;

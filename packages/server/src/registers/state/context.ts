@@ -17,10 +17,10 @@ export interface ReadContext {
   readonly words: WordIndex;
   readonly rules: RuleBook;
   readonly ledgers: RegisterLedgers;
-  /** How much strangers may still store. */
+  /** The remaining storage quota of strangers (people with no office and no right in the record). */
   readonly allowance: Allowance;
   readonly issuer: NotaryIssuer;
-  /** The notary's earlier signing keys, and where each was replaced. */
+  /** The notary's earlier signing keys, each with the index of the log entry that replaced it. */
   readonly earlierIssuers: readonly EarlierIssuer[];
   /** The notary as a party. It holds the office that rule files call "keeper". */
   readonly notaryParty: Party;

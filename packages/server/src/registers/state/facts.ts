@@ -1,6 +1,6 @@
 /**
- * The facts that the log holds about registers (docs/format/map.md): their names, and their values. An item's fact is
- * the hash of its value, so a row that was edited, deleted or set back no longer matches.
+ * Names and encodes facts: the name-value pairs that the log holds about registers (docs/format/map.md). The fact for
+ * a stored item holds the item's hash, so a row that was edited, deleted or rolled back no longer matches.
  */
 import { encodeHex, encodeUtf8, equalBytes, sha256 } from "@attestry/core";
 import { type Hash, isByName, type RecordState } from "@attestry/core/register";

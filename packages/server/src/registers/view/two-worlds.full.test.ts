@@ -1,4 +1,5 @@
-// Two notaries that differ only in secrets give the same answers, on every route, to everybody who may not know them.
+// Two notaries that differ only in confidential data must respond identically, on every route, to clients who may not
+// see that data.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
@@ -57,7 +58,7 @@ interface Audience {
   readonly token?: string;
 }
 
-test("adoptions, confidential orders, names and reasons change no answer to those who may not know them", async (t) => {
+test("adoptions, confidential orders, names and reasons affect no response to a client without access", async (t) => {
   t.diagnostic(`ATTESTRY_TEST_SEED=${seed}`);
   // The clock stands still, so that nothing expires or falls into another interval in just one of the worlds.
   let time = Date.now();

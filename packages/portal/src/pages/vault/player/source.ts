@@ -1,4 +1,4 @@
-/** Decides whether a recording is fed to the player in parts, and prepares that. */
+/** Decides whether a recording is streamed to the player through Media Source Extensions, and sets up the stream. */
 import { type Recording, type SegmentMark, segmentsOf, startOf } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import { readRange } from "../../../verify/recording.ts";
@@ -18,7 +18,7 @@ export interface Feeder {
 }
 
 /**
- * Undefined if the recording cannot be fed; the browser then plays it from its URL.
+ * Undefined if the recording cannot be streamed that way; the browser then plays it from its URL.
  * @param recording its list of segments, if there is one
  * @throws UNAVAILABLE_SERVER; an Error for a damaged transport stream
  */

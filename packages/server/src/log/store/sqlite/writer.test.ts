@@ -72,7 +72,7 @@ test("closing completes earlier writes, ends the thread, and leaves only the dat
   assert.equal((await checkWholeLog(again)).length, 500);
 });
 
-test("after a thread's crash its writes fail, and the next one starts another thread", async (t) => {
+test("when the writer thread crashes its pending writes fail, and the next write starts a new thread", async (t) => {
   const folder = temporaryFolder(t);
   const mark = JSON.stringify(join(folder, "ended"));
   const source = `
