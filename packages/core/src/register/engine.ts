@@ -7,7 +7,15 @@ import { deadline } from "./days.ts";
 import { describeVacancies, findVacancies, stepsToEnd } from "./dead-ends.ts";
 import { checkCommitment, isTakingOver } from "./ledger/commitment.ts";
 import { longestWait, withLedgerVersions } from "./ledger/version.ts";
-import { findMissing, isConcerned, listMissing, type Missing, readSigning, type Signing } from "./needs.ts";
+import {
+  describeUnsigned,
+  findMissing,
+  isConcerned,
+  listMissing,
+  type Missing,
+  readSigning,
+  type Signing,
+} from "./needs.ts";
 import type { SealedOrder } from "./order.ts";
 import { findEarlier, findReservation, findStops, withoutUsed } from "./priority.ts";
 import { type RefusalReason, Refused, refuse, type WaitReason } from "./reasons.ts";
@@ -221,7 +229,7 @@ function refuseStranger({ rules, rule, step, signed }: Signing): never {
     .some((word) => rules.apart.includes(word) && rules.officials[word]?.includes(step.applicant));
   if (isOfficer && signed.has(step.applicant))
     refuse("OWN_REQUEST", "The applicant for a step cannot approve it as an officer. Another officer must.");
-  refuse("STRANGER", "No required approver has signed. Ask one of them to apply, or to approve first.");
+  refuse("STRANGER", describeUnsigned(rule));
 }
 
 function withReliance({ order, step, losers, takers }: Signing, record: RecordState): RecordState {

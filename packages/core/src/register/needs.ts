@@ -88,6 +88,15 @@ export function listMissing(missing: readonly Missing[], { needs }: StepRule): s
   return [...new Set(words)].join(", ");
 }
 
+/** The message for a step that no required approver has signed. It depends on the rule alone, so it reveals no record. */
+export function describeUnsigned(rule: StepRule): string {
+  const approvers = listMissing(
+    rule.needs.flat().map((as) => ({ as })),
+    rule,
+  );
+  return `No required approver has signed. One of these must approve first: ${approvers}.`;
+}
+
 /** The officer who meets each of the rule's needs, by the need's index. Two offices need two people. */
 export function findOfficers(signing: Signing): Map<Party, number> {
   const { rules, rule } = signing;

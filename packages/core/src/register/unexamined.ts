@@ -5,7 +5,7 @@
 import { deadline } from "./days.ts";
 import { checkInstrument, type Decision, findRule, orRefusal, type Question } from "./engine.ts";
 import { nobody } from "./ledger/record.ts";
-import { listMissing } from "./needs.ts";
+import { describeUnsigned, listMissing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
 import type { Hash, RecordState } from "./record.ts";
 import type { Rules, StepRule } from "./rules.ts";
@@ -21,7 +21,7 @@ export function decideUnexamined({
     const rule = findRule(rules, step);
     checkInstrument(rule, step);
     if (!rule.needs.flat().includes("applicant") || !approvals.includes(step.applicant))
-      refuse("STRANGER", "No required approver has signed. Ask one of them to apply, or to approve first.");
+      refuse("STRANGER", describeUnsigned(rule));
     const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
     if (now > until) refuse("LAPSED", "The approval period ended with approvals missing. Make the application again.");
     const missing = rule.needs.flatMap((need) => (need.includes("applicant") ? [] : need.map((as) => ({ as }))));

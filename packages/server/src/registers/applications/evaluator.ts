@@ -190,7 +190,7 @@ function waitingForOthers(asked: Question): Decision | undefined {
   const { rules, record, step, approvals, now } = asked;
   const rule = rules.steps[step.name];
   const concerned = new Set([...Object.values(rules.officials).flat(), ...(record ? partiesOn(record) : [])]);
-  const isHeard = approvals.some((one) => concerned.has(one)) || isByHeir(asked);
+  const isHeard = approvals.some((one) => concerned.has(one)) || isReportedDeath(asked);
   const outlook = isHeard && rule !== undefined ? preview(asked) : undefined;
   if (rule === undefined || outlook?.decision !== "possible") return undefined;
   const until = deadline(step.at.time, Math.max(rule.days, rule.notice), rules.holidays);
@@ -200,8 +200,10 @@ function waitingForOthers(asked: Question): Decision | undefined {
   return { decision: "wait", reason: "APPROVALS", message, missing: outlook.missing, until };
 }
 
-/** Whether an heir has applied and signed. Only officials approve an inheritance, but the heir applies for it. */
-function isByHeir({ rules, step, approvals }: Question): boolean {
-  const gains = step.change.some((one) => one.verb === "move" && one.to.party === step.applicant);
-  return rules.steps[step.name]?.ground === "death" && gains && approvals.includes(step.applicant);
+/**
+ * Whether the applicant has signed a step that follows a death. Only officials approve it, but an heir or an executor
+ * applies, and the step may know the heirs only by name. The limits for strangers still apply to it.
+ */
+function isReportedDeath({ rules, step, approvals }: Question): boolean {
+  return rules.steps[step.name]?.ground === "death" && approvals.includes(step.applicant);
 }
