@@ -13,7 +13,7 @@ import { type ImportOptions, importTable } from "../register/import.ts";
 import { addSigner, common, recordCommand, withRole } from "../register/notary.ts";
 import { addOrder } from "../register/order.ts";
 import { addOwn, writeDocument } from "../register/own.ts";
-import { addReaderKey, type ReadingOptions, readerForSigner, readerWithKey } from "../register/pass.ts";
+import { addReaderKey, type ReadingOptions, readerWithKey } from "../register/pass.ts";
 import { print } from "../register/print.ts";
 import { addRules } from "../register/rules.ts";
 import { addFind } from "../register/search.ts";
@@ -202,13 +202,8 @@ function addApplications(command: Command): void {
     )}\nWhat each step may change, and who must approve: attestry register steps <register>\n`,
   );
   addSigner(apply);
-  action<ApplyOptions & Options>(apply, async ({ output }, options, register, number, step) =>
-    applyFor(
-      [register as string, number as string, step as string],
-      await readerForSigner(register as string, options, output),
-      options,
-      output,
-    ),
+  action<ApplyOptions & Options>(apply, ({ output }, options, register, number, step) =>
+    applyFor([register as string, number as string, step as string], options, output),
   );
 
   const approve = common(command.command("approve")).argument("<application>", "its number");

@@ -32,8 +32,9 @@ import { type Output, plain } from "../terminal/output.ts";
 import { type ChangeOptions, type RecordNow, readChange } from "./change.ts";
 import { withDeclarantEntitled } from "./declarant.ts";
 import { readDocuments, storeDocuments } from "./documents.ts";
-import { openParty, openSigner, type SigningOptions } from "./pass.ts";
-import { print } from "./print.ts";
+import { withNamedHolder } from "./holder.ts";
+import { openApplicant, openParty, type SigningOptions } from "./pass.ts";
+import { print, printWarnings } from "./print.ts";
 import { type ApplicationWords, factsOf, nameLimitText, registrationCommand, requestText, wordsFor } from "./words.ts";
 
 export interface ApplyOptions extends SigningOptions, ChangeOptions {
@@ -45,20 +46,24 @@ export interface ApplyOptions extends SigningOptions, ChangeOptions {
 
 type Target = readonly [register: string, number: string, step: string];
 
-export async function applyFor(
-  target: Target,
-  client: RegisterClient,
-  options: ApplyOptions,
-  output: Output,
-): Promise<ExitCode> {
+export async function applyFor(target: Target, options: ApplyOptions, output: Output): Promise<ExitCode> {
   const [register, number, name] = target;
+  const { client, signer } = await openApplicant(register, options, output);
   const documents = options.store === true ? readDocuments(options.instrument ?? []) : [];
   // Without --key the data folder's key signs, which is the office's and not a parent's.
   const asked = { ...options, entitlesApplicant: options.key !== undefined };
-  const { state, words } = await submitApplication(target, client, asked, () => openSigner(options, output));
+  const { state, words } = await submitApplication(target, client, asked, signer);
   if (words !== undefined) {
     const code = print(state, output, words);
-    if (state.state !== "refused") await storeDocuments(client, register, state.application, documents);
+    if (state.state === "refused") return code;
+    if (state.state === "received" && documents.length > 0)
+      throw new AttestryError(
+        "POLICY_FORBIDDEN",
+        `The documents were not stored, because the application is not listed yet. Once it is: attestry register documents ${register} ${state.application} --add FILE --key KEY.pem`,
+      );
+    await storeDocuments(client, register, state.application, documents);
+    // The applicant has approved too, and can still withdraw or tell a registrar.
+    if (state.state !== "received") printWarnings(await client.application(register, state.application), output);
     return code;
   }
   output.value(state);
@@ -86,7 +91,10 @@ export async function submitApplication(
       `The register has no step "${name}". It has ${Object.keys(rules.steps).join(", ")}.`,
     );
   const found = await findRecord(client, register, number);
-  const record = options.notified === true && found.version === 0 ? asNotified(rules, rule, found) : found;
+  const record =
+    options.notified === true && found.version === 0
+      ? asNotified(rules, rule, found)
+      : await withNamedHolder(client, register, found, rule.replaces ? undefined : options.from);
   const others = await Promise.all((options.with ?? []).map((other) => client.record(register, other)));
   const cure =
     "entitle" in rules.steps ? ' For a birth that you did not declare, ask a clerk for the step "entitle".' : "";
@@ -229,7 +237,7 @@ export function printApproval({ application, step, words, facts }: Described, ou
   const unexplained = warnings.some(({ code }) => code === "IDENTITY") ? [] : words.changes;
   for (const line of [...words.changes, ...nameLimitText(application, unexplained), ...requests.map(requestText)])
     output.line(`  ${plain(line)}`);
-  for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
+  printWarnings(application, output);
 }
 
 /** @throws POLICY_FORBIDDEN if the notary has sent only a stand-in for the step */
@@ -267,7 +275,7 @@ export async function describeApplication(
     application,
     step,
     words: { ...words, ...remarksOn(rules, step) },
-    facts: factsOf(isWhole(found) ? found.fields : []),
+    facts: factsOf(application.facts ?? (isWhole(found) ? found.fields : [])),
   };
 }
 

@@ -1,9 +1,39 @@
 /** Finds the holder whom `--from` names. */
-import { AttestryError, tidyText } from "@attestry/core";
-import type { RegisterRecord } from "@attestry/core/client";
+import { AttestryError, isAttestryError, tidyText } from "@attestry/core";
+import type { RegisterClient, RegisterRecord } from "@attestry/core/client";
 import type { Holding } from "@attestry/core/register";
 import { parseShare, type Share } from "@attestry/intake";
 import { tryParty } from "./party.ts";
+
+/**
+ * Asks the notary which holder has that name, for a clerk or conveyancer who may not read the names. Returns the record
+ * with the name filled in, or unchanged if `who` is a key, or the reader may not ask.
+ * @throws USAGE if no holder has the name
+ */
+export async function withNamedHolder<T extends Pick<RegisterRecord, "number" | "holders">>(
+  client: RegisterClient,
+  register: string,
+  record: T,
+  who: string | undefined,
+): Promise<T> {
+  const { number, holders } = record;
+  const isShown = ({ name }: T["holders"][number]): boolean =>
+    name?.toLowerCase() === tidyText(who ?? "").toLowerCase();
+  if (who === undefined || tryParty(who) !== undefined || holders.some(isShown)) return record;
+  if (holders.every(({ name }) => name !== undefined)) return record;
+  const parties = await client.holdersNamed(register, number, who).catch((error: unknown) => {
+    // A notary of an earlier version does not know the request.
+    if (isAttestryError(error) && ["POLICY_FORBIDDEN", "NOT_FOUND"].includes(error.code)) return undefined;
+    throw error;
+  });
+  if (parties?.length === 0)
+    throw new AttestryError(
+      "USAGE",
+      `--from: no holder of ${number} is called "${who}". Give the first name and the surname as the register has them, or ask a registrar.`,
+    );
+  const named = holders.map((one) => (parties?.includes(one.party) ? { ...one, name: tidyText(who) } : one));
+  return { ...record, holders: named };
+}
 
 /** Finds a holder of the record by name, party id or key. */
 export function findHolder(
@@ -25,7 +55,7 @@ export function findHolder(
     const cure =
       holders.length === 1
         ? "It has only one, so leave out --from."
-        : `Give a holder's key, or one of these ids: ${ids}. A registrar can tell you who is who.`;
+        : `Give a holder's key, or one of these ids: ${ids}. A clerk or registrar can tell you who is who.`;
     throw new AttestryError("USAGE", `--from: the names of the holders of ${number} are not shown to you. ${cure}`);
   }
   const message =

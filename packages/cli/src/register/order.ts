@@ -25,7 +25,7 @@ import { checkText } from "../settings/settings.ts";
 import { type Output, plain } from "../terminal/output.ts";
 import { sign } from "./apply.ts";
 import { addSigner, common } from "./notary.ts";
-import { openSigner, readerForSigner, readerWithKey, readerWithPass, type SigningOptions } from "./pass.ts";
+import { openApplicant, openSigner, readerWithKey, readerWithPass, type SigningOptions } from "./pass.ts";
 import { print } from "./print.ts";
 import { endOfOrder } from "./until.ts";
 
@@ -75,7 +75,7 @@ async function run([register, number]: readonly [string, string], options: Optio
     );
   if (freeze.length + release.length === 0)
     return printOrder(await (await readerWithKey(options, output)).readOrder(register, number), output);
-  const client = await readerForSigner(register, options, output);
+  const { client, signer: openKey } = await openApplicant(register, options, output);
   const changes = new Map<string, readonly [name: string, change: readonly Change[]]>();
   for (const record of freeze) changes.set(record, ["freeze", [{ verb: "add", kind: "freeze" }]]);
   for (const record of release)
@@ -83,7 +83,7 @@ async function run([register, number]: readonly [string, string], options: Optio
   const instruments: string[] = [];
   for (const path of options.instrument ?? []) instruments.push(encodeHex((await hashFile(path)).digest));
   if (instruments.length === 0) throw new AttestryError("USAGE", "Give the order's text: --instrument FILE.");
-  const signer = await openSigner(options, output);
+  const signer = await openKey();
   const about: Order = {
     number,
     register,

@@ -39,16 +39,19 @@ export async function readerWithKey(options: ReadingOptions, output: Output): Pr
 }
 
 /**
- * Returns a client for commands that read and then sign. A public register needs no pass, so there the key is opened
- * only for the signature.
+ * For commands that read and then sign: a client, and the key, which is opened once. The client shows a pass if `--key`
+ * was given, or if the register is not public.
  */
-export async function readerForSigner(
+export async function openApplicant(
   register: string,
   options: ReadingOptions,
   output: Output,
-): Promise<RegisterClient> {
-  const client = reader(options);
-  return (await isPublic(client, register)) ? client : readerWithPass(options, output);
+): Promise<{ readonly client: RegisterClient; signer(): Promise<Signer> }> {
+  const anonymous = reader(options);
+  if (options.key === undefined && (await isPublic(anonymous, register)))
+    return { client: anonymous, signer: () => openSigner(options, output) };
+  const { client, signer } = await openParty(options, output);
+  return { client, signer: async () => signer };
 }
 
 async function isPublic(client: RegisterClient, register: string): Promise<boolean> {

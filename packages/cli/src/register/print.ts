@@ -32,7 +32,12 @@ export function print(state: ApplicationState, output: Output, words: Applicatio
   if (is !== "waiting" && is !== "received") return is === "refused" ? 1 : 0;
   if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${until.slice(0, 10)}`);
   const { register } = parseStep(decodeBase64Url(step));
+  if (is === "received") output.line("  It is deleted after a day unless it is listed by then.");
   if (approvals.length > 0 || is === "received")
     output.line(`  each with: attestry register approve ${plain(register)} ${application} --key KEY.pem`);
   return 0;
+}
+
+export function printWarnings({ warnings = [] }: ApplicationState, output: Output): void {
+  for (const { message } of warnings) output.line(`  ${output.style("yellow", plain(message))}`);
 }

@@ -230,6 +230,18 @@ test("a frozen title cannot be sold; the waiting sale is registered once the fre
   assert.equal(values.at(-1)?.verdict, "verified", JSON.stringify(values.at(-1)));
 });
 
+test("an official without a token names the co-owner who has died, and is warned of a share that is left", async (t) => {
+  const [home, [officer]] = [temporaryHome(t), await officers()];
+  writeFileSync(join(home, "titles.csv"), "number,holder,share\n8951,Ben Diaz,1/2\n8951,Cleo Diaz,1/2\n");
+  await register(home, "import", "land", "titles.csv");
+  const withKey = ["--key", officer, "--server", notary.url];
+  const asOfficer = (...args: string[]) => run(["register", ...args, ...withKey], { home });
+  const inherit = "apply land 8951 inherit --name Hal --share 1/4 --instrument titles.csv".split(" ");
+  assert.match((await asOfficer(...inherit, "--from", "Eva Diaz")).stderr, /no holder of 8951 is called "Eva Diaz"/);
+  assert.match((await asOfficer(...inherit, "--from", "Ben Diaz")).stdout, /1\/4 stays with the holder who has died/);
+  assert.equal((await asOfficer("find", "land", "8951")).stdout, "8951\n");
+});
+
 test("the rules and the office holders change only with the approval of the current office holders", async (t) => {
   const home = temporaryHome(t);
   const [officer, senior] = await officers();

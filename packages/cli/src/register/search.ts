@@ -6,15 +6,16 @@ import { action, type ExitCode } from "../command.ts";
 import { examples } from "../help.ts";
 import { addAdministratorOptions } from "../settings/administrator.ts";
 import { type Output, plain } from "../terminal/output.ts";
-import { common, type RegisterOptions, reader, withRole } from "./notary.ts";
+import { common, withRole } from "./notary.ts";
+import { addReaderKey, type ReadingOptions, readerWithKey } from "./pass.ts";
 
-interface FindOptions extends RegisterOptions {
+interface FindOptions extends ReadingOptions {
   readonly holder?: string;
   readonly parcel?: string;
 }
 
 export function addFind(command: Command): void {
-  const find = addAdministratorOptions(common(command.command("find")));
+  const find = addReaderKey(addAdministratorOptions(common(command.command("find"))));
   find.argument("[words...]", "a number, or words of a place, a name or a date");
   find.description("Finds records. Words find at most 50; names and dates are found only for those who may see them.");
   find.option("--holder <name>", "instead of words: all records of the holder with this whole name");
@@ -36,12 +37,13 @@ async function findRecords(register: string, text: string, options: FindOptions,
   const { holder, parcel } = options;
   if ([holder, parcel, text || undefined].filter((one) => one !== undefined).length !== 1)
     throw new AttestryError("USAGE", "Give --holder or --parcel, and not both; or give words to search for.");
+  const client = await readerWithKey(options, output);
   const found =
     text === ""
       ? (await withRole(options).find(register, holder === undefined ? { parcel: parcel ?? "" } : { holder })).map(
           (number) => ({ number, about: [] }),
         )
-      : (await whenIndexed(() => reader(options).lookUp(register, text), output)).records;
+      : (await whenIndexed(() => client.lookUp(register, text), output)).records;
   output.value({ records: found.map(({ number }) => number) });
   for (const { number, about = [] } of found) output.line(plain([number, ...about].join("  ")));
   if (found.length === 0) output.line("No records found.");

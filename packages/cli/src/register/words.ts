@@ -138,12 +138,12 @@ const nameLimits: Readonly<Record<NonNullable<ApplicationState["nameAccess"]>, s
   "after-owner":
     "The record's other names are shown once an owner has approved, so that nobody learns them by applying.",
   "after-official":
-    "The record's other names are shown once another official who decides this has approved, so that nobody learns them by applying.",
-  none: "The rules do not show you the names and values that the record has. A registrar can compare them for you.",
+    "The record's other names are shown once an owner, or another official who decides this, has approved. To see them now, add --token-file with a registrar's token.",
+  none: "The rules do not show you the names and values that the record has. To see them, add --token-file with a registrar's token, or ask a registrar to compare them.",
 };
 
 /**
- * Explains why some names are not shown to this reader; empty if all are.
+ * Explains why some names are not shown to this reader; empty if the change lacks none.
  * @param changes the lines that the reader is shown
  */
 export function nameLimitText(
@@ -152,7 +152,7 @@ export function nameLimitText(
 ): string[] {
   if (nameAccess === undefined) return ["Names are shown only to the application's parties."];
   const hasBareKey = changes.some((line) => /\b[0-9a-f]{64}\b/.test(line));
-  return nameAccess === "all" && !hasBareKey ? [] : [nameLimits[nameAccess]];
+  return hasBareKey || nameAccess === "none" ? [nameLimits[nameAccess]] : [];
 }
 
 export function requestText({ text, askedAt, answeredAt }: ApplicationRequest): string {
@@ -166,7 +166,7 @@ export function registrationCommand(record: string): string {
 }
 
 /** The values that say which land or which child a record is about. */
-export function factsOf(fields: RegisterRecord["fields"]): string[] {
+export function factsOf(fields: readonly { readonly name: string; readonly value?: string | undefined }[]): string[] {
   return ["place", "address", "name", "date-of-birth", "place-of-birth", "sex", "mother", "father", "parent"].flatMap(
     (field) => {
       const value = fields.find(({ name }) => name === field)?.value;

@@ -185,6 +185,11 @@ export interface ApplicationState {
     readonly party: string;
     readonly name: string;
   }[];
+  /** What a birth's certificate would say now; for the officials who decide the step, once another official or a party of the record has signed it */
+  readonly facts?: readonly {
+    readonly name: string;
+    readonly value: string;
+  }[];
   /** Which names in its records a party is shown while it is pending. affected: of those whose rights change. after-owner, after-official: the others follow once an owner, or an official who decides it, has signed. none: the rules show none */
   readonly nameAccess?: "all" | "affected" | "after-owner" | "after-official" | "none";
   /** On a ledger, for a new application that completes a hidden record: the hash of that record's first step, which is needed to check the commitment */

@@ -5,7 +5,7 @@
 import { encodeHex } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
-import type { Hash } from "../register/index.ts";
+import type { Hash, Party } from "../register/index.ts";
 import type { ApplicationDocument, ApplicationState, FoundRecord, UnidentifiedParties } from "./api-types.ts";
 import type { Send } from "./http.ts";
 import { getJson, postJson } from "./notary-client.ts";
@@ -27,6 +27,11 @@ export interface CaseworkClient {
    * @param isLost finds the parties with a key instead, for somebody who has lost theirs
    */
   unidentified(register: string, name: string, isLost?: boolean): Promise<UnidentifiedParties>;
+  /**
+   * The record's holders whose names have these whole words, at least two of them. For registrars, and for officials who
+   * act for people without a key and may not read names.
+   */
+  holdersNamed(register: string, number: string, name: string): Promise<readonly Party[]>;
   /** The declared births for whose registration nobody has applied, at most 100. Empty unless the caller is staff. */
   declared(register: string): Promise<{ readonly records: readonly FoundRecord[]; readonly incomplete?: boolean }>;
   /** Lists an application's documents. The list is empty for a caller who is neither a party nor an officer. */
@@ -55,6 +60,10 @@ export function createCaseworkClient(send: Send): CaseworkClient {
       getJson(send, at(register, `parties?${new URLSearchParams({ name, ...(isLost && { key: "lost" }) })}`), [
         "parties",
       ]),
+    async holdersNamed(register, number, name) {
+      const path = at(register, `records/${encodeURIComponent(number)}/holders?${new URLSearchParams({ name })}`);
+      return (await getJson<{ parties: Party[] }>(send, path, ["parties"])).parties;
+    },
     declared: (register) => getJson(send, at(register, "declared"), ["records"]),
     documents: async (register, application) =>
       (await getJson<{ documents: ApplicationDocument[] }>(send, documentsAt(register, application), ["documents"]))

@@ -101,7 +101,7 @@ export {
   type RegisteredStep,
 } from "./registered.ts";
 export { createReplay, type Replay } from "./replay.ts";
-export { isRepresented, mayNameTaker } from "./representation.ts";
+export { isRepresented, mayNameTaker, representingOffices } from "./representation.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
 export { birthRules } from "./rules/births.ts";
 export { courtOrderRules } from "./rules/court-orders.ts";

@@ -6,12 +6,18 @@
 import type { Missing, Signing } from "./needs.ts";
 import { refuse } from "./reasons.ts";
 import { isByName } from "./record.ts";
-import type { StepRule } from "./rules.ts";
+import type { Rules, StepRule } from "./rules.ts";
 import { partiesIn } from "./verbs.ts";
 
 /** Whether somebody acts in this step for the parties that are known only by name. */
 export function isRepresented({ ground, replaces, checks }: StepRule): boolean {
   return ground !== undefined && !replaces && checks.includes("by name");
+}
+
+/** The offices that take part in the steps in which somebody acts for parties without a key. */
+export function representingOffices({ steps, officials }: Rules): string[] {
+  const needs = Object.values(steps).flatMap((rule) => (isRepresented(rule) ? rule.needs.flat() : []));
+  return [...new Set(needs)].filter((word) => word in officials);
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationDocument, ApplicationState } from "@attestry/core/client";
-import type { Hash } from "@attestry/core/register";
+import type { Hash, Party } from "@attestry/core/register";
 import {
   addNote,
   checkTakesNotes,
@@ -22,6 +22,7 @@ import type { Application } from "./state/application.ts";
 import { noApplication, type RegisterContext } from "./state/context.ts";
 import { type Relation, relationTo } from "./view/application.ts";
 import { listDeclared } from "./view/declared.ts";
+import { findNamedHolders } from "./view/named-holders.ts";
 import type { SearchResult } from "./view/queries.ts";
 import { type Shown, viewFor } from "./view/view.ts";
 
@@ -42,6 +43,8 @@ export interface Casework {
    * @throws POLICY_FORBIDDEN unless the viewer may see whole records
    */
   unidentified(register: string, name: string, viewer: Viewer, isLost?: boolean): Promise<Shown<Unidentified>>;
+  /** The record's holders who have that name. @throws POLICY_FORBIDDEN, NOT_FOUND */
+  holdersNamed(register: string, number: string, name: string, viewer: Viewer): Promise<Party[]>;
   /** Lists the declared births that have no pending application. Empty for those who may not see the whole register. */
   declared(register: string, viewer: Viewer): Promise<SearchResult>;
   /** Lists the application's documents. Empty if the viewer is neither a party nor an officer. */
@@ -82,6 +85,8 @@ export function createCasework(context: RegisterContext, vault: DocumentVault): 
   return {
     unidentified: async (register, name, viewer, isLost = false) =>
       viewFor(context, register, viewer).everything(() => findUnidentified(context, rulesOf(register), name, isLost)),
+    holdersNamed: async (register, number, name, viewer) =>
+      findNamedHolders(context, viewFor(context, register, viewer), number, name),
     declared: async (register, viewer) => listDeclared(context, viewFor(context, register, viewer)),
     documents: async (about) => list(about, (await find(about))[0]),
     async addDocument(about, content, name) {

@@ -27,6 +27,8 @@ function describeNext(props: NextProps, language: string): string {
   const { name, reason, missing = [], requests = [] } = application;
   if (reason === undefined) return terms.next.ledger;
   const needs = rules?.steps[name]?.needs ?? [];
+  if (reason === "STRANGER" && needs.length > 0)
+    return terms.next.first(needs.map((need) => officesText(terms, need, language)).join("; "));
   const endings = missing.map((one) => rules && stepsToEnd(rules, one));
   const steps = [...new Set(endings.flatMap((some) => some ?? []))].map((step) => `“${say(terms.steps, step)}”`);
   const approvals = missing.filter((_, at) => endings[at] === undefined);

@@ -32,6 +32,7 @@ export function Warnings({ terms, register, warnings, until, code: own }: Warnin
                 </a>
               </>
             ))}
+            {code === "DUPLICATE" && records.length === 0 && <> {terms.askWhich}</>}
             {code === "IDENTITY" && own !== undefined && <> {terms.compareCode(own)}</>}
             {code === "RUNS_OUT" && until !== undefined && (
               <>

@@ -37,9 +37,9 @@ export const words = {
     "after-owner":
       "The other names are shown once an owner has approved, so that nobody can learn them just by applying. If an owner must approve, you can wait for that.",
     "after-official":
-      "The other names are shown once an official who decides this, other than you, has approved. That way nobody can learn them just by applying. You can wait for that.",
+      "The other names are shown once an owner, or an official who decides this other than you, has approved. That way nobody can learn them just by applying. You can wait for that. A registrar who signs in sees them now.",
     affected: "You see only the names of those whose rights change.",
-    none: "The register’s rules do not show you the names and details that this record already has. A registrar can compare them for you.",
+    none: "The register’s rules do not show you the names and details that this record already has. A registrar who signs in sees them, and can compare them for you.",
     all: "For some people the register has no name to show you. Ask the applicant who they are before you approve.",
   },
   documents: {
@@ -184,6 +184,14 @@ export const words = {
     move: "Who gives, who receives",
     dead: "Who has died",
     own: "Whose place do you take?",
+    byName: {
+      label: "Which owner is it?",
+      hint: "The first name and the surname, as on the paper",
+      go: "Find this owner",
+      one: "That owner is now chosen below.",
+      none: "No owner has this name. Check the spelling, or ask a registrar.",
+      several: "Several owners have this name. Write all of it, or ask a registrar.",
+    },
     from: "Share of",
     nobody: "Choose",
     share: "How much of the whole",

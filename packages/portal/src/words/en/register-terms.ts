@@ -23,6 +23,7 @@ export const terms = {
   /** The grounds on which somebody may act for people without a passkey. */
   grounds: { "signed paper": "a signed paper", "power of attorney": "a power of attorney" },
   choices: { female: "Female", male: "Male", other: "Other", unknown: "Not recorded" },
+  askWhich: "A registrar can see which record that is.",
   compareCode: (code: string): string =>
     `“Your passkey” on their own device must show a code that begins with ${code}.`,
   handOver: {
@@ -326,6 +327,7 @@ export const terms = {
   },
   next: {
     approvals: (people: string): string => `Still to approve: ${people}.`,
+    first: (people: string): string => `It counts once one of these has approved: ${people}.`,
     ending: (steps: string): string => `The office must first settle an entry in the record, with ${steps}.`,
     vacant: (offices: string): string =>
       `Nobody can give this approval: ${offices}. Nobody fills two offices, or one for their own application. An administrator must appoint somebody, or a party must apply instead.`,

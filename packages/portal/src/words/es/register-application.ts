@@ -37,9 +37,9 @@ export const words: typeof en = {
     "after-owner":
       "Los demás nombres se muestran cuando un titular haya aprobado, para que nadie los averigüe con solo presentar una solicitud. Si debe aprobar un titular, puede esperar a que lo haga.",
     "after-official":
-      "Los demás nombres se muestran cuando haya aprobado un funcionario que decide el caso y que no sea usted. Así nadie los averigua con solo presentar una solicitud. Puede esperar hasta entonces.",
+      "Los demás nombres se muestran cuando haya aprobado un titular, o un funcionario que decide el caso y que no sea usted. Así nadie los averigua con solo presentar una solicitud. Puede esperar hasta entonces. Un registrador que inicie sesión los ve ya.",
     affected: "Solo ve los nombres de aquellos cuyos derechos cambian.",
-    none: "Las reglas del registro no le muestran los nombres y datos que ya constan en esta inscripción. Un registrador puede cotejarlos por usted.",
+    none: "Las reglas del registro no le muestran los nombres y datos que ya constan en esta inscripción. Un registrador que inicie sesión los ve y puede cotejarlos por usted.",
     all: "De algunas personas el registro no tiene un nombre que mostrarle. Pregunte al solicitante quiénes son antes de aprobar.",
   },
   documents: {
@@ -187,6 +187,14 @@ export const words: typeof en = {
     move: "Quién da, quién recibe",
     dead: "Quién ha muerto",
     own: "¿El lugar de quién ocupa?",
+    byName: {
+      label: "¿De qué titular se trata?",
+      hint: "El nombre y el apellido, como constan en el documento",
+      go: "Buscar a este titular",
+      one: "Ese titular queda elegido abajo.",
+      none: "Ningún titular tiene este nombre. Revise cómo se escribe o consulte a un registrador.",
+      several: "Varios titulares tienen este nombre. Escríbalo completo o consulte a un registrador.",
+    },
     from: "Parte de",
     nobody: "Elija",
     share: "Cuánto del total",

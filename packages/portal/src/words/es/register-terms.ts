@@ -21,6 +21,7 @@ export const terms: typeof en = {
   },
   grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
   choices: { female: "Femenino", male: "Masculino", other: "Otro", unknown: "No consta" },
+  askWhich: "Un registrador puede ver de qué inscripción se trata.",
   compareCode: (code) =>
     `En su propio dispositivo, «Su llave de acceso» debe mostrar un código que empieza por ${code}.`,
   handOver: {
@@ -323,6 +324,7 @@ export const terms: typeof en = {
   },
   next: {
     approvals: (people) => `Falta que apruebe: ${people}.`,
+    first: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
     ending: (steps) => `Antes, la oficina debe resolver un asiento de la inscripción, con ${steps}.`,
     vacant: (offices) =>
       `Nadie puede dar esta aprobación: ${offices}. Nadie actúa en dos cargos, ni en uno para su propia solicitud. Un administrador debe nombrar a alguien, o debe solicitarlo una parte.`,

@@ -65,6 +65,7 @@ export const routeLimits: Readonly<Record<Group | PostGroup, RouteLimit>> = {
       ...get(
         `${register}/own-records`,
         `${register}/declared`,
+        `${register}/records/:number/holders`,
         `${register}/news`,
         `${register}/feed.atom`,
         `${register}/records/:number/feed.atom`,

@@ -4,14 +4,14 @@
  */
 import { encodeBase64Url } from "@attestry/core";
 import type { ApplicationState, ApplicationSummary } from "@attestry/core/client";
-import type { Decision, Missing, Party, Rules } from "@attestry/core/register";
+import { type Decision, isDeclared, type Missing, type Party, type Rules } from "@attestry/core/register";
 import { isoTime } from "../../system/iso-time.ts";
 import { type Application, isDecided } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import type { Outcome } from "./advance.ts";
 import { signedBy, signersOf } from "./approvals.ts";
 import { createEvaluator } from "./evaluator.ts";
-import { findWarnings, type WarningCode } from "./warnings.ts";
+import { findDuplicates, findWarnings, type WarningCode } from "./warnings.ts";
 
 /** The fields that do not depend on the current time. */
 function stateOf({ number, record, time, state, message, step, bytes, approvals }: Application): ApplicationState {
@@ -48,7 +48,8 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
   const evaluator = createEvaluator(context, rules);
   return async (application, warnings = []) => {
     const state = stateOf(application);
-    if (isDecided(application)) return state;
+    if (isDecided(application))
+      return warnings.includes("DUPLICATE") ? { ...state, ...(await warnOfDeclared(context, application)) } : state;
     const { step } = application;
     const decision = await evaluator.ask(step, signedBy(application.approvals));
     const isHeldBack = application.state === "received" && decision.decision === "wait";
@@ -78,6 +79,22 @@ export function createDescriber(context: ReadContext, rules: Rules): Describe {
       ),
     };
   };
+}
+
+/**
+ * A clerk's one signature can accept a declaration, with no chance to be warned before. So the declaration keeps its
+ * warning of a duplicate until the next step on the record.
+ */
+async function warnOfDeclared(
+  { reader, rules, secrets }: ReadContext,
+  { register, number, state, step }: Application,
+): Promise<Pick<ApplicationSummary, "warnings">> {
+  const rule = rules.current(register).rules.steps[step.name];
+  if (state !== "registered" || !isDeclared({ register, state: rule?.to ?? "" })) return {};
+  const [record] = await reader.readIntact(register, [step.record]);
+  if (record?.version !== step.version + 1) return {};
+  const warnings = await findDuplicates({ application: number, step, reader, secrets }, record);
+  return warnings.length === 0 ? {} : { warnings };
 }
 
 /** Whether an approval is missing that this party can give. */

@@ -6,6 +6,8 @@ import { type Change, encodeStep, fieldDigest } from "@attestry/core/register";
 import { clientOf, hashOf, person, startRegister } from "../../../test-kit/register.ts";
 import { countyAt } from "../../../test-kit/registers/county.ts";
 
+const unnamed = "It looks like another record. A registrar can see which.";
+
 test("a child who may be registered already is pointed out, until somebody has decided", async (t) => {
   const { server, registrar, administrator, anybody } = await startRegister(t);
   const [parent, clerk, officer] = [person(), person(), person()];
@@ -28,15 +30,15 @@ test("a child who may be registered already is pointed out, until somebody has d
     const change: Change[] = [{ verb: "open", holders: [] }, ...set];
     const draft = encodeStep({ ...about, change, applicant: parent.party, at: { number: 0, time: 0 } });
     const lodged = await anybody.apply("births", draft, values);
+    const seenByClerk = async () => (await clientOf(server, clerk).application("births", lodged.application)).warnings;
+    assert.equal(await seenByClerk(), undefined, "an application that is not in the log confirms no guess");
     await anybody.approve("births", lodged.application, await parent.sign(hashOf(lodged)));
     const { warnings = [] } = await registrar.application("births", lodged.application);
     assert.equal((await clientOf(server, parent).application("births", lodged.application)).warnings, undefined);
-    const seenBy = async (who: typeof clerk) =>
-      (await clientOf(server, who).application("births", lodged.application)).warnings;
     assert.deepEqual(
-      [await seenBy(clerk), await seenBy(officer)],
-      [undefined, undefined],
-      "they may not see the values",
+      await seenByClerk(),
+      warnings.length === 0 ? undefined : [{ code: "DUPLICATE", message: unnamed }],
+      "the clerk is warned, but may not see which record it is",
     );
     last = lodged;
     return warnings.flatMap(({ code, records: alike = [] }) => (code === "DUPLICATE" ? alike : []));
@@ -49,7 +51,7 @@ test("a child who may be registered already is pointed out, until somebody has d
   const { warnings = [] } = await clientOf(server, officer).application("births", application);
   assert.deepEqual(
     warnings.filter(({ code }) => code === "DUPLICATE"),
-    [{ code: "DUPLICATE", message: "It looks like another record. A registrar can see which." }],
+    [{ code: "DUPLICATE", message: unnamed }],
   );
   assert.deepEqual(
     await declare("B4", { name: "Ana Moreau", mother: "Ida Okafor", "date-of-birth": "2026-03-03" }),

@@ -1,4 +1,5 @@
 /** Warnings to check before approving an application. They are advisory: people decide. */
+import { encodeHex } from "@attestry/core";
 import type { ApplicationWarning } from "@attestry/core/client";
 import {
   charges,
@@ -10,6 +11,7 @@ import {
   sharesKept,
   valuesIn,
 } from "@attestry/core/register";
+import { isPersonalField } from "../fields/likeness.ts";
 import type { ReadContext } from "../state/context.ts";
 
 export type WarningCode = ApplicationWarning["code"];
@@ -111,11 +113,35 @@ function contentOf({ record, name, change }: Step): string {
 }
 
 /** Warns of possible duplicates, but only for steps that change the record's state, not for each later certificate. */
-async function likenessWarnings({ rules, step, read, reader }: Warned): Promise<ApplicationWarning[]> {
+async function likenessWarnings(asked: Warned): Promise<ApplicationWarning[]> {
+  const { rules, step, read } = asked;
   const record = await read(step.record);
   const to = rules.steps[step.name]?.to;
-  if (rules.held.length > 0 || to === undefined || to === record?.state) return [];
-  const records = await reader.findAlike(step.register, step.record, step.at.number);
+  return rules.held.length > 0 || to === undefined || to === record?.state ? [] : findDuplicates(asked, record);
+}
+
+/**
+ * The warning that a record may exist already. Brothers and sisters share both parents, so a name or a date of birth
+ * must be among the values in common.
+ * @param record the step's record, if it exists
+ */
+export async function findDuplicates(
+  { application, step, reader, secrets }: Pick<Warned, "application" | "step" | "reader" | "secrets">,
+  record: RecordState | undefined,
+): Promise<ApplicationWarning[]> {
+  const { register } = step;
+  const numbers = await reader.findAlike(register, step.record, application);
+  if (numbers.length === 0) return [];
+  const [alike, opener] = await Promise.all([reader.readIntact(register, numbers), secrets()]);
+  const keysOf = async (fields: RecordState["fields"]): Promise<Set<string>> => {
+    const digests = fields.flatMap(({ name, digest }) => (isPersonalField(name) ? digest : []));
+    const opened = await opener.open(digests, { register, number: application });
+    const values = digests.flatMap((digest) => opened(digest)?.value ?? []);
+    return new Set(values.map((value) => encodeHex(opener.lookUpOf(value))));
+  };
+  const own = await keysOf([...(record?.fields ?? []), ...valuesIn(step.change)]);
+  const records: string[] = [];
+  for (const { number, fields } of alike) if (!own.isDisjointFrom(await keysOf(fields))) records.push(number);
   return records.length === 0 ? [] : [{ code: "DUPLICATE", message: `It looks like ${records.join(", ")}.`, records }];
 }
 

@@ -5,6 +5,7 @@
 import { AttestryError, defaultSubject, sealPdf, sha256 } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import {
+  type Grants,
   isCertifyStep,
   type Party,
   partiesOf,
@@ -23,6 +24,9 @@ import { checkCurrentOnLedger } from "../records/ledger-check.ts";
 import type { ReadContext, RegisterContext } from "../state/context.ts";
 import type { HistoryStep } from "../state/history.ts";
 import { checkInForce, type IssueExtractOptions } from "./extracts.ts";
+
+/** The grants for the fields that a certificate prints. */
+export const certifiedFields: Grants = ["name", ...Object.keys(birthWords.en.facts)].map((field) => `field ${field}`);
 
 /** The step by which an official certified a record. */
 export interface Certification {
@@ -89,9 +93,7 @@ export async function issueCertificate(
   const { register, number, version } = stored;
   const { rules } = context.rules.current(register);
   checkInForce(rules, stored);
-  const printed = ["name", ...Object.keys(birthWords.en.facts)];
-  const grants = ["state", ...printed.map((field) => `field ${field}`)];
-  const record: RegisterRecord = await describeRecord(context, stored, grants);
+  const record: RegisterRecord = await describeRecord(context, stored, ["state", ...certifiedFields]);
   const now = context.now();
   const room = roomAfter(extractLink(base, record, language));
   const { fragment, digest } = await signPaper(paperFactsOf(record, now), context.issuer.signer, room);

@@ -11,6 +11,11 @@ export function isLikenessField(name: string): boolean {
   return alike.has(name);
 }
 
+/** Of these values, the ones that brothers and sisters do not usually share. */
+export function isPersonalField(name: string): boolean {
+  return name === "name" || name === "date-of-birth";
+}
+
 /** Records with holders or parcels have no such values, since one person may hold many records. */
 export function likenessOf({ holders, parcels, fields }: RecordState): RecordState["fields"] {
   return holders.length + parcels.length > 0 ? [] : fields.filter(({ name }) => isLikenessField(name));

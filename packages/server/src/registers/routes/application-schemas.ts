@@ -166,6 +166,12 @@ export const applicationSchema: TSchema = resource("ApplicationState", "An appli
       description: "The names in its records; for its parties, once an owner has signed it",
     }),
   ),
+  facts: Type.Optional(
+    Type.Array(Type.Object({ name: Type.String(), value: Type.String() }), {
+      description:
+        "What a birth's certificate would say now; for the officials who decide the step, once another official or a party of the record has signed it",
+    }),
+  ),
   nameAccess: Type.Optional(
     Type.String({
       enum: ["all", "affected", "after-owner", "after-official", "none"],

@@ -14,7 +14,9 @@ import {
   hash,
   name,
   positive,
+  type RecordParams,
   type RegisterParams,
+  recordParams,
   registerParams,
   strict,
   text,
@@ -106,6 +108,22 @@ export async function addRegisterCasework(
         accountOf(request),
         request.query.key === "lost",
       ),
+  });
+
+  app.get<{ Params: RecordParams; Querystring: { name: string } }>("/v1/registers/:register/records/:number/holders", {
+    schema: {
+      tags,
+      summary: "Find which of a record's holders has a name",
+      description:
+        "For registrars, auditors, and officials who show a pass and act for people without a key. It takes at least two whole words of a name, and shows no name.",
+      params: recordParams,
+      querystring: Type.Object({ name: text }, strict),
+      response: { 200: Type.Object({ parties: Type.Array(hash), behind }), ...failures },
+    },
+    async handler(request) {
+      const [{ register, number }, viewer] = [request.params, await viewerOf(registers, request)];
+      return { parties: await casework.holdersNamed(register, number, request.query.name, viewer) };
+    },
   });
 
   app.get<{ Params: RegisterParams }>("/v1/registers/:register/declared", {

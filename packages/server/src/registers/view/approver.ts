@@ -14,27 +14,26 @@ import { signersOf } from "../applications/approvals.ts";
 import type { DocumentAccess } from "../applications/documents.ts";
 import type { WarningCode } from "../applications/warnings.ts";
 import { readRights } from "../audience/damage.ts";
-import { isBackedBy, isExaminer, isOfficial, isRecordParty, ownGrants } from "../audience/grants.ts";
+import { isBackedBy, isExaminer, isRecordParty, ownGrants } from "../audience/grants.ts";
 import type { Viewer } from "../audience/viewer.ts";
+import { certifiedFields } from "../extracts/certificates.ts";
+import { describeRecord } from "../records/describe.ts";
 import { openGivenNames } from "../records/given-names.ts";
 import { openTexts } from "../records/texts.ts";
-import { type Application, isDecided } from "../state/application.ts";
+import { type Application, isDecided, isPending } from "../state/application.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
 import type { DocumentNote } from "../store.ts";
 import type { Relation } from "./application.ts";
 
-export function warningsFor(rules: Rules, { step, approvals }: Application, relation: Relation): WarningCode[] {
+export function warningsFor(rules: Rules, { step, state }: Application, relation: Relation): WarningCode[] {
   const { viewer, grants, isParty, isWithheld } = relation;
   const isStaff = viewer.roles.length > 0 && isGranted(ownGrants(rules, viewer), "application");
   const examines = isStaff || isExaminer(rules, viewer, step);
-  const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
   const concerns: Readonly<Record<WarningCode, boolean>> = {
-    // Otherwise an official who may not see values could confirm guesses about them, by lodging applications.
-    DUPLICATE:
-      examines &&
-      isGranted(grants, "application") &&
-      (isGranted(grants, "field") || isOfficial(rules, { parties: others })),
+    // An official who may not see values could confirm guesses about them by lodging applications. So they are warned
+    // only once the application is in the log, where each guess stays visible to the office.
+    DUPLICATE: examines && isGranted(grants, "application") && (isGranted(grants, "field") || state !== "received"),
     // These warnings name other applications, or reveal something about a value, so only examiners get them.
     REPEATED: examines && isGranted(grants, "application"),
     LATE: examines && isGranted(grants, "application"),
@@ -58,11 +57,13 @@ export async function showNames(
   rules: Rules,
   application: Application,
   { viewer, grants, isParty }: Relation,
-): Promise<Pick<ApplicationState, "names" | "nameAccess">> {
+): Promise<Pick<ApplicationState, "names" | "nameAccess" | "facts">> {
   const { step, approvals } = application;
   const seesAll = isGranted(grants, "names");
   if (isDecided(application) || !(isParty || seesAll)) return {};
   const mayKnow = isParty && coversDecisions(grants) && isGranted(rules.visibility.applicationParties, "names");
+  const facts = mayKnow ? await showBirthFacts(context, rules, application, viewer) : undefined;
+  if (facts !== undefined) return { facts, nameAccess: "all" };
   if (!mayKnow || rules.held.length === 0) return { nameAccess: seesAll || step.version === 0 ? "all" : "none" };
   const closed = step.change.flatMap((one) => (one.verb === "close" && one.record) || []);
   const records = (await readRights(context, rules, step)).filter(({ number }) =>
@@ -75,7 +76,9 @@ export async function showNames(
     examines || holders.some(({ party }) => signers.includes(party) || viewer.parties.includes(party));
   // A ground, such as a checked identity or a death, replaces the owner's approval once an examiner has accepted it.
   const hasGround = rules.steps[step.name]?.ground !== undefined;
-  const isGrounded = hasGround && isExaminer(rules, { parties: signers }, step);
+  // The first examiner needs the names in order to accept it, and gets them once the application is in the log.
+  const acceptors = isPending(application) ? [...signers, ...viewer.parties] : signers;
+  const isGrounded = hasGround && isExaminer(rules, { parties: acceptors }, step);
   const named = isGrounded ? partiesIn(step.change) : [];
   const lists = records
     .filter((record) => isGrounded || showsAll(record) || isRecordParty(viewer, [record]))
@@ -90,6 +93,25 @@ export async function showNames(
   const awaited = hasGround || isExaminer(rules, viewer, step) ? "after-official" : "after-owner";
   const limited = isGrounded && !isExaminer(rules, viewer, step) ? "affected" : awaited;
   return { ...(names.length > 0 && { names }), nameAccess: seesAll || records.every(showsAll) ? "all" : limited };
+}
+
+/**
+ * What a birth's certificate would say, for an official who decides a pending step on it. Another official or a party of
+ * the record must have signed the step, so that no official can read births alone by lodging applications.
+ */
+async function showBirthFacts(
+  context: ReadContext,
+  rules: Rules,
+  application: Application,
+  viewer: Viewer,
+): Promise<ApplicationState["facts"]> {
+  const { step, approvals } = application;
+  if (step.register !== "births" || !isPending(application) || !isExaminer(rules, viewer, step)) return undefined;
+  const record = await context.reader.readRecord(step.register, step.record);
+  const others = signersOf(approvals).filter((party) => !viewer.parties.includes(party));
+  if (record === undefined || !isBackedBy(rules, others, step, [record])) return undefined;
+  const { fields } = await describeRecord(context, record, certifiedFields);
+  return fields.flatMap(({ name, value }) => (value === undefined ? [] : { name, value }));
 }
 
 /** Adds what a title's parties know anyway: their own names, and for an owner those of the lenders. */

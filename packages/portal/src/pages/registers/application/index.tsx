@@ -193,15 +193,13 @@ function Shown({ words, shown, heading, onChanged }: ShownProps): VNode {
         <Declared terms={terms} only={record.number} />
       )}
       {application.state === "registered" && isForOthers(step) && <Freezes terms={terms} links={record?.links} />}
-      {isOpen && (
-        <Warnings
-          terms={terms}
-          register={step.register}
-          warnings={application.warnings ?? []}
-          until={application.until}
-          code={shortCode(step.applicant)}
-        />
-      )}
+      <Warnings
+        terms={terms}
+        register={step.register}
+        warnings={application.warnings ?? []}
+        until={application.until}
+        code={shortCode(step.applicant)}
+      />
       <Requests words={words.requests} requests={application.requests ?? []} />
       <Objections
         {...telling}

@@ -23,7 +23,12 @@ export async function loadApplication(register: string, number: number): Promise
   const others = step.change.flatMap((change) =>
     change.verb === "close" && change.record !== undefined ? [findRecord(register, change.record)] : [],
   );
-  const [record, ...joined] = await Promise.all([findRecord(register, step.record), ...others]);
+  const [found, ...joined] = await Promise.all([findRecord(register, step.record), ...others]);
+  const withFact = (field: RegisterRecord["fields"][number]): typeof field => ({
+    ...application.facts?.find(({ name }) => name === field.name),
+    ...field,
+  });
+  const record = found && { ...found, fields: found.fields.map(withFact) };
   return { application, step, rules, record, joined: joined.flatMap((one) => one ?? []) };
 }
 

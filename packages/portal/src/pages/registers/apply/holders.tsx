@@ -1,17 +1,19 @@
 /** Form parts for shares: who gives one to whom, and who holds a new record. */
-import { isRepresented, mayNameTaker } from "@attestry/core/register";
+import { isRepresented, mayNameTaker, representingOffices } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import type { ApplicationWords } from "../context.ts";
 import { say } from "../terms.ts";
 import { describeUnnamed } from "../who.tsx";
+import { ByName } from "./by-name.tsx";
 import { type HolderTyped, nobody } from "./draft.ts";
 import { takerOf } from "./options.ts";
 import type { PartProps, PartWithPeopleProps } from "./part.ts";
 import { PersonFields } from "./person.tsx";
 import { readParty, readShare } from "./typed.ts";
 
-export function MovePart({ words, form, people, draft, own, wrong, change }: PartWithPeopleProps): VNode {
+export function MovePart(props: PartWithPeopleProps): VNode {
+  const { words, form, rules, record, people, draft, own, wrong, change } = props;
   const { terms } = words;
   const apply = mayNameTaker(form.rule)
     ? { ...words.apply, codeHint: words.apply.codeHintForRepresented }
@@ -20,9 +22,19 @@ export function MovePart({ words, form, people, draft, own, wrong, change }: Par
   const giver = draft.from === "" ? undefined : form.givers[Number(draft.from)];
   const choose = (from: string): void =>
     change({ from, share: from === "" ? "" : (form.givers[Number(from)]?.share ?? "") });
+  const represents = representingOffices(rules).some((office) => rules.officials[office]?.includes(own ?? ""));
+  const unnamed = record?.holders.filter(({ name }) => name === undefined) ?? [];
   return (
     <section aria-labelledby="share">
       <h2 id="share">{taker === "survivors" ? apply.dead : taker === "applicant" ? apply.own : apply.move}</h2>
+      {represents && record && unnamed.length > 1 && (
+        <ByName
+          words={words}
+          register={rules.register}
+          record={record.number}
+          onFound={(found) => choose(String(form.givers.findIndex(({ party }) => party === found)))}
+        />
+      )}
       <ChoiceField
         id="from"
         label={apply.from}

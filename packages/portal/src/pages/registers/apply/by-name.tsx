@@ -1,0 +1,41 @@
+/** Lets a clerk or conveyancer, who may not read the owners' names, choose an owner by the name on the signed paper. */
+import type { Party } from "@attestry/core/register";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../../parts/failure.tsx";
+import { TextField } from "../../../parts/field.tsx";
+import { useAction } from "../../../use-action.ts";
+import { registers } from "../api.ts";
+import type { ApplicationWords } from "../context.ts";
+import { currentPass, signPass } from "../pass.ts";
+
+export interface ByNameProps {
+  readonly words: ApplicationWords;
+  readonly register: string;
+  readonly record: string;
+  onFound(party: Party): void;
+}
+
+export function ByName({ words, register, record, onFound }: ByNameProps): VNode {
+  const { busy, error, run } = useAction();
+  const [name, setName] = useState("");
+  const [outcome, setOutcome] = useState<"none" | "one" | "several">();
+  const { byName } = words.apply;
+  const find = (): Promise<boolean> =>
+    run(async () => {
+      if (currentPass() === undefined) await signPass();
+      const [party, other] = await registers.holdersNamed(register, record, name.trim());
+      setOutcome(party === undefined ? "none" : other === undefined ? "one" : "several");
+      if (party !== undefined && other === undefined) onFound(party);
+    });
+  return (
+    <div>
+      <TextField id="from-name" label={byName.label} hint={byName.hint} value={name} onInput={setName} />
+      {error && <Failure words={words.terms.passkey} error={error} />}
+      <button type="button" class="usa-button usa-button--outline" disabled={busy || name.trim() === ""} onClick={find}>
+        {byName.go}
+      </button>
+      <p role="status">{outcome && byName[outcome]}</p>
+    </div>
+  );
+}

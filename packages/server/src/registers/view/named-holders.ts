@@ -1,0 +1,38 @@
+/**
+ * Tells an official who acts for people without a key which of a title's owners has signed the paper in front of them.
+ * It confirms a name that they type, and shows none.
+ */
+import { AttestryError } from "@attestry/core";
+import { isGranted, type Party, representingOffices } from "@attestry/core/register";
+import { holdsOffice } from "../audience/grants.ts";
+import { wordsOf } from "../fields/words.ts";
+import { openGivenNames } from "../records/given-names.ts";
+import { noRecord, type ReadContext } from "../state/context.ts";
+import type { View } from "./view.ts";
+
+/**
+ * The holders whose names have these words. They must be whole words, and two unless the name has only one, so that a
+ * name cannot be guessed piece by piece.
+ * @throws POLICY_FORBIDDEN, NOT_FOUND
+ */
+export async function findNamedHolders(
+  context: ReadContext,
+  view: View,
+  number: string,
+  name: string,
+): Promise<Party[]> {
+  const { rules, viewer, grants } = view;
+  const represents = representingOffices(rules).some((office) => holdsOffice(rules, viewer, office));
+  if (!isGranted(grants, "names") && !(represents && isGranted(grants, "holders")))
+    throw new AttestryError(
+      "POLICY_FORBIDDEN",
+      "Only registrars, and officials who act for people without a key, can find a holder by name.",
+    );
+  const record = await view.readRecord(number);
+  if (record === undefined || (await view.found(record)) === undefined) throw noRecord(rules.register, number);
+  const [names, typed] = [await openGivenNames(context, record, []), new Set(wordsOf(name))];
+  return [...new Set(record.holders.map(({ party }) => party))].filter((party) => {
+    const words = new Set(wordsOf(names.get(party) ?? ""));
+    return words.size > 0 && typed.size >= Math.min(2, words.size) && typed.isSubsetOf(words);
+  });
+}
