@@ -1,0 +1,71 @@
+/**
+ * Registers the records of an import while later ones are still being decided. So the threads that sign and store have
+ * work at the same time as the main thread.
+ */
+import { encodeHex, sha256 } from "@attestry/core";
+import { encodeRegisteredStep, signApproval } from "@attestry/core/register";
+import type { NewStep } from "../state/changes.ts";
+import type { Transaction } from "../state/context.ts";
+import type { Opened } from "./opener.ts";
+
+/** Called before each commit with the number of its records. If it rejects, neither these nor later ones are opened. */
+export type Announce = (count: number) => Promise<void>;
+
+type Writing = Pick<Transaction, "issuer" | "now" | "registerSteps">;
+
+/** Records that go into the log together. A commit rewrites whole pages of the indexes, so larger ones cost less. */
+const commitLength = 1000;
+/** One commit can be signed while the second is stored as pending and the third enters the log. */
+const mostUnfinished = 3;
+
+/**
+ * Commits start in the order of the records, and none starts after one has failed. Even after an error, this ends only
+ * when no commit is running, since the transaction's lock is released then.
+ * @throws the errors of `decided`, `announce` and `RegisterWriter.registerSteps`
+ */
+export async function registerOpened(
+  tx: Writing,
+  register: string,
+  decided: AsyncIterable<readonly Opened[]>,
+  announce?: Announce,
+): Promise<void> {
+  const commits: Promise<void>[] = [];
+  const errors: unknown[] = [];
+  let previousReady: Promise<unknown> = Promise.resolve();
+
+  async function commit(opened: readonly Opened[]): Promise<void> {
+    const signing = Promise.all(opened.map((one) => approve(tx, register, one)));
+    const announcing = previousReady.then(() => (errors.length === 0 ? announce?.(opened.length) : undefined));
+    const ready = Promise.all([signing, announcing]);
+    previousReady = ready;
+    const [steps] = await ready;
+    if (errors.length > 0) return;
+    await tx.registerSteps(steps, opened.flatMap(({ secrets }) => secrets)); // biome-ignore format: one line
+  }
+
+  try {
+    for await (const opened of inCommits(decided)) {
+      await commits.at(-mostUnfinished);
+      if (errors.length > 0) break;
+      commits.push(commit(opened).catch((error: unknown) => void errors.push(error)));
+    }
+  } finally {
+    await Promise.all(commits);
+  }
+  if (errors.length > 0) throw errors[0];
+}
+
+async function* inCommits(decided: AsyncIterable<readonly Opened[]>): AsyncGenerator<Opened[]> {
+  const waiting: Opened[] = [];
+  for await (const some of decided) {
+    waiting.push(...some);
+    while (waiting.length >= commitLength) yield waiting.splice(0, commitLength);
+  }
+  if (waiting.length > 0) yield waiting;
+}
+
+async function approve({ issuer, now }: Writing, register: string, { step, number, after }: Opened): Promise<NewStep> {
+  const approval = await signApproval(encodeHex(sha256(step)), issuer.signer);
+  const body = encodeRegisteredStep({ step, approvals: [approval], orders: [], entered: now() });
+  return { register, number, body, after };
+}
