@@ -59,11 +59,21 @@ export async function importTable(
   const { mapping, isProposed } = chooseMapping(table, named, hasHolders);
   if (isProposed && !dryRun) throw noMapping(table, hasHolders, [register, path], options);
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
-  const plan = await planImport(read, mapping, { hasHolders, expected, decimal: decimalMark(options.decimal), crs });
+  const planning = await planImport(read, mapping, {
+    hasHolders,
+    expected,
+    decimal: decimalMark(options.decimal),
+    crs,
+  });
   const progress = createProgress(dryRun ? "Looking" : "Importing", !output.json, "records");
-  progress.setTotal(plan.records.length, 0);
-  const sending = { source, dryRun, onSent: progress.addFiles };
-  const done = await sendRecords(client, register, plan, sending).finally(progress.end);
+  let shown = 0;
+  const onSent = (sent: number, total: number): void => {
+    progress.setTotal(total, 0);
+    progress.addFiles(sent - shown);
+    shown = sent;
+  };
+  const sending = sendRecords(client, register, planning, { source, dryRun, onSent });
+  const { plan, outcome: done } = await sending.finally(progress.end);
   const { leftOut, warnings, notes } = plan;
   const accepted = dryRun ? acceptedOf(plan, done) : [];
   const seen = dryRun && { dryRun, table: describe(table), mapping: mappingJson(mapping), records: accepted };

@@ -3,9 +3,10 @@
  * degrees.
  */
 import { AttestryError } from "@attestry/core";
+import type { Row } from "../table/csv.ts";
 import type { Table } from "../table/table.ts";
 import type { Conversion } from "./coordinates.ts";
-import { isInDegrees, type Polygon, readShape, writePolygons } from "./polygons.ts";
+import { isInDegrees, namedSystemOf, type Polygon, readShape, writePolygons } from "./polygons.ts";
 
 /** The `crs` value for coordinates in meters on an office's own grid. Such coordinates are not converted. */
 const localGrid = "local";
@@ -19,43 +20,69 @@ export interface OutlineColumn {
   numberOf(cells: readonly string[]): string;
 }
 
-/** Rows with an unreadable outline are added to the table's `faults`. @throws USAGE */
-export async function convertOutlines(table: Table, { column, crs, numberOf }: OutlineColumn): Promise<Table> {
+/**
+ * Returns the table with `converted`. Whatever refuses the whole file is found here, before any record is sent.
+ * @throws USAGE
+ */
+export async function convertOutlines(table: Table, options: OutlineColumn): Promise<Table> {
+  const { column, crs, numberOf } = options;
+  const conversions = await loadConversions(table, options);
   const faults = new Map(table.faults);
-  const conversions = new Map<string, Conversion>();
-  const notes = new Set(table.notes);
 
-  async function convert(cell: string, row: number): Promise<string> {
+  function convert({ row, cells }: Row): string {
+    const cell = cells[column]?.trim() ?? "";
     const shape = readShape(cell);
     if (shape.kind === "unreadable") faults.set(row, shape.why);
     if (shape.kind !== "area") return table.crs !== undefined && !degrees.test(table.crs) ? "" : cell;
-    const system = crs ?? shape.crs ?? table.crs;
-    if (system === undefined || system === localGrid || degrees.test(system)) {
-      if (system !== localGrid && !isInDegrees(shape.polygons)) throw notInDegrees(row, shape.polygons);
+    const conversion = conversions.get(crs ?? shape.crs ?? table.crs);
+    if (conversion === undefined)
       return /^\{\s*"(?!type":"GeometryCollection)/.test(cell) ? cell : writePolygons(shape.polygons);
-    }
-    const conversion = conversions.get(system) ?? (await (await import("./coordinates.ts")).conversionFrom(system));
-    conversions.set(system, conversion);
-    if (conversion.lacksShift) notes.add(noShift);
     const polygons = shape.polygons.map((rings) => rings.map((ring) => ring.map(conversion.convert)));
     if (!isInDegrees(polygons)) faults.set(row, "its outline lies outside the coordinate system; check --crs");
     return writePolygons(polygons);
   }
 
-  const byNumber = new Map<string, string[]>();
-  for (const row of table.rows) {
-    const outline = await convert(row.cells[column]?.trim() ?? "", row.row);
-    const known = byNumber.get(numberOf(row.cells));
-    if (outline === "" || known?.includes(outline) || numberOf(row.cells) === "") continue;
-    if (known === undefined) byNumber.set(numberOf(row.cells), [outline]);
-    else known.push(outline);
+  const byNumber = Map.groupBy(table.rows, ({ cells }) => numberOf(cells));
+  const joined = new Map<string, string>();
+
+  function outlineOf(number: string): string {
+    const outlines = new Set(byNumber.get(number)?.map(convert));
+    outlines.delete("");
+    return outlines.size === 0 ? "" : joinOutlines([...outlines]);
   }
-  const joined = new Map([...byNumber].map(([number, outlines]) => [number, joinOutlines(outlines)]));
-  const rows = table.rows.map((row) => ({
-    ...row,
-    cells: Object.assign([...row.cells], { [column]: joined.get(numberOf(row.cells)) ?? "" }),
-  }));
-  return { ...table, rows, faults, notes: [...notes] };
+
+  function converted({ cells }: Row): string[] {
+    const number = numberOf(cells);
+    const outline = number === "" ? "" : (joined.get(number) ?? outlineOf(number));
+    joined.set(number, outline);
+    return Object.assign([...cells], { [column]: outline });
+  }
+
+  const lacksShift = [...conversions.values()].some((conversion) => conversion.lacksShift);
+  return { ...table, converted, faults, notes: [...new Set(table.notes), ...(lacksShift ? [noShift] : [])] };
+}
+
+/**
+ * The conversions that the outlines need, by their coordinate systems.
+ * @throws USAGE for an unknown system, or an outline that should be in degrees and is not
+ */
+async function loadConversions(
+  table: Table,
+  { column, crs }: OutlineColumn,
+): Promise<ReadonlyMap<string | undefined, Conversion>> {
+  const conversions = new Map<string | undefined, Conversion>();
+  const isReady = (system: string | undefined): boolean => system === localGrid || conversions.has(system);
+  for (const { row, cells } of table.rows) {
+    const cell = cells[column]?.trim() ?? "";
+    if (isReady(crs ?? namedSystemOf(cell) ?? table.crs)) continue;
+    const shape = readShape(cell);
+    if (shape.kind !== "area") continue;
+    const system = crs ?? shape.crs ?? table.crs;
+    if (system !== undefined && !degrees.test(system))
+      conversions.set(system, await (await import("./coordinates.ts")).conversionFrom(system));
+    else if (!isInDegrees(shape.polygons)) throw notInDegrees(row, shape.polygons);
+  }
+  return conversions;
 }
 
 /** A title of several parcels has one outline of several polygons. */

@@ -20,22 +20,24 @@ type Box = [west: number, south: number, east: number, north: number];
 
 /**
  * Each outline is reported at most once for overlapping, together with one earlier outline that it overlaps.
+ * It yields a list, mostly empty, after each small piece of work, so that the caller can do other things in between.
  * @param given is read one at a time. An outline without polygons has no faults.
  */
-export function findFaults(given: Iterable<readonly Polygon[]>): Fault[] {
+export function* findFaults(given: Iterable<readonly Polygon[]>): Generator<Fault[]> {
   const drawn: { readonly at: number; readonly polygons: readonly Rings[] }[] = [];
   let [count, inDegrees] = [0, false];
   for (const polygons of given) {
     if (drawn.length === 0) inDegrees = isInDegrees(polygons);
     if (polygons.length > 0) drawn.push({ at: count, polygons: polygons.map((rings) => rings.map(flatten)) });
     count += 1;
+    yield [];
   }
-  if (drawn.length === 0) return [];
+  if (drawn.length === 0) return;
   const index = new Flatbush(drawn.length);
   for (const { polygons } of drawn) index.add(...boxOf(polygons));
   index.finish();
   const perY = inDegrees ? metersPerDegree : 1;
-  return drawn.flatMap(({ at, polygons }, place): Fault[] => {
+  for (const [place, { at, polygons }] of drawn.entries()) {
     const [west, south, east, north] = boxOf(polygons);
     const perX = inDegrees ? perY * Math.cos((south * Math.PI) / 180) : 1;
     const inMeters = (x: number, y: number): Point => [(x - west) * perX, (y - south) * perY];
@@ -47,11 +49,11 @@ export function findFaults(given: Iterable<readonly Polygon[]>): Fault[] {
       .sort((a, b) => a - b)
       .map((one) => drawn[one] as (typeof drawn)[number])
       .find((one) => overlap(own, edgesOf(one.polygons, inMeters)));
-    return [
+    yield [
       ...(parts.some((edges) => anyCross(edges, edges, tolerance.crossed)) ? [{ code: "crossed", at } as const] : []),
       ...(other === undefined ? [] : [{ code: "overlap", at, other: other.at } as const]),
     ];
-  });
+  }
 }
 
 function flatten(ring: readonly Point[]): number[] {

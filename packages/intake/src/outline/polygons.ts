@@ -10,11 +10,17 @@ export type Shape =
   | { readonly kind: "other" }
   | { readonly kind: "unreadable"; readonly why: string };
 
-const wellKnown = /^(?:SRID=(\d+);)?\s*(MULTI)?POLYGON\s*(?:ZM?|M)?\s*(\(.*|EMPTY)$/is;
+const wellKnown = /^(?:SRID=\d+;)?\s*(MULTI)?POLYGON\s*(?:ZM?|M)?\s*(\(.*|EMPTY)$/is;
 const curved = /^(SRID=\d+;|\{"type":")?\s*(CurvePolygon|MultiSurface)/i;
 
 export function isWellKnownText(cell: string): boolean {
   return wellKnown.test(cell) || curved.test(cell);
+}
+
+/** The coordinate system that well-known text names at its start. */
+export function namedSystemOf(cell: string): string | undefined {
+  const code = /^SRID=(\d+);/i.exec(cell)?.[1];
+  return Number(code) > 0 ? `EPSG:${code}` : undefined;
 }
 
 export function readShape(cell: string): Shape {
@@ -23,12 +29,12 @@ export function readShape(cell: string): Shape {
       kind: "unreadable",
       why: "its outline has arcs; convert them to lines, as ogr2ogr -nlt CONVERT_TO_LINEAR does",
     };
-  const [, code, multi, body] = wellKnown.exec(cell) ?? [];
+  const [, multi, body] = wellKnown.exec(cell) ?? [];
   if (body === undefined && !/^\{\s*"/.test(cell)) return { kind: "other" };
   try {
     const polygons = body === undefined ? polygonsOf(JSON.parse(cell)) : readBody(body, multi !== undefined);
     if (polygons.length === 0) return { kind: "other" };
-    return { kind: "area", polygons: polygons.map(checkPolygon), crs: Number(code) > 0 ? `EPSG:${code}` : undefined };
+    return { kind: "area", polygons: polygons.map(checkPolygon), crs: namedSystemOf(cell) };
   } catch {
     return { kind: "unreadable", why: "its outline is cut off, or is not made of closed rings of points" };
   }

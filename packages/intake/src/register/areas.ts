@@ -71,9 +71,9 @@ function inferUnit(
     return { why: `its area may have its unit in "${unitColumn}"; add to the mapping "areaUnit": "${unitColumn}"` };
   const outline = text(mapping.fields?.["outline"] ?? mapping.fields?.["geometry"]);
   const step = Math.ceil(table.rows.length / sampleLength);
-  const sample = table.rows.flatMap(({ cells }, at) => {
-    const value = at % step === 0 && isBareNumber(area(cells)) && parseNumber(area(cells), mark ?? ".");
-    return value ? [{ value, drawn: drawnArea(outline(cells)) }] : [];
+  const sample = table.rows.flatMap((row, at) => {
+    const value = at % step === 0 && isBareNumber(area(row.cells)) && parseNumber(area(row.cells), mark ?? ".");
+    return value ? [{ value, drawn: drawnArea(outline(table.converted?.(row) ?? row.cells)) }] : [];
   });
   const measured = sample.filter(({ drawn }) => drawn > 0);
   const fits = (unit: string): boolean =>

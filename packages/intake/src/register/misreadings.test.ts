@@ -2,9 +2,10 @@
 // mapping needs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import { mappingJson, parseMapping } from "./mapping.ts";
-import { chooseMapping, type Plan, planImport } from "./plan.ts";
+import { chooseMapping, type Plan } from "./plan.ts";
 
 /**
  * Plans an import as a user of the command would: saves the dry run's mapping, adds these lines to it, and reads it
@@ -14,7 +15,7 @@ async function plan(text: string, lines = "", hasHolders = true): Promise<Plan> 
   const table = readTable(new TextEncoder().encode(text), { wanted: [] });
   const { mapping } = chooseMapping(table, undefined, hasHolders);
   const saved = JSON.stringify({ ...mappingJson(mapping), ...JSON.parse(`{${lines}}`) });
-  return planImport({ table, unowned: [] }, parseMapping(saved, "saved"), { hasHolders });
+  return wholePlan({ table, unowned: [] }, parseMapping(saved, "saved"), { hasHolders });
 }
 
 /** The first record's holders, or why the first row is refused. */

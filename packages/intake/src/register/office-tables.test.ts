@@ -2,12 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { gatherRecords } from "../../test-kit/whole.ts";
 import { readTable } from "../table/table.ts";
 import { decodeCell, encodeCell } from "./cell.ts";
 import { dayOrderOf, parseDay } from "./dates.ts";
 import { decimalMarkOf, parseArea } from "./numbers.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";
-import { type Gathered, type GatherOptions, gatherRecords } from "./records.ts";
+import type { Gathered } from "./records.ts";
+import type { GatherOptions } from "./row-reader.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 

@@ -6,16 +6,9 @@ import { test } from "node:test";
 import { parseRules, shippedRules } from "@attestry/core/register";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/sqlite.ts";
+import { wholePlan } from "../../test-kit/whole.ts";
 import { readShape } from "../outline/polygons.ts";
-import {
-  chooseMapping,
-  type FileOptions,
-  type Plan,
-  type PlanOptions,
-  planImport,
-  planOptionsOf,
-  readFiles,
-} from "./plan.ts";
+import { chooseMapping, type FileOptions, type Plan, type PlanOptions, planOptionsOf, readFiles } from "./plan.ts";
 
 const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, "../../samples", name));
 
@@ -24,7 +17,7 @@ async function plan(
   options: Partial<FileOptions> & Partial<PlanOptions> = {},
 ): Promise<Plan> {
   const read = await readFiles(typeof file === "string" ? strToU8(file) : file, { ...options, openDatabase });
-  return planImport(read, chooseMapping(read.table, options.mapping, true).mapping, { ...options, hasHolders: true });
+  return wholePlan(read, chooseMapping(read.table, options.mapping, true).mapping, { ...options, hasHolders: true });
 }
 
 /** Each ring's corners, to about ten centimeters, whichever way it runs. */
@@ -238,7 +231,7 @@ test("a birth without a date is imported with a warning, also under rules that c
   const read = await readFiles(strToU8("number,name,DOB\nB1,Al,2020-03-14\nB2,Bo,"), { openDatabase });
   const { mapping } = chooseMapping(read.table, undefined, false);
   for (const fields of [rules.fields, {}]) {
-    const { records, warnings } = await planImport(read, mapping, planOptionsOf({ ...rules, fields }));
+    const { records, warnings } = await wholePlan(read, mapping, planOptionsOf({ ...rules, fields }));
     assert.deepEqual(
       [records.length, warnings],
       [2, [{ code: "no-value", row: 3, number: "B2", other: "date-of-birth" }]],
@@ -254,7 +247,7 @@ test("a birth that is in the file twice gets a warning, and a twin does not", as
     "B4,Ana Díaz,2021-03-14",
   ];
   const read = await readFiles(strToU8(["number,name,DOB", ...rows].join("\n")), { openDatabase });
-  const { warnings } = await planImport(read, chooseMapping(read.table, undefined, false).mapping, {
+  const { warnings } = await wholePlan(read, chooseMapping(read.table, undefined, false).mapping, {
     hasHolders: false,
   });
   assert.deepEqual(warnings, [{ code: "duplicate", row: 4, number: "B3", other: "B1" }]);

@@ -11,7 +11,7 @@ import { columnsOf, headOf, type Mapping, readerOf, usual } from "./mapping.ts";
 import type { DecimalMark } from "./numbers.ts";
 import { ownMapping } from "./own-table.ts";
 import { proposeMapping, usualMapping } from "./propose-mapping.ts";
-import { type Gathered, type GatheredRecord, gatherRecords } from "./records.ts";
+import { type Gathered, type GatheredRecord, startGathering } from "./records.ts";
 
 export interface FileOptions extends Omit<OpenOptions, "wanted"> {
   readonly mapping?: Mapping | undefined;
@@ -79,33 +79,47 @@ export function planOptionsOf({ register, held, fields }: Rules): Pick<PlanOptio
   };
 }
 
-/** @throws USAGE */
-export async function planImport(read: Joined, mapping: Mapping, options: PlanOptions): Promise<Plan> {
+/** A plan that is made in small steps, so that its first records can be sent while the others are still being read. */
+export interface Planning {
+  /** The most records that the plan can have. */
+  readonly total: number;
+  /** Each step yields the records that it has completed, which are often none. The last one returns the whole plan. */
+  readonly steps: Generator<readonly GatheredRecord[], Plan>;
+}
+
+/** @throws USAGE; the steps refuse only rows, never the whole table */
+export async function planImport(read: Joined, mapping: Mapping, options: PlanOptions): Promise<Planning> {
   const field = ["outline", "geometry"].find((name) => mapping.fields?.[name] !== undefined);
   const head = field === undefined || mapping.isOwn ? "" : headOf(mapping.fields?.[field]);
   const column = head === "" ? -1 : read.table.columns.findIndex((name) => isSameName(name, head));
   const numberOf = readerOf(read.table, mapping.number) ?? String;
   const table = column < 0 ? read.table : await convertOutlines(read.table, { column, crs: options.crs, numberOf });
-  const { doubtful, notes, ...gathered } = gatherRecords(table, mapping, options);
+  const gathering = startGathering(table, mapping, options);
   const taken = columnsOf(mapping);
-  return {
-    ...gathered,
-    warnings: [
-      ...doubtful.map((row) => ({ code: "doubtful-name" as const, ...row })),
-      ...(field === undefined ? [] : checkOutlines(gathered.records, field, column >= 0)),
-      ...findMissingValues(gathered.records, options.expected ?? []),
-      ...(options.hasHolders ? [] : findDuplicates(gathered.records)),
-      ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
-    ],
-    notes: [
-      ...(table.notes ?? []),
-      ...notes,
-      ...firstOfCentury(gathered.records),
-      ...(options.hasHolders ? addressNotes(table, mapping) : []),
-      ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
-    ],
-    leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
-  };
+
+  function* steps(): Planning["steps"] {
+    const { doubtful, notes, ...gathered } = yield* gathering.steps;
+    return {
+      ...gathered,
+      warnings: [
+        ...doubtful.map((row) => ({ code: "doubtful-name" as const, ...row })),
+        ...(field === undefined ? [] : yield* checkOutlines(gathered.records, field, column >= 0)),
+        ...findMissingValues(gathered.records, options.expected ?? []),
+        ...(options.hasHolders ? [] : findDuplicates(gathered.records)),
+        ...read.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
+      ],
+      notes: [
+        ...(table.notes ?? []),
+        ...notes,
+        ...firstOfCentury(gathered.records),
+        ...(options.hasHolders ? addressNotes(table, mapping) : []),
+        ...(hasBareAmounts(gathered) && !mapping.isOwn ? [bareAmounts] : []),
+      ],
+      leftOut: table.columns.filter((name) => name !== "" && !taken.some((one) => isSameName(one, name))),
+    };
+  }
+
+  return { total: gathering.total, steps: steps() };
 }
 
 const bareAmounts =
@@ -153,7 +167,11 @@ function findDuplicates(records: readonly GatheredRecord[]): ImportWarning[] {
   });
 }
 
-function checkOutlines(records: readonly GatheredRecord[], field: string, isExpected: boolean): ImportWarning[] {
+function* checkOutlines(
+  records: readonly GatheredRecord[],
+  field: string,
+  isExpected: boolean,
+): Generator<[], ImportWarning[]> {
   const about = (at: number) => ({ row: records[at]?.rows[0] ?? 0, number: records[at]?.record.number ?? "" });
   const blank: ImportWarning[] = [];
   function* readOutlines(): Generator<readonly Polygon[]> {
@@ -163,10 +181,11 @@ function checkOutlines(records: readonly GatheredRecord[], field: string, isExpe
       yield shape.kind === "area" ? shape.polygons : [];
     }
   }
-  const faults = findFaults(readOutlines()).map(({ code, at, other }) => ({
-    code,
-    ...about(at),
-    ...(other !== undefined && { other: about(other).number }),
-  }));
+  const faults: ImportWarning[] = [];
+  for (const found of findFaults(readOutlines())) {
+    for (const { code, at, other } of found)
+      faults.push({ code, ...about(at), ...(other !== undefined && { other: about(other).number }) });
+    yield [];
+  }
   return [...faults, ...blank];
 }

@@ -1,34 +1,9 @@
 /** Builds records from a table's rows: rows with the same number are the holders of one record. */
-import { tidyText } from "@attestry/core";
-import type { OldEntry, OldRecord } from "@attestry/core/client";
-import { parseMoney } from "@attestry/core/register";
-import type { Row } from "../table/csv.ts";
-import { surplusOf, type Table } from "../table/table.ts";
-import { parcelReader } from "./areas.ts";
-import { holdersReader } from "./holder-columns.ts";
-import { isPlaceholder, whyNoName } from "./holder-names.ts";
-import {
-  asDays,
-  type Mapping,
-  type Read,
-  readerOf,
-  type Source,
-  type TextOf,
-  Unreadable,
-  unanswered,
-} from "./mapping.ts";
+import type { OldRecord } from "@attestry/core/client";
+import type { Table } from "../table/table.ts";
+import type { Mapping } from "./mapping.ts";
 import { mergeRows, type ReadRow } from "./merge-rows.ts";
-import { moneyProblems } from "./money.ts";
-import { isNo, withoutMarkers } from "./no-value.ts";
-import type { DecimalMark } from "./numbers.ts";
-import { findOpenColumns } from "./open-columns.ts";
-
-/** A row that cannot be imported. */
-export interface RefusedRow {
-  readonly row: number;
-  readonly number?: string;
-  readonly why: string;
-}
+import { type GatherOptions, longest, type RefusedRow, rowReader } from "./row-reader.ts";
 
 export interface GatheredRecord {
   readonly rows: readonly number[];
@@ -47,197 +22,70 @@ interface Remarks {
   readonly notes: readonly string[];
 }
 
-/** The notary's length limits, in characters. */
-const longest = { number: 128, field: 65_536 };
-
-export interface GatherOptions {
-  /** Whether records of the register have holders. */
-  readonly hasHolders?: boolean | undefined;
-  /** The decimal mark. Default: inferred from the table. */
-  readonly decimal?: DecimalMark | undefined;
+export interface Gathering {
+  /** How many record numbers the table has, including those of records that will be refused. */
+  readonly total: number;
+  /** Each step reads one row, and yields the records that are complete with it, in the order of their first rows. */
+  readonly steps: Generator<GatheredRecord[], Gathered & Remarks>;
 }
 
-/** @throws USAGE for a column that the table does not have */
-export function gatherRecords(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathered & Remarks {
-  const { read, notes } = rowReader(table, mapping, options);
-  const refused: RefusedRow[] = [];
-  const byNumber = new Map<string, ReadRow[]>();
+/** @throws USAGE for a column that the table does not have; the steps do not throw it */
+export function startGathering(table: Table, mapping: Mapping, options: GatherOptions = {}): Gathering {
+  const { read, numberOf, notes } = rowReader(table, mapping, options);
+  const lastRows = new Map<string, number>();
+  for (const [at, { cells }] of table.rows.entries()) lastRows.set(numberOf(cells), at);
+  const records: GatheredRecord[] = [];
+  const [refusedRows, refusedRecords]: [RefusedRow[], RefusedRow[]] = [[], []];
+  const doubtful: { row: number; number: string }[] = [];
+  const unfinished = new Map<string, ReadRow[]>();
+  const numbers: string[] = []; // in the order of their first readable rows
   const broken = new Map<string, number>(); // the first row of a record that cannot be imported
-  for (const row of table.rows) {
-    const result = read(row);
-    const { number } = result;
+
+  function add(result: ReadRow | RefusedRow): void {
     if ("why" in result) {
-      refused.push(result);
-      if (number !== undefined && !broken.has(number)) broken.set(number, row.row);
+      refusedRows.push(result);
+      if (result.number !== undefined && !broken.has(result.number)) broken.set(result.number, result.row);
     } else {
-      const rows = byNumber.get(result.number);
-      if (rows === undefined) byNumber.set(result.number, [result]);
-      else rows.push(result);
+      const rows = unfinished.get(result.number);
+      if (rows !== undefined) rows.push(result);
+      else {
+        unfinished.set(result.number, [result]);
+        numbers.push(result.number);
+      }
     }
   }
-  const records: GatheredRecord[] = [];
-  const doubtful: { row: number; number: string }[] = [];
-  for (const [number, rows] of byNumber) {
+
+  function finish(number: string): void {
+    const rows = unfinished.get(number) as ReadRow[];
+    unfinished.delete(number);
     const other = broken.get(number);
     const why = other === undefined ? undefined : `row ${other} belongs to the same record and cannot be imported`;
     const record = why ?? mergeRows(rows, mapping.isOwn === true, options.hasHolders !== false);
     const checked = typeof record === "string" ? record : (findLarge(record) ?? record);
-    if (typeof checked === "string") refused.push(...rows.map(({ row }) => ({ row, number, why: checked })));
+    if (typeof checked === "string") refusedRecords.push(...rows.map(({ row }) => ({ row, number, why: checked })));
     else {
       records.push({ rows: rows.map(({ row }) => row), record: checked });
       for (const { row, wasInDoubt } of rows) if (wasInDoubt) doubtful.push({ row, number });
     }
   }
-  return { records, refused, doubtful, notes };
+
+  function* steps(): Gathering["steps"] {
+    const isComplete = (number: string | undefined, at: number): boolean =>
+      number !== undefined && (lastRows.get(number) as number) <= at;
+    let finished = 0;
+    for (const [at, row] of table.rows.entries()) {
+      const before = records.length;
+      add(read(row));
+      for (; isComplete(numbers[finished], at); finished++) finish(numbers[finished] as string);
+      yield records.slice(before);
+    }
+    return { records, refused: [...refusedRows, ...refusedRecords], doubtful, notes };
+  }
+
+  return { total: lastRows.size, steps: steps() };
 }
 
 function findLarge({ fields = {} }: OldRecord): string | undefined {
   const [name] = Object.entries(fields).find(([, value]) => value.length > longest.field) ?? [];
   return name && `its ${name} is longer than ${longest.field} characters`;
-}
-
-const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
-
-const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
-
-const total =
-  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$|^\D+ (sub)?totals?:?$/i;
-
-/** What reports and database tools print between or below the rows: "Page 1 of 3", "(4 rows affected)", "Total 2020". */
-const footer =
-  /^(\(?\d+ (rows?|records?)(\(s\))?( affected| selected)?\)?\.?|(page|seite|página) \d+ (of|von|de) \d+|(sub|grand )?total \d{4}|(source|quelle|fuente): .*)$/i;
-
-function rowReader(
-  table: Table,
-  mapping: Mapping,
-  { hasHolders = true, decimal }: GatherOptions,
-): { read(row: Row): ReadRow | RefusedRow; readonly notes: readonly string[] } {
-  const text = (source: Source | undefined): Read => {
-    const read = readerOf(table, source);
-    return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
-  };
-  const number = text(mapping.number);
-  const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
-  const state = stateReader(text, mapping);
-  const said = mapping.isOwn ? text : withoutMarkers(text);
-  const holders = holdersReader(table, said, mapping, hasHolders);
-  const parcel = parcelReader(table, text, mapping, decimal);
-  const open = findOpenColumns(table, mapping, hasHolders);
-  const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
-  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
-    name,
-    (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
-  ]);
-  const surplus = surplusOf(table);
-  const isHeading = (cells: readonly string[]): boolean =>
-    table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
-  const read = ({ row, cells }: Row): ReadRow | RefusedRow => {
-    const named = number(cells);
-    if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
-    if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
-    if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
-    if (footer.test(named) && !mapping.isOwn) return { row, why: `it is a footer ("${named}"), not a record` };
-    if (table.columns.length > 1 && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named) && !hasHolders && isAlone(cells))
-      return { row, why: `it has only the text "${named}", as a heading or a footer does` };
-    if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
-    if (/^\d([.,]\d+)?E\+\d+$/.test(named))
-      return {
-        row,
-        why: `a spreadsheet has shortened its number to ${named}: format the column as text, then write it again`,
-      };
-    if (named.length > longest.number) return { row, why: `its number is longer than ${longest.number} characters` };
-    try {
-      const fault = surplus(cells) ?? table.faults?.get(row);
-      if (fault !== undefined) throw new Unreadable(fault);
-      const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
-      if (question !== undefined) throw new Unreadable(question);
-      const values = fields.map(([name, get]) => [name, get(cells)] as const);
-      const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
-      if (sum !== undefined && !mapping.isOwn)
-        throw new Unreadable(`it is a row of totals ("${sum[1]}"), not a record`);
-      const { careOf, ...held } = holders(cells);
-      return {
-        row,
-        number: named,
-        state: state(cells),
-        ...held,
-        hasShare: mapping.share !== undefined,
-        parcel: parcel.read(cells, named),
-        entry: entry(cells),
-        fields: Object.fromEntries([["care of", careOf], ...values].filter(([, value]) => value !== "")),
-      };
-    } catch (error) {
-      if (error instanceof Unreadable) return { row, number: named, why: error.message };
-      throw error;
-    }
-  };
-  return { read, notes: parcel.notes };
-}
-
-function isAlone(cells: readonly string[]): boolean {
-  return cells.filter((cell) => cell.trim() !== "").length === 1;
-}
-
-/** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */
-function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
-  const read = text(state);
-  if (inForce === undefined) return read;
-  return (cells) => {
-    if (inForce.some((one) => one.toLowerCase() === read(cells).toLowerCase())) return "";
-    throw new Unreadable(`its state "${read(cells)}" is not among the mapping's "inForce"`);
-  };
-}
-
-/** Removes control characters and terminal color codes. Tabs and line feeds stay, for addresses. */
-function withoutControls(text: string): string {
-  if (!/[\u0000-\u001f\u007f]/.test(text)) return text;
-  return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
-}
-
-function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
-  const [kind, name, key, amount, currency, until, words] = [
-    mapping.entry,
-    mapping.entryHolder,
-    mapping.entryKey,
-    mapping.amount,
-    mapping.currency,
-    mapping.until,
-    mapping.text,
-  ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
-  return (cells) => {
-    const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
-    const why = holder === "" || mapping.isOwn ? undefined : whyNoEntryHolder(holder);
-    if (why !== undefined) throw new Unreadable(`its entry's holder "${holder}" ${why}`);
-    const about = { name: holder, key: key(cells), until: until(cells), text: words(cells) };
-    const [what, sum] = [kind(cells), amount(cells)];
-    const isNone =
-      (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
-    // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
-    if (what === "" && !isNone)
-      throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
-    if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
-    const said = Object.entries(about).filter(([, one]) => one !== "");
-    return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
-  };
-}
-
-function whyNoEntryHolder(name: string): string | undefined {
-  if (/[;|]/.test(name)) return "seems to be several; give each entry a row";
-  return isPlaceholder(name) || /^[yx]$/i.test(name) ? "names nobody; write the name" : whyNoName(name);
-}
-
-/**
- * Tables that Attestry wrote have amounts in minor units, such as cents; other tables have amounts as people write
- * them.
- */
-function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
-  if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
-    return { amount: Number(sum), ...(currency !== "" && { currency }) };
-  const money = parseMoney(sum, currency === unanswered ? "" : currency);
-  if (typeof money === "object") return money;
-  if (money === "currency")
-    throw new Unreadable(
-      `the amount "${sum}" ${moneyProblems[money]}, or put into the mapping "currency": {"text": "USD"}`,
-    );
-  throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`);
 }

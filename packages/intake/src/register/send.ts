@@ -1,10 +1,15 @@
-/** Sends an import's records to the notary, in batches. */
+/** Sends an import's records to the notary, in batches. While the notary works on one, the next are prepared. */
 import type { RegisterClient } from "@attestry/core/client";
-import type { Gathered, GatheredRecord, RefusedRow } from "./records.ts";
+import { pause } from "@attestry/core/retry";
+import type { Plan, Planning } from "./plan.ts";
+import type { Gathered, GatheredRecord } from "./records.ts";
+import type { RefusedRow } from "./row-reader.ts";
 
 /** The most records in one request, and the most characters that they may have together. */
 const batchLength = 4000;
 const batchSize = 4_000_000;
+/** Steps of planning between two looks at the running request: some milliseconds of work. */
+const stepsAtOnce = 200;
 
 export interface Outcome {
   readonly imported: number;
@@ -17,28 +22,65 @@ export interface SendOptions {
   /** SHA-256 of the file. */
   readonly source: string;
   readonly dryRun: boolean;
-  /** Called with the number of records in each batch that was answered. */
-  onSent(count: number): void;
+  /**
+   * Called before the first batch and after each answer.
+   * @param total may shrink, as long as rows are still being read and refused
+   */
+  onSent(sent: number, total: number): void;
 }
 
-/** @throws as `RegisterClient.importRecords`; earlier batches stay imported */
+/**
+ * Sends a batch only after the previous one was answered, so records keep their order and nothing follows a failure.
+ * @throws as `RegisterClient.importRecords`; earlier batches stay imported
+ */
 export async function sendRecords(
-  client: RegisterClient,
+  client: Pick<RegisterClient, "importRecords">,
   register: string,
-  gathered: Gathered,
+  { total, steps }: Planning,
   { source, dryRun, onSent }: SendOptions,
-): Promise<Outcome> {
-  const done = { imported: 0, unchanged: 0, refused: [...gathered.refused] };
-  for (const batch of batchesOf(gathered.records)) {
-    const answer = await client.importRecords(register, { source, dryRun, records: batch.map(({ record }) => record) });
-    done.imported += answer.imported;
-    done.unchanged += answer.unchanged;
-    for (const { at, number, why } of answer.refused)
-      for (const row of batch[at]?.rows ?? []) done.refused.push({ row, number, why });
-    onSent(batch.length);
+): Promise<{ readonly plan: Plan; readonly outcome: Outcome }> {
+  const batches = createBatches();
+  let plan: Plan | undefined;
+
+  function advance(): void {
+    const next = steps.next();
+    if (next.done) plan = next.value;
+    else for (const one of next.value) batches.add(one);
   }
-  done.refused.sort((a, b) => a.row - b.row);
-  return done;
+
+  function nextBatch(): readonly GatheredRecord[] {
+    while (plan === undefined && !batches.hasFull()) advance();
+    return batches.take();
+  }
+
+  async function advanceDuring(request: Promise<unknown>): Promise<void> {
+    let isRunning = true;
+    void Promise.allSettled([request]).then(() => {
+      isRunning = false;
+    });
+    for (await pause(0); isRunning && plan === undefined; await pause(0))
+      for (let step = 0; step < stepsAtOnce && plan === undefined; step++) advance();
+  }
+
+  let [sent, imported, unchanged] = [0, 0, 0];
+  const refused: RefusedRow[] = [];
+  for (;;) {
+    const batch = nextBatch();
+    onSent(sent, plan?.records.length ?? total);
+    if (plan !== undefined && batch.length === 0)
+      return {
+        plan,
+        outcome: { imported, unchanged, refused: [...plan.refused, ...refused].sort((a, b) => a.row - b.row) },
+      };
+    const request = client.importRecords(register, { source, dryRun, records: batch.map(({ record }) => record) });
+    await advanceDuring(request);
+    const answer = await request;
+    sent += batch.length;
+    imported += answer.imported;
+    unchanged += answer.unchanged;
+    for (const { at, number, why } of answer.refused)
+      for (const row of batch[at]?.rows ?? []) refused.push({ row, number, why });
+  }
 }
 
 /** The records that the notary did not refuse. */
@@ -56,16 +98,27 @@ export function sampleOf(records: readonly GatheredRecord[]): GatheredRecord[] {
   return [...kinds.values()].flatMap((some) => some.slice(0, 3)).sort((a, b) => (a.rows[0] ?? 0) - (b.rows[0] ?? 0));
 }
 
-function* batchesOf(records: readonly GatheredRecord[]): Generator<readonly GatheredRecord[]> {
+interface Batches {
+  add(record: GatheredRecord): void;
+  hasFull(): boolean;
+  /** Removes the oldest batch. Unless `hasFull`, it has the remaining records, which may be none. */
+  take(): readonly GatheredRecord[];
+}
+
+function createBatches(): Batches {
+  const full: GatheredRecord[][] = [];
   let [batch, size]: [GatheredRecord[], number] = [[], 0];
-  for (const one of records) {
-    const length = JSON.stringify(one.record).length;
-    if (batch.length === batchLength || (size + length > batchSize && batch.length > 0)) {
-      yield batch;
-      [batch, size] = [[], 0];
-    }
-    batch.push(one);
-    size += length;
-  }
-  if (batch.length > 0) yield batch;
+  return {
+    add(one) {
+      const length = JSON.stringify(one.record).length;
+      if (batch.length === batchLength || (size + length > batchSize && batch.length > 0)) {
+        full.push(batch);
+        [batch, size] = [[], 0];
+      }
+      batch.push(one);
+      size += length;
+    },
+    hasFull: () => full.length > 0,
+    take: () => full.shift() ?? batch.splice(0),
+  };
 }

@@ -4,9 +4,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { isAttestryError } from "@attestry/core";
+import { gatherRecords } from "../../test-kit/whole.ts";
 import { usual } from "../register/mapping.ts";
 import { proposeMapping } from "../register/propose-mapping.ts";
-import { gatherRecords } from "../register/records.ts";
 import { parseShare } from "../register/share.ts";
 import { readTable } from "./table.ts";
 

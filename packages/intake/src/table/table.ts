@@ -18,6 +18,11 @@ export interface Table {
   readonly crs?: string | undefined;
   /** Columns that the file stores as numbers, whose decimal mark is therefore a point. */
   readonly numeric?: readonly string[];
+  /**
+   * A row's cells with its outline converted. That is slow, so it is done only when the row is needed. It may add the
+   * row to `faults`.
+   */
+  readonly converted?: (row: Row) => readonly string[];
   /** Why rows cannot be imported, by their numbers. */
   readonly faults?: ReadonlyMap<number, string>;
   /** What a person should know about how the file was read. */

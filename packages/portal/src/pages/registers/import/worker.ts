@@ -85,20 +85,15 @@ async function run({ register, session, table, parcels, settings, dryRun }: Impo
     mapping: JSON.stringify(mappingJson(mapping), undefined, 2),
     hasHolders,
   });
-  const plan = await planImport(read, mapping, {
+  const planning = await planImport(read, mapping, {
     hasHolders,
     expected,
     crs,
     decimal: decimal === "," || decimal === "." ? decimal : undefined,
   });
-  let done = 0;
-  const onSent = (count: number): void => {
-    done += count;
-    tell({ type: "sent", done, total: plan.records.length });
-  };
+  const onSent = (done: number, total: number): void => tell({ type: "sent", done, total });
   const source = encodeHex(sha256(bytes));
-  onSent(0);
-  const outcome = await sendRecords(client, register, plan, { source, dryRun, onSent });
+  const { plan, outcome } = await sendRecords(client, register, planning, { source, dryRun, onSent });
   const { warnings, notes, leftOut } = plan;
   tell({
     type: "report",

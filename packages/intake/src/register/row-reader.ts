@@ -1,0 +1,192 @@
+/** Reads one row of a table by a mapping, or says why it cannot be imported. */
+import { tidyText } from "@attestry/core";
+import type { OldEntry } from "@attestry/core/client";
+import { parseMoney } from "@attestry/core/register";
+import type { Row } from "../table/csv.ts";
+import { surplusOf, type Table } from "../table/table.ts";
+import { parcelReader } from "./areas.ts";
+import { holdersReader } from "./holder-columns.ts";
+import { isPlaceholder, whyNoName } from "./holder-names.ts";
+import {
+  asDays,
+  type Mapping,
+  type Read,
+  readerOf,
+  type Source,
+  type TextOf,
+  Unreadable,
+  unanswered,
+} from "./mapping.ts";
+import type { ReadRow } from "./merge-rows.ts";
+import { moneyProblems } from "./money.ts";
+import { isNo, withoutMarkers } from "./no-value.ts";
+import type { DecimalMark } from "./numbers.ts";
+import { findOpenColumns } from "./open-columns.ts";
+
+/** A row that cannot be imported. */
+export interface RefusedRow {
+  readonly row: number;
+  readonly number?: string;
+  readonly why: string;
+}
+
+/** The notary's length limits, in characters. */
+export const longest: Readonly<Record<"number" | "field", number>> = { number: 128, field: 65_536 };
+
+export interface GatherOptions {
+  /** Whether records of the register have holders. */
+  readonly hasHolders?: boolean | undefined;
+  /** The decimal mark. Default: inferred from the table. */
+  readonly decimal?: DecimalMark | undefined;
+}
+
+const noNumber = 'no column is mapped to the number; map one: "number": "COLUMN"';
+
+const namesOfPeople = new Set(["name", "mother", "father", "parent"]);
+
+const total =
+  /^((sub|grand) ?)?(totals?|sum|summe|zwischensumme|gesamt(summe)?|insgesamt|suma|totaux|(row |record )?count|anzahl)\b[^\d]*(:.*)?$|^\D+ (sub)?totals?:?$/i;
+
+/** What reports and database tools print between or below the rows: "Page 1 of 3", "(4 rows affected)", "Total 2020". */
+const footer =
+  /^(\(?\d+ (rows?|records?)(\(s\))?( affected| selected)?\)?\.?|(page|seite|página) \d+ (of|von|de) \d+|(sub|grand )?total \d{4}|(source|quelle|fuente): .*)$/i;
+
+interface RowReader {
+  /** Call it in the order of the rows, in which joint holdings are numbered. */
+  read(row: Row): ReadRow | RefusedRow;
+  readonly numberOf: Read;
+  readonly notes: readonly string[];
+}
+
+/** @throws USAGE for a column that the table does not have */
+export function rowReader(table: Table, mapping: Mapping, { hasHolders = true, decimal }: GatherOptions): RowReader {
+  const text = (source: Source | undefined): Read => {
+    const read = readerOf(table, source);
+    return read === undefined ? () => "" : (cells) => tidyText(withoutControls(read(cells)));
+  };
+  const number = text(mapping.number);
+  const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
+  const state = stateReader(text, mapping);
+  const said = mapping.isOwn ? text : withoutMarkers(text);
+  const holders = holdersReader(table, said, mapping, hasHolders);
+  const parcel = parcelReader(table, text, mapping, decimal);
+  const open = findOpenColumns(table, mapping, hasHolders);
+  const entry = entryReader(said, { ...mapping, ...(mapping.until && { until: asDays(table, mapping.until) }) });
+  const fields = Object.entries(mapping.fields ?? {}).map(([name, source]): [string, Read] => [
+    name,
+    (namesOfPeople.has(name) ? said : text)(name === "date-of-birth" ? asDays(table, source, true) : source),
+  ]);
+  const surplus = surplusOf(table);
+  const isHeading = (cells: readonly string[]): boolean =>
+    table.columns.length > 1 && table.columns.every((column, at) => cells[at]?.trim() === column);
+  const read = (given: Row): ReadRow | RefusedRow => {
+    const [row, cells] = [given.row, table.converted?.(given) ?? given.cells];
+    const named = number(cells);
+    if (named === "") return { row, why: hasNumber ? "it has no number" : noNumber };
+    if (!/[\p{L}\p{N}]/u.test(named) && !mapping.isOwn) return { row, why: `"${named}" is not the number of a record` };
+    if (total.test(named) && !mapping.isOwn) return { row, why: `it is a row of totals ("${named}"), not a record` };
+    if (footer.test(named) && !mapping.isOwn) return { row, why: `it is a footer ("${named}"), not a record` };
+    if (table.columns.length > 1 && /\p{L} \p{L}|^\d+ \p{L}{3}/u.test(named) && !hasHolders && isAlone(cells))
+      return { row, why: `it has only the text "${named}", as a heading or a footer does` };
+    if (isHeading(cells)) return { row, why: "it repeats the heads of the columns" };
+    if (/^\d([.,]\d+)?E\+\d+$/.test(named))
+      return {
+        row,
+        why: `a spreadsheet has shortened its number to ${named}: format the column as text, then write it again`,
+      };
+    if (named.length > longest.number) return { row, why: `its number is longer than ${longest.number} characters` };
+    try {
+      const fault = surplus(cells) ?? table.faults?.get(row);
+      if (fault !== undefined) throw new Unreadable(fault);
+      const question = open.map(({ ask }) => ask(cells)).find((one) => one !== undefined);
+      if (question !== undefined) throw new Unreadable(question);
+      const values = fields.map(([name, get]) => [name, get(cells)] as const);
+      const sum = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
+      if (sum !== undefined && !mapping.isOwn)
+        throw new Unreadable(`it is a row of totals ("${sum[1]}"), not a record`);
+      const { careOf, ...held } = holders(cells);
+      return {
+        row,
+        number: named,
+        state: state(cells),
+        ...held,
+        hasShare: mapping.share !== undefined,
+        parcel: parcel.read(cells, named),
+        entry: entry(cells),
+        fields: Object.fromEntries([["care of", careOf], ...values].filter(([, value]) => value !== "")),
+      };
+    } catch (error) {
+      if (error instanceof Unreadable) return { row, number: named, why: error.message };
+      throw error;
+    }
+  };
+  return { read, numberOf: number, notes: parcel.notes };
+}
+
+function isAlone(cells: readonly string[]): boolean {
+  return cells.filter((cell) => cell.trim() !== "").length === 1;
+}
+
+/** Reads a row's state. If the mapping has `inForce`, the state is checked here and not sent to the notary. */
+function stateReader(text: TextOf, { state, inForce }: Mapping): Read {
+  const read = text(state);
+  if (inForce === undefined) return read;
+  return (cells) => {
+    if (inForce.some((one) => one.toLowerCase() === read(cells).toLowerCase())) return "";
+    throw new Unreadable(`its state "${read(cells)}" is not among the mapping's "inForce"`);
+  };
+}
+
+/** Removes control characters and terminal color codes. Tabs and line feeds stay, for addresses. */
+function withoutControls(text: string): string {
+  if (!/[\u0000-\u001f\u007f]/.test(text)) return text;
+  return text.replace(/\u001b\[[\d;]*m|[\u0000-\u0008\u000b-\u001f\u007f]/g, "");
+}
+
+function entryReader(text: TextOf, mapping: Mapping): (cells: readonly string[]) => OldEntry | undefined {
+  const [kind, name, key, amount, currency, until, words] = [
+    mapping.entry,
+    mapping.entryHolder,
+    mapping.entryKey,
+    mapping.amount,
+    mapping.currency,
+    mapping.until,
+    mapping.text,
+  ].map(text) as [Read, Read, Read, Read, Read, Read, Read];
+  return (cells) => {
+    const holder = mapping.isOwn || !isNo(name(cells)) ? name(cells) : "";
+    const why = holder === "" || mapping.isOwn ? undefined : whyNoEntryHolder(holder);
+    if (why !== undefined) throw new Unreadable(`its entry's holder "${holder}" ${why}`);
+    const about = { name: holder, key: key(cells), until: until(cells), text: words(cells) };
+    const [what, sum] = [kind(cells), amount(cells)];
+    const isNone =
+      (sum === "" || (!mapping.isOwn && /^0([.,]0+)?$/.test(sum))) && Object.values(about).every((one) => one === "");
+    // If the mapping gives one fixed entry kind for all rows, a row without entry details still has no entry.
+    if (what === "" && !isNone)
+      throw new Unreadable('it has the particulars of an entry, but not its kind; map "entry"');
+    if (what === "" || (isNone && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
+    const said = Object.entries(about).filter(([, one]) => one !== "");
+    return { kind: what, ...Object.fromEntries(said), ...(sum !== "" && readSum(sum, currency(cells), mapping)) };
+  };
+}
+
+function whyNoEntryHolder(name: string): string | undefined {
+  if (/[;|]/.test(name)) return "seems to be several; give each entry a row";
+  return isPlaceholder(name) || /^[yx]$/i.test(name) ? "names nobody; write the name" : whyNoName(name);
+}
+
+/**
+ * Tables that Attestry wrote have amounts in minor units, such as cents; other tables have amounts as people write
+ * them.
+ */
+function readSum(sum: string, currency: string, { isOwn }: Mapping): { amount: number; currency?: string } {
+  if (/^\d{1,15}$/.test(sum) && (isOwn || currency === ""))
+    return { amount: Number(sum), ...(currency !== "" && { currency }) };
+  const money = parseMoney(sum, currency === unanswered ? "" : currency);
+  if (typeof money === "object") return money;
+  if (money === "currency")
+    throw new Unreadable(
+      `the amount "${sum}" ${moneyProblems[money]}, or put into the mapping "currency": {"text": "USD"}`,
+    );
+  throw new Unreadable(`the amount "${sum}" ${moneyProblems[money]}`);
+}

@@ -1,0 +1,18 @@
+/** Runs the steps of an import's planning to their end, as a caller does that sends nothing. */
+import { type Plan, planImport } from "../src/register/plan.ts";
+import { type Gathered, startGathering } from "../src/register/records.ts";
+
+function resultOf<T>(steps: Generator<unknown, T>): T {
+  for (;;) {
+    const next = steps.next();
+    if (next.done) return next.value;
+  }
+}
+
+export function gatherRecords(...given: Parameters<typeof startGathering>): Gathered {
+  return resultOf(startGathering(...given).steps);
+}
+
+export async function wholePlan(...given: Parameters<typeof planImport>): Promise<Plan> {
+  return resultOf((await planImport(...given)).steps);
+}
