@@ -3,7 +3,8 @@ import { type Grants, isGranted, type Party, partiesOf, type RecordState } from 
 import { compact, hasWords, isLetters, readingsOf, searchableWordsOf } from "../fields/words.ts";
 import type { ReadContext } from "../state/context.ts";
 import { skipMismatch } from "../state/mismatch.ts";
-import { type Depth, depths, type Term } from "../state/word-keys.ts";
+import type { Term } from "../state/word-keys.ts";
+import { type Depth, depths } from "../state/word-table.ts";
 import { openTexts } from "./texts.ts";
 
 /** The number of candidate records that are checked in one batch. */

@@ -11,7 +11,8 @@ import { compact, searchableWordsOf, wordedHashesOf } from "../fields/words.ts";
 import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
-import { addKeys, type Depth, depths, type Pattern, patternOf, seek, type Term } from "./word-keys.ts";
+import type { Term } from "./word-keys.ts";
+import { createWordTable, type Depth, depths, type RecordWords, type WordTable } from "./word-table.ts";
 
 export interface WordIndex {
   /**
@@ -25,23 +26,15 @@ export interface WordIndex {
    * The numbers of the records that may have all these terms. Words beyond the depth are never compared, so that the
    * time of an answer does not depend on a name that its reader may not see.
    */
-  find(register: string, terms: readonly Term[], depth: Depth): Generator<string>;
+  find(register: string, terms: readonly Term[], depth: Depth): Iterable<string>;
   /** The numbers of the births that were declared, and not yet registered, when they were last indexed. */
   declared(register: string): string[];
   close(): Promise<void>;
 }
 
-/** The index of a batch of records. A record that changes is indexed again in a later page. */
-interface Page {
-  /** The records' numbers, joined by line feeds. That takes a third of the memory of separate strings. */
-  readonly numbers: string;
-  readonly keys: Int32Array;
-  /** For each record, the position in `keys` at which its keys end. */
-  readonly ends: Uint32Array;
-}
-
 interface Indexed {
-  readonly pages: Page[];
+  /** A record that changes is added again. */
+  readonly table: WordTable;
   readonly declared: Set<string>;
   readonly lock: Lock;
   /** The log entry of the last step that is included. */
@@ -59,15 +52,14 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
   const byRegister = new Map<string, Indexed>();
   let isClosed = false;
 
-  async function add({ pages, declared }: Indexed, records: readonly RecordState[]): Promise<void> {
+  async function add({ table, declared }: Indexed, records: readonly RecordState[]): Promise<void> {
     if (records.length === 0) return;
     const hashes = records.flatMap((record) => orNone(() => wordedHashesOf(record).filter(isHash)));
     const opened = await (await openSecrets()).open(hashes);
-    const keys = records.map((record) => orNone(() => keysOf(record, opened)));
-    const ends = new Uint32Array(keys.length);
-    for (const [at, { length }] of keys.entries()) ends[at] = (ends[at - 1] ?? 0) + length;
-    pages.push({ numbers: records.map(({ number }) => number).join("\n"), keys: Int32Array.from(keys.flat()), ends });
-    for (const record of records) declared[isDeclared(record) ? "add" : "delete"](record.number);
+    for (const record of records) {
+      table.add(record.number, orNone(() => wordsByDepth(record, opened))); // biome-ignore format: one line
+      declared[isDeclared(record) ? "add" : "delete"](record.number);
+    }
   }
 
   /** Adds one page, and returns whether there may be more. */
@@ -103,7 +95,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
   return {
     catchUp(register) {
       const own: Indexed = byRegister.get(register) ?? {
-        pages: [],
+        table: createWordTable(),
         declared: new Set(),
         lock: createLock(),
         entry: undefined,
@@ -123,14 +115,7 @@ export function createWordIndex(store: RegisterStore, openSecrets: () => Promise
     async complete(register) {
       while (!isClosed && !(await this.catchUp(register))) await byRegister.get(register)?.building;
     },
-    *find(register, terms, depth) {
-      const patterns = terms.toSorted((a, b) => b.text.length - a.text.length).map(patternOf);
-      for (const page of byRegister.get(register)?.pages ?? []) {
-        const found = findIn(page, patterns, depth);
-        const listed = found.length === 0 ? [] : page.numbers.split("\n");
-        for (const at of found) yield listed[at] ?? "";
-      }
-    },
+    find: (register, terms, depth) => byRegister.get(register)?.table.find(terms, depth) ?? [],
     declared: (register) => [...(byRegister.get(register)?.declared ?? [])],
     async close() {
       isClosed = true;
@@ -150,30 +135,14 @@ function orNone<T>(read: () => T[]): T[] {
   }
 }
 
-function keysOf(record: RecordState, opened: Openings): number[] {
-  const keys: number[] = [];
-  for (const { number } of [record, ...record.parcels]) addKeys(keys, compact(number), depths.numbers);
-  for (const { party } of record.entries) if (party && !isByName(party)) addKeys(keys, party, depths.values);
+function wordsByDepth(record: RecordState, opened: Openings): RecordWords {
+  const words: [string[], string[], string[]] = [[], [], []];
+  for (const { number } of [record, ...record.parcels]) words[depths.numbers].push(compact(number));
+  for (const { party } of record.entries) if (party && !isByName(party)) words[depths.values].push(party);
   for (const hash of new Set(wordedHashesOf(record))) {
     const { field = "", value = "" } = orNone(() => [opened(hash)])[0] ?? {};
     const depth = isPlaceField(field) && record.parcels.length > 0 ? depths.places : depths.values;
-    for (const word of new Set(searchableWordsOf(value))) addKeys(keys, word, depth);
+    for (const word of searchableWordsOf(value)) words[depth].push(word);
   }
-  return keys;
-}
-
-/** The positions of the page's records that have a key for each pattern. */
-function findIn({ keys, ends }: Page, patterns: readonly Pattern[], depth: Depth): number[] {
-  const found: number[] = [];
-  const [first, ...others] = patterns;
-  // Skips the page if it lacks one of the other words. Most pages do, even if the first word is as common as "Lane".
-  if (first === undefined || others.some((pattern) => seek(keys, 0, keys.length, pattern, depth) < 0)) return found;
-  let record = 0;
-  for (let at = seek(keys, 0, keys.length, first, depth); at >= 0; ) {
-    while ((ends[record] as number) <= at) record++;
-    const [start, end] = [ends[record - 1] ?? 0, ends[record] as number];
-    if (others.every((pattern) => seek(keys, start, end, pattern, depth) >= 0)) found.push(record);
-    at = seek(keys, end, keys.length, first, depth);
-  }
-  return found;
+  return words;
 }

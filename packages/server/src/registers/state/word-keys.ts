@@ -1,12 +1,8 @@
 /**
  * Words as 32-bit keys, which can be searched quickly for a word or its beginning. A key has six codes of five bits,
- * and then two bits for the word's depth. A word of letters is spelled out, in as many keys as it needs: with hashes,
- * every "Smith" would be a candidate for "Smiley". Any other word is one key with its hash.
+ * and then a bit that is set if it continues the key before it. A word of letters is spelled out, in as many keys as it
+ * needs: with hashes, every "Smith" would be a candidate for "Smiley". Any other word is one key with its hash.
  */
-
-/** Which kinds of word a search may match, depending on what the user may see. Each depth includes the lower ones. */
-export const depths = { numbers: 0, places: 1, values: 2 } as const;
-export type Depth = (typeof depths)[keyof typeof depths];
 
 export interface Term {
   /** A word, a `compact` number, or the key of an entry's holder. */
@@ -15,25 +11,22 @@ export interface Term {
   readonly isBeginning?: boolean;
 }
 
-/** In place of the depth: the key continues the word of the key before it. */
-const continued = 3;
 const codesPerKey = 6;
 /** Words that differ only after this many codes are indistinguishable in the index. */
 const mostCodes = 4 * codesPerKey;
 /** The code after a word's last letter, and the first code of a hash. Letters have the codes between them. */
 const [endCode, hashCode] = [0, 31];
 
-/** Appends the word's keys. */
-export function addKeys(keys: number[], word: string, depth: Depth): void {
-  keys.push(...keysOf(codesOf({ text: word }), depth));
-}
+export const keysOfWord = (word: string): number[] => keysOf(codesOf({ text: word }));
 
-function keysOf(codes: readonly number[], depth: Depth): number[] {
+const isContinuation = (key: number): boolean => (key & 1) === 1;
+
+function keysOf(codes: readonly number[]): number[] {
   const keys: number[] = [];
   for (let from = 0; from < codes.length; from += codesPerKey) {
     let key = 0;
     for (let at = from; at < from + codesPerKey; at++) key = (key << 5) | (codes[at] ?? 0);
-    keys.push((key << 2) | (from === 0 ? depth : continued));
+    keys.push((key << 1) | (from === 0 ? 0 : 1));
   }
   return keys;
 }
@@ -72,18 +65,36 @@ export interface Pattern {
 export function patternOf(term: Term): Pattern {
   const codes = codesOf(term);
   const allBits = codes.map(() => 31);
-  return { masks: Int32Array.from(keysOf(allBits, 0)), bits: Int32Array.from(keysOf(codes, 0)) };
+  return { masks: Int32Array.from(keysOf(allBits)), bits: Int32Array.from(keysOf(codes)) };
 }
 
-/** The position of the first word from `start` to `end` that fits the pattern and is no deeper than `depth`, or -1. */
-export function seek(keys: Int32Array, start: number, end: number, { masks, bits }: Pattern, depth: Depth): number {
+/**
+ * The positions of the words that fit the pattern.
+ * @param keys from `start` to `end`, words in the order of their first keys
+ */
+export function findWords(keys: Int32Array, start: number, end: number, { masks, bits }: Pattern): number[] {
   const [mask, first] = [masks[0] as number, bits[0] as number];
-  for (let at = start; at < end; at++) {
+  const found: number[] = [];
+  for (let at = firstWordFrom(keys, start, end, first); at < end; at++) {
     const key = keys[at] as number;
-    if ((key & mask) !== first || (key & 3) > depth) continue;
+    if (isContinuation(key)) continue;
+    if ((key & mask) !== first) break;
     let same = 1;
     while (same < bits.length && ((keys[at + same] as number) & (masks[same] as number)) === bits[same]) same++;
-    if (same === bits.length) return at;
+    if (same === bits.length) found.push(at);
   }
-  return -1;
+  return found;
+}
+
+/** A binary search for the first word whose first key is at least `least`. */
+function firstWordFrom(keys: Int32Array, start: number, end: number, least: number): number {
+  let [low, high] = [start, end];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    let word = middle;
+    while (isContinuation(keys[word] as number)) word--;
+    if ((keys[word] as number) < least) low = middle + 1;
+    else high = word;
+  }
+  return low;
 }
