@@ -22,6 +22,7 @@ import { findByHolder } from "./records/search.ts";
 import type { Answer, Answered, Registers } from "./registers.ts";
 import { approveRules, listProposals, proposeOfficials, proposeRules } from "./rules/proposals.ts";
 import { noApplication, noRecord, type RegisterContext } from "./state/context.ts";
+import { withSharedValues } from "./state/shared-values.ts";
 import { ifVisible, type SignedRequest, withSigner } from "./view/gate.ts";
 import { findNeighbours } from "./view/index-map.ts";
 import { createOwnRecords } from "./view/own.ts";
@@ -90,16 +91,19 @@ export function createRegisters(
       return (record && (await own.record(record))) ?? fail(noRecord(register, number));
     },
     async neighbours(register, number, viewer) {
-      const own = view(register, viewer);
+      const own = viewFor(withSharedValues(context), register, viewer);
       const record = await own.readRecord(number);
       return (record && (await findNeighbours(context, own, record))) ?? fail(noRecord(register, number));
     },
-    search: async (register, text, viewer) => search(context, view(register, viewer), text),
+    async search(register, text, viewer) {
+      const shared = withSharedValues(context);
+      return search(shared, viewFor(shared, register, viewer), text);
+    },
     find: async (register, by, viewer) =>
       view(register, viewer).everything(() =>
         "parcel" in by
           ? reader.findRecords(register, [`parcel:${by.parcel}`], mostFound)
-          : findByHolder(context, register, by.holder, mostFound),
+          : findByHolder(context, register, by.holder, mostFound).then((found) => found.map(({ number }) => number)),
       ),
 
     casework: (vault) => createCasework(context, vault),

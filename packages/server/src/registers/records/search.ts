@@ -1,6 +1,6 @@
 /** Searches records by number, parcel, place or holder. */
-import { encodeHex } from "@attestry/core";
-import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import { equalBytes } from "@attestry/core";
+import { type Grants, type Hash, isGranted, type RecordState } from "@attestry/core/register";
 import { holdersNamesOf, placesOf } from "../fields/places.ts";
 import type { ReadContext } from "../state/context.ts";
 
@@ -16,44 +16,34 @@ export async function searchRecords(
   const spellings = [...new Set([wanted, wanted.toUpperCase()])];
   const begun = await Promise.all(spellings.map((begins) => context.reader.searchRecords(register, begins, limit)));
   const isNumber = (number: string): boolean => spellings.some((begins) => number.startsWith(begins));
-  const found = begun.flat().filter((number) => isGranted(grants, "parcels") || isNumber(number));
-  const places = (record: RecordState): RecordState["fields"] =>
-    placesOf(record).filter(({ name }) => isGranted(grants, "field", name));
+  const found: RecordState[] = begun.flat().filter(({ number }) => isGranted(grants, "parcels") || isNumber(number));
+  const places = (record: RecordState): Hash[] =>
+    placesOf(record).flatMap(({ name, digest }) => (isGranted(grants, "field", name) ? digest : []));
   // A town's name, or its largest owner's, may be in many thousands of records, so the look-up is limited. The limit
   // has a margin, since some of those records may no longer contain the name.
   const mostValues = 4 * limit;
-  if (["place", "address"].some((name) => isGranted(grants, "field", name))) {
-    const digests = await context.reader.findSecrets((await context.secrets()).lookUpsOf(wanted), mostValues);
-    found.push(...(await findByFields(context, register, digests, places)));
-  }
+  if (["place", "address"].some((name) => isGranted(grants, "field", name)))
+    found.push(...(await findByValue(context, register, [wanted], places, { limit, mostValues })));
   if (isGranted(grants, "names")) found.push(...(await findByHolder(context, register, wanted, limit, mostValues)));
-  const numbers = [...new Set(found)].slice(0, limit);
-  const records = new Map(
-    (await context.reader.readRecords(register, numbers)).map((record) => [record.number, record]),
-  );
-  return numbers.flatMap((number) => records.get(number) ?? []);
+  return [...new Map(found.map((record) => [record.number, record])).values()].slice(0, limit);
 }
 
 /**
- * Numbers of the records with a holder of that name.
+ * The records with a holder of that name, by number.
  * @param mostValues how many stored copies of the name are followed up; by default all
  */
-export async function findByHolder(
+export function findByHolder(
   context: ReadContext,
   register: string,
   name: string,
   limit: number,
   mostValues?: number,
-): Promise<string[]> {
-  const secrets = await context.secrets();
-  const lookUps = ordersOf(name).flatMap((one) => secrets.lookUpsOf(one));
-  const digests = await context.reader.findSecrets(lookUps, mostValues);
-  const keys = digests.map((party) => `party:${encodeHex(party)}`);
-  const found = await Promise.all([
-    context.reader.findRecords(register, keys, limit),
-    findByFields(context, register, digests, holdersNamesOf), // the name of a party with a key is stored in a field
-  ]);
-  return [...new Set(found.flat())].sort().slice(0, limit);
+): Promise<RecordState[]> {
+  const names = (record: RecordState): Hash[] => [
+    ...record.holders.map(({ party }) => party),
+    ...holdersNamesOf(record).map(({ digest }) => digest), // the name of a party with a key is stored in a field
+  ];
+  return findByValue(context, register, ordersOf(name), names, { limit, mostValues, withHolders: true });
 }
 
 /** "Ana María Díaz" is "Díaz, Ana María" in many registers: returns every rotation of the name's words. */
@@ -63,20 +53,37 @@ function ordersOf(name: string): string[] {
   return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(" "));
 }
 
-/** Maximum candidate records that are checked against their current content. */
-const mostSought = 2000;
+interface Reach {
+  readonly limit: number;
+  readonly mostValues: number | undefined;
+  /** Whether the value may be a holder, besides a field. */
+  readonly withHolders?: boolean;
+}
 
-async function findByFields(
-  { reader }: ReadContext,
+/**
+ * The records in which one of `hashesOf` stands for one of the texts, by number. The indexes only suggest candidates.
+ * Those are checked and decrypted in order, and only until there are enough.
+ */
+async function findByValue(
+  context: ReadContext,
   register: string,
-  digests: readonly Uint8Array[],
-  fieldsOf: (record: RecordState) => RecordState["fields"],
-): Promise<string[]> {
-  if (digests.length === 0) return [];
-  const wanted = new Set(digests.map(encodeHex));
-  const numbers = await reader.findPlaces(register, digests);
-  const records = await reader.readRecords(register, numbers.slice(0, mostSought));
-  return records
-    .filter((record) => fieldsOf(record).some(({ digest }) => wanted.has(digest)))
-    .map(({ number }) => number);
+  texts: readonly string[],
+  hashesOf: (record: RecordState) => Hash[],
+  { limit, mostValues, withHolders = false }: Reach,
+): Promise<RecordState[]> {
+  const secrets = await context.secrets();
+  const lookUps = texts.flatMap((text) => secrets.lookUpsOf(text));
+  const { hashes, numbers } = await context.reader.suggest(register, lookUps, mostValues, withHolders ? limit : 0);
+  const suggested = (record: RecordState): Hash[] => hashesOf(record).filter((hash) => hashes.has(hash));
+  const isWanted = (value: string): boolean =>
+    secrets.lookUpsOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)));
+  const found: RecordState[] = [];
+  while (numbers.length > 0 && found.length < limit) {
+    const records = await context.reader.readIntact(register, numbers.splice(0, limit));
+    const opened = await secrets.open(records.flatMap(suggested));
+    const valuesOf = (record: RecordState): string[] => suggested(record).flatMap((hash) => opened(hash)?.value ?? []);
+    const wanted = new Set([...new Set(records.flatMap(valuesOf))].filter(isWanted));
+    found.push(...records.filter((record) => valuesOf(record).some((value) => wanted.has(value))));
+  }
+  return found.slice(0, limit);
 }

@@ -280,6 +280,12 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
     `UPDATE secrets SET look_up = (SELECT look_up FROM secrets WHERE digest = x'${ben}') WHERE digest = x'${eva}'`,
   );
   assert.deepEqual(await registrar.find("land", { holder: "Ben Diaz" }), []);
+  edit(data, `UPDATE secrets SET sealed = zeroblob(60) WHERE digest = x'${ana}'`);
+  const guessed = await createRegisterClient({ url: server.url }).search("land", "Ana Roe");
+  assert.deepEqual(guessed, [], "an error would tell a stranger that somebody has this name");
+  await assert.rejects(registrar.find("land", { holder: "Ana Roe" }), mismatch);
+  const onTheRoad = (await registrar.search("land", "Elm")).map(({ number }) => number);
+  assert.deepEqual(onTheRoad, ["2", "3"], "a damaged name hides no other record");
   edit(data, `DELETE FROM secrets WHERE digest = x'${ana}'`);
   await assert.rejects(registrar.extract("land", "1"), mismatch);
   const identify = { ...sale("1", { ...owner, party: ana }, buyer), name: "identify", version: 1 };

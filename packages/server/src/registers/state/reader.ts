@@ -3,8 +3,8 @@
  * only data that the log vouches for. Indexes only suggest candidates, so a search may miss a record, but shows no
  * false one.
  */
-import { encodeHex, equalBytes } from "@attestry/core";
-import { type RecordState, recordsOf } from "@attestry/core/register";
+import { encodeHex } from "@attestry/core";
+import { type Hash, type RecordState, recordsOf } from "@attestry/core/register";
 import type { Fact, Proved } from "../../log/map/own-state.ts";
 import type { Secrets } from "../secrets/secrets.ts";
 import {
@@ -35,6 +35,19 @@ export interface RegisterReader extends Pick<RegisterStore, Searches>, Subscript
   readRecords(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
   /** Reads candidates from an index, and leaves out the records that do not exist or are damaged. */
   readIntact(register: string, records: readonly string[]): Promise<Proved<RecordState>[]>;
+  /** Records whose number, or whose parcel's number, has this prefix; the former first. */
+  searchRecords(register: string, begins: string, limit: number): Promise<Proved<RecordState>[]>;
+  /**
+   * What the indexes list under these search keys. It is not checked: the caller must read the records and the values.
+   * @param mostValues how many hashes are followed up; by default all
+   * @param mostHeld how many records may be suggested because such a hash is their holder, and not their field
+   */
+  suggest(
+    register: string,
+    lookUps: readonly Uint8Array[],
+    mostValues: number | undefined,
+    mostHeld: number,
+  ): Promise<{ readonly hashes: ReadonlySet<Hash>; readonly numbers: string[] }>;
   /** Records that the index has in these geographic grid cells. The caller must check their real location. */
   findOutlines(register: string, cells: readonly string[]): Promise<Proved<RecordState>[]>;
   /** The next records by number. None is left out unless it is deleted while the pages are read. */
@@ -76,7 +89,7 @@ export interface RecordPage {
   readonly next: string | undefined;
 }
 
-type Searches = "findRecords" | "searchRecords" | "findPlaces" | "findSecrets" | "findAlike" | "listNews";
+type Searches = "findRecords" | "findAlike" | "listNews";
 
 export interface ReaderParts {
   readonly store: RegisterStore;
@@ -204,30 +217,24 @@ export function createReader({ store, secrets, now }: ReaderParts, prover: Prove
       matching(register, store.findRecords(register, keys, limit), (record) =>
         keysOf(record).some((key) => keys.includes(key)),
       ),
-    searchRecords: (register, begins, limit) =>
-      matching(register, store.searchRecords(register, begins, limit), (record) =>
-        [record, ...record.parcels].some(({ number }) => number.startsWith(begins)),
-      ),
-    findPlaces: (register, digests) =>
-      matching(
-        register,
-        store.findPlaces(register, digests).then((found) => found.slice(0, maxPlaces)),
-      ),
+    async searchRecords(register, begins, limit) {
+      const records = await prover.fitting("record", register, await store.searchRecords(register, begins, limit));
+      return records.filter((record) => [record, ...record.parcels].some(({ number }) => number.startsWith(begins)));
+    },
+    async suggest(register, lookUps, mostValues, mostHeld) {
+      const digests = await store.findSecrets(lookUps, mostValues);
+      const hashes = digests.map(encodeHex);
+      const [filed, held] = await Promise.all([
+        store.findPlaces(register, digests),
+        mostHeld === 0 ? [] : store.findRecords(register, hashes.map((party) => `party:${party}`), mostHeld),
+      ]); // biome-ignore format: one line for each
+      return { hashes: new Set(hashes), numbers: [...new Set([...filed.slice(0, maxPlaces), ...held])].sort() };
+    },
     async findOutlines(register, cells) {
       const digests = await store.findSecrets(cells.map((await secrets()).lookUpOfCell));
       return prover.fitting("record", register, (await store.findPlaces(register, digests)).slice(0, maxPlaces));
     },
     findAlike: (register, ...query) => matching(register, store.findAlike(register, ...query)),
-    async findSecrets(lookUps, most) {
-      const [digests, opener] = await Promise.all([store.findSecrets(lookUps, most), secrets()]);
-      const opened = await opener.open(digests.map(encodeHex));
-      return digests.filter((digest) => {
-        const value = opened(encodeHex(digest))?.value;
-        return (
-          value !== undefined && opener.lookUpsOf(value).some((own) => lookUps.some((one) => equalBytes(one, own)))
-        );
-      });
-    },
     async listNews(register, which, limit) {
       const rows = await store.listNews(register, which, limit);
       const applications = await fitting(register, rows.map(({ application }) => application)); // biome-ignore format: one line

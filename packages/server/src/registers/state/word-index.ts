@@ -12,7 +12,7 @@ import type { Openings, Secrets } from "../secrets/secrets.ts";
 import type { RegisterStore } from "../store.ts";
 import { parseHistoryStep } from "./history.ts";
 import type { Term } from "./word-keys.ts";
-import { createWordTable, type Depth, depths, type RecordWords, type WordTable } from "./word-table.ts";
+import { createWordTable, type Depth, depths, type WordTable } from "./word-table.ts";
 
 export interface WordIndex {
   /**
@@ -135,7 +135,7 @@ function orNone<T>(read: () => T[]): T[] {
   }
 }
 
-function wordsByDepth(record: RecordState, opened: Openings): RecordWords {
+function wordsByDepth(record: RecordState, opened: Openings): string[][] {
   const words: [string[], string[], string[]] = [[], [], []];
   for (const { number } of [record, ...record.parcels]) words[depths.numbers].push(compact(number));
   for (const { party } of record.entries) if (party && !isByName(party)) words[depths.values].push(party);

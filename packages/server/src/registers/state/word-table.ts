@@ -8,11 +8,9 @@ import { findWords, keysOfWord, type Pattern, patternOf, type Term } from "./wor
 export const depths = { numbers: 0, places: 1, values: 2 } as const;
 export type Depth = (typeof depths)[keyof typeof depths];
 
-/** A record's words, in one list for each depth. */
-export type RecordWords = readonly (readonly string[])[];
-
 export interface WordTable {
-  add(number: string, words: RecordWords): void;
+  /** @param words the record's words, in one list for each depth */
+  add(number: string, words: readonly (readonly string[])[]): void;
   /** The numbers of the records that may have all these terms, in the order in which they were added. */
   find(terms: readonly Term[], depth: Depth): Generator<string>;
 }
@@ -104,7 +102,12 @@ function findIn(block: Block, patterns: readonly Pattern[], depth: Depth, matche
   for (const [earlier, pattern] of patterns.entries()) {
     found = [];
     for (let own = 0; own <= depth; own++)
-      for (const word of findWords(keys, own === 0 ? 0 : (depthEnds[own - 1] as number), depthEnds[own] as number, pattern))
+      for (const word of findWords(
+        keys,
+        own === 0 ? 0 : (depthEnds[own - 1] as number),
+        depthEnds[own] as number,
+        pattern,
+      ))
         for (let at = word === 0 ? 0 : (recordEnds[word - 1] as number); at < (recordEnds[word] as number); at++) {
           const position = records[at] as number;
           if (matched[position] !== earlier) continue;
