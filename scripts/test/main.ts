@@ -1,12 +1,13 @@
 // `npm test` and `npm run test:full`: runs the test files, and prints each one's result and processor
 // time as soon as it ends. CONTRIBUTING.md explains the tiers.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { toBatches } from "./batches.ts";
 import { testEnvironment, testFiles } from "./files.ts";
 import { bundleLibraries } from "./libraries.ts";
+import { bundlePrograms } from "./programs.ts";
 import { describeFile, describeRun } from "./report.ts";
 import { type FileResult, runFiles, stopAll } from "./run-files.ts";
 
@@ -16,6 +17,8 @@ const { values: options, positionals: named } = parseArgs({
     full: { type: "boolean", default: false },
     "test-name-pattern": { type: "string", multiple: true, default: [] },
     "test-skip-pattern": { type: "string", multiple: true, default: [] },
+    // Starts the command from a bundle also for named files, as for a whole tier. Stack traces then show the bundle.
+    bundle: { type: "boolean", default: false },
     // Writes each file's result to a JSON file.
     report: { type: "string" },
     // Takes an earlier `--report`: skips the files that it shows as run in full depth, and counts their results.
@@ -39,7 +42,7 @@ for (const file of missing) {
   console.error(`There is no ${file}.${existsSync(full) ? ` Did you mean ${full}?` : ""}`);
 }
 if (missing.length > 0 || !(Number(options.jobs) >= 1)) {
-  console.error("Usage: npm test -- [FILE…] [--test-name-pattern PATTERN] [--jobs COUNT]");
+  console.error("Usage: npm test -- [FILE…] [--test-name-pattern PATTERN] [--jobs COUNT] [--bundle]");
   process.exit(2);
 }
 
@@ -50,7 +53,12 @@ const waiting = toBatches(files.filter((file) => !done.some((result) => result.f
 const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
   options[name].map((pattern) => `--${name}=${pattern}`),
 );
-const env = testEnvironment(options.full ? "full" : "quick");
+const bundles = join(process.cwd(), ".tmp", `test-programs-${process.pid}`);
+process.once("exit", () => rmSync(bundles, { recursive: true, force: true }));
+const env = {
+  ...testEnvironment(options.full ? "full" : "quick"),
+  ...((named.length === 0 || options.bundle) && (await bundlePrograms(bundles))),
+};
 const showsCases = named.length === 1;
 const results: FileResult[] = [];
 

@@ -1,0 +1,48 @@
+/**
+ * Bundles the programs that tests start: the command, and the threads and processes that it starts in turn. From source,
+ * a notary loads 1,500 modules, which is three quarters of its start. `programs.cjs` runs the bundles in their place.
+ * Each module keeps the address of its source, so it finds the same files beside it.
+ */
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Plugin } from "rolldown";
+
+const { bundleNameOf } = createRequire(import.meta.url)("./programs.cjs") as { bundleNameOf(source: string): string };
+
+const root = join(import.meta.dirname, "../..");
+const commands = ["packages/cli/src/main.ts", "packages/cli/test-kit/command-host.ts"];
+const programBeside = /new URL\("(\.[^"]*\.ts)", import\.meta\.url\)/g;
+
+const inPlace: Plugin = {
+  name: "in-place",
+  buildStart() {
+    for (const id of commands.map((path) => join(root, path)))
+      this.emitFile({ type: "chunk", id, fileName: bundleNameOf(id) });
+  },
+  transform: {
+    filter: { code: "import.meta." },
+    handler(source, path) {
+      for (const [, beside = ""] of source.matchAll(programBeside)) {
+        const id = join(dirname(path), beside);
+        this.emitFile({ type: "chunk", id, fileName: bundleNameOf(id) });
+      }
+      return source
+        .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path)))
+        .replaceAll("import.meta.dirname", JSON.stringify(dirname(path)));
+    },
+  },
+};
+
+/** Returns the variables that make a process use the bundles. @param folder must be inside the repository */
+export async function bundlePrograms(folder: string): Promise<NodeJS.ProcessEnv> {
+  const { build } = await import("rolldown");
+  await build({
+    platform: "node",
+    logLevel: "silent",
+    plugins: [inPlace],
+    output: { dir: folder, chunkFileNames: "[name]-[hash].mjs", comments: false },
+  });
+  const preload = `--require ${JSON.stringify(join(import.meta.dirname, "programs.cjs"))}`;
+  return { TEST_PROGRAMS: folder, NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} ${preload}`.trim() };
+}
