@@ -31,9 +31,13 @@ export async function createKeyFile(
   path: string,
   options: Passphrase & { algorithm?: Algorithm } = {},
 ): Promise<PublicKey> {
+  return publicKeyOf(await writeNewKey(path, options));
+}
+
+async function writeNewKey(path: string, options: Passphrase & { algorithm?: Algorithm }): Promise<KeyObject> {
   const key = await generatePrivateKey(options.algorithm ?? "ES256");
   await writePrivateFile(path, await encodeKeyPem(key, options.passphrase));
-  return publicKeyOf(key);
+  return key;
 }
 
 /**
@@ -58,7 +62,10 @@ export async function importKeyFile(
  * @throws NOT_FOUND, USAGE_FILE (others can read it), USAGE_PASSPHRASE, MALFORMED_KEY
  */
 export async function createFileSigner(path: string, options: Passphrase = {}): Promise<Signer> {
-  const key = parseKeyPem(await readPrivateFile(path), options.passphrase);
+  return signerOf(parseKeyPem(await readPrivateFile(path), options.passphrase));
+}
+
+function signerOf(key: KeyObject): Signer {
   const publicKey = publicKeyOf(key);
   const signer: Signer = { publicKey, sign: (data) => signWith(key, digestOf[publicKey.algorithm], data) };
   threadKeys.set(signer, key);
@@ -95,10 +102,12 @@ export async function openOrCreateSigner(
   } catch (error) {
     if (!isCode(error, "NOT_FOUND")) throw error;
   }
-  await createKeyFile(path, options).catch((error: unknown) => {
-    if (!isCode(error, "CONFLICT_EXISTS")) throw error; // another process created it first: use that key
-  });
-  return createFileSigner(path, options);
+  try {
+    return signerOf(await writeNewKey(path, options));
+  } catch (error) {
+    if (!isCode(error, "CONFLICT_EXISTS")) throw error;
+    return createFileSigner(path, options); // another process created it first: use that key
+  }
 }
 
 /**
