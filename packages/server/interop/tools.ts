@@ -11,10 +11,13 @@ export type Toolset = { readonly commandOf: CommandOf } | { readonly missing: st
 const here = import.meta.dirname;
 /** These programs end before Java's optimizing compiler pays for itself. */
 const javaOptions = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
+/** The same holds for Go's optimizer, and nobody debugs these programs. */
+const goOptions = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"];
 
 /** fsck and posix-oneshot of Tessera, and `interop` (go/main.go). Modules come from Go's module proxy, checked against go.sum. */
 export async function goTools(folder: string): Promise<Toolset> {
-  const options = { cwd: join(here, "go"), env: { GOFLAGS: "-mod=readonly", GOWORK: "off" }, seconds: 600 };
+  const env = { GOFLAGS: "-mod=readonly", GOWORK: "off", GOGC: "400", CGO_ENABLED: "0" };
+  const options = { cwd: join(here, "go"), env, seconds: 600 };
   const steps: Step[] = [
     ["Go", ["go", "version"]],
     ["the Go modules", ["go", "mod", "download"]],
@@ -22,7 +25,7 @@ export async function goTools(folder: string): Promise<Toolset> {
   const missing = await firstProblem(steps, options);
   if (missing !== undefined) return { missing };
   const bin = join(folder, "go-bin");
-  printed(await run(["go", "build", "-o", `${bin}/`, ".", "tool"], options));
+  printed(await run(["go", "build", ...goOptions, "-o", `${bin}/`, ".", "tool"], options));
   return { commandOf: (tool) => [join(bin, tool)] };
 }
 
