@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { InlineConfig } from "vite";
@@ -91,6 +91,8 @@ function moveIfThere(from: string, to: string): void {
   }
 }
 
+/** Large files that few visitors need. They stay out of the offline cache. */
+const rarelyLoaded = /^import-|^remux-|^sql-wasm/;
 const importModules = /packages[\\/]intake|registers[\\/]import|node_modules[\\/](proj4|fflate|sql\.js)/;
 
 /**
@@ -139,7 +141,7 @@ async function bundle(outDir: string): Promise<void> {
     experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
   });
   const assets = globSync("**/*", { cwd: outDir, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== "index.html" && !/^import-|^remux-|^sql-wasm/.test(entry.name))
+    .filter((entry) => entry.isFile() && entry.name !== "index.html" && !rarelyLoaded.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name).slice(outDir.length).replaceAll("\\", "/"))
     .sort();
   const version = createHash("sha256")
@@ -168,7 +170,9 @@ async function compressAll(folder: string): Promise<void> {
   await Promise.all(
     names.map(async (name) => {
       const bytes = readFileSync(join(folder, name));
-      const params = { [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY };
+      // The best quality takes twenty times as long, which pays only for files that most visitors load.
+      const quality = rarelyLoaded.test(basename(name)) ? 9 : constants.BROTLI_MAX_QUALITY;
+      const params = { [constants.BROTLI_PARAM_QUALITY]: quality };
       writeFileSync(join(folder, `${name}.br`), await promisify(brotliCompress)(bytes, { params }));
       writeFileSync(join(folder, `${name}.gz`), await promisify(gzip)(bytes, { level: 9 }));
     }),
