@@ -43,7 +43,9 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
 
   test("from a Git URL", async (t) => {
     const folder = emptyProject(t);
-    npm(folder, "install", `git+${pathToFileURL(root)}`);
+    const source = join(emptyProject(t), "attestry.git"); // without history, since npm clones it six times
+    execFileSync("git", ["clone", "--quiet", "--bare", "--depth=1", pathToFileURL(root).href, source]);
+    npm(folder, "install", `git+${pathToFileURL(source)}`);
     await works(folder);
   });
 });
