@@ -137,9 +137,11 @@ export interface KeyFile {
 
 /**
  * The key files (`*.pem`) of a folder, ordered by name; empty when the folder does not exist. Decrypts no private key.
+ * @param prefix lists only the files whose names begin with it
  */
-export async function listKeyFiles(folder: string): Promise<KeyFile[]> {
-  const names = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith(".pem")).sort();
+export async function listKeyFiles(folder: string, prefix = ""): Promise<KeyFile[]> {
+  const all = await readdir(folder).catch(() => []);
+  const names = all.filter((name) => name.startsWith(prefix) && name.endsWith(".pem")).sort();
   return Promise.all(names.map((name) => describe(join(folder, name))));
 }
 

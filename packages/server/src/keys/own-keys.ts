@@ -4,7 +4,7 @@
  * moved.
  */
 import { readFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import {
   decodeBase64,
   encodeBase64,
@@ -24,7 +24,7 @@ import { listKeyFiles } from "./file-signer.ts";
 const knownKeys = "custody.pub";
 
 export async function readOwnKeys({ keys }: Pick<DataFolder, "keys">): Promise<PublicKey[]> {
-  const files = (await listKeyFiles(keys)).filter(({ path }) => path.startsWith(join(keys, "custody")));
+  const files = await listKeyFiles(keys, "custody");
   const filed = files.flatMap(({ publicKey }) => (publicKey === undefined ? [] : [publicKey]));
   const known = (await readKnown(keys)).split("\n").flatMap(parseKnown);
   return [...new Map([...known, ...filed].map((key) => [thumbprintUri(keyThumbprint(key)), key])).values()];
@@ -32,7 +32,7 @@ export async function readOwnKeys({ keys }: Pick<DataFolder, "keys">): Promise<P
 
 /** The ids of the keys that the notary enrolls itself: the local user's, and its own. */
 export async function readKeyIds(folder: Pick<DataFolder, "keys">): Promise<Set<string>> {
-  const files = (await listKeyFiles(folder.keys)).filter(({ path }) => basename(path).startsWith("issuer"));
+  const files = await listKeyFiles(folder.keys, "issuer");
   const keys = [...files.flatMap(({ publicKey }) => publicKey ?? []), ...(await readOwnKeys(folder))];
   return new Set(keys.map((key) => encodeBase64Url(keyThumbprint(key))));
 }
